@@ -129,6 +129,11 @@ public sealed class Cluster(string? socket = null)
         }
     }
 
+    /// <summary>Which resources run where. A member that does not answer delays this by a token at most.</summary>
+    /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+    public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation = default) =>
+        ClusterStatus.GetAsync(this, cancellation);
+
     /// <summary>The membership now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<Membership> GetMembershipAsync(CancellationToken cancellation = default)

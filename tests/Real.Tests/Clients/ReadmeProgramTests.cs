@@ -32,6 +32,7 @@ public sealed partial class ReadmeProgramTests : IDisposable
     [InlineData("docs/PROGRAMS.md", 6, "100")]
     [InlineData("docs/PROGRAMS.md", 7, "1: version 12 is live")]
     [InlineData("docs/PROGRAMS.md", 8, "changing order 17")]
+    [InlineData("docs/PROGRAMS.md", 9, "nodes: only")]
     [InlineData("docs/TRANSACTIONS.md", 2, "committed")]
     [InlineData("docs/TRANSACTIONS.md", 3, "committed")]
     public async Task Does_what_the_page_says(string page, int place, string says)

@@ -10,8 +10,13 @@ namespace Ocf.Resources;
 internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 {
     private readonly MemberReports _own = new(view);
-    private bool _isWanted;
     private Plan? _plan;
+
+    /// <summary>The members were asked, and not all have reported yet.</summary>
+    public bool IsGathering { get; private set; }
+
+    /// <summary>How often this node has begun to ask all members.</summary>
+    public long Rounds { get; private set; }
 
     /// <summary>Every member of the view has reported.</summary>
     public bool IsWhole => Reports.AreComplete;
@@ -27,7 +32,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     {
         Invariant.That(view.Current is not null);
         _own.Begin(view.Current);
-        _isWanted = false;
+        IsGathering = false;
         _plan = null;
     }
 
@@ -39,9 +44,14 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
             return;
         }
 
-        if (!_isWanted) _own.Begin(view.Current);
+        if (!IsGathering)
+        {
+            _own.Begin(view.Current);
+            Rounds++;
+        }
+
         Invariant.That(view.Members.Contains(_own.Reported));
-        _isWanted = true;
+        IsGathering = true;
         _plan = null;
         MemberReports.AskFor(view.Members - _own.Reported, view.Current, effects);
     }
@@ -49,7 +59,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
-        if (!_isWanted || !view.IsFromMember(from, report.View) || !_own.IsNextPart(from, report)) return;
+        if (!IsGathering || !view.IsFromMember(from, report.View) || !_own.IsNextPart(from, report)) return;
         for (var i = 0; i < report.Statuses.Count; i++)
             if (_own.ResourceAt(report, i) is >= 0 and var resource)
                 _own.Table.Set(from, resource, report.Statuses[i].Status);
@@ -59,7 +69,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
     {
         Invariant.That(!view.IsHead);
-        if (!_isWanted || !view.IsFromMember(from, report.View)) return;
+        if (!IsGathering || !view.IsFromMember(from, report.View)) return;
         _own.TakeMember(from, report);
         TellOnceWhole(effects);
     }
@@ -104,9 +114,9 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
 
     private void TellOnceWhole(Effects effects)
     {
-        Invariant.That(_isWanted);
+        Invariant.That(IsGathering);
         if (!_own.AreComplete) return;
-        _isWanted = false;
+        IsGathering = false;
         effects.Raise(new ClusterPictureTaken());
     }
 }

@@ -54,20 +54,20 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
         Invariant.That(reports.Leaving.Contains(_departed));
     }
 
-    public void OnDepartureKnown(DepartureKnown known, Effects effects)
+    private void OnDepartureKnown(DepartureKnown known, Effects effects)
     {
         if (view.Current is null || known.View != view.Current.Id || !view.IsHead) return;
         Invariant.That(_departed.Contains(known.Node));
         effects.Send(known.Node, new DepartGranted(known.View));
     }
 
-    public void OnEverythingStopped(Effects effects)
+    private void OnEverythingStopped(Effects effects)
     {
         Invariant.That(IsLeaving);
         if (!view.IsQuorate) SayLeft(effects);
     }
 
-    public void OnDepartGranted(NodeId from, DepartGranted granted, Effects effects)
+    private void OnDepartGranted(NodeId from, DepartGranted granted, Effects effects)
     {
         if (IsLeaving && view.IsFromCoordinator(from, granted.View)) SayLeft(effects);
     }
@@ -87,5 +87,26 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
         if (HasLeft) return;
         HasLeft = true;
         effects.Raise(new LeftCluster());
+    }
+
+    /// <summary>True if this node has left with this input.</summary>
+    public bool Step(in Input input, Effects effects)
+    {
+        var hadLeft = HasLeft;
+        switch (input.Event)
+        {
+            case EverythingStopped:
+                OnEverythingStopped(effects);
+                break;
+            case DepartGranted granted:
+                OnDepartGranted(input.From, granted, effects);
+                break;
+            case DepartureKnown known:
+                OnDepartureKnown(known, effects);
+                break;
+        }
+
+        Invariant.That(IsLeaving || !HasLeft);
+        return HasLeft && !hadLeft;
     }
 }

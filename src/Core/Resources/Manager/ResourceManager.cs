@@ -25,7 +25,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
-            OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire,
+            OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
+            StatusTold.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -47,6 +48,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly OperatorCommands _commands;
     private readonly Coordinator _coordinator;
     private readonly ClusterPicture _picture;
+    private readonly StatusCalls _status;
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
@@ -56,6 +58,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _commands = new OperatorCommands(_view);
         _coordinator = new Coordinator(_view, _decisions);
         _picture = new ClusterPicture(_view, _coordinator);
+        _status = new StatusCalls(_view, _picture, this);
     }
 
     public bool IsCoordinator => _view.IsCoordinator;
@@ -156,14 +159,18 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case ClusterPictureWanted:
                 _picture.OnWanted(effects);
                 break;
+            case GetStatus request:
+                _status.OnRequest(input.Now, request.Call, effects);
+                break;
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
             case EverythingStopped or DepartGranted or DepartureKnown:
-                StepDeparture(input, effects);
+                if (_coordinator.Departure.Step(input, effects)) _commands.OnLeft(effects);
                 break;
         }
 
+        _status.AnswerDue(input.Now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);
     }
 
@@ -272,25 +279,5 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Invariant.That(IsLeaving); // The sender was told so, and will not repeat it.
         if (!isFirst || _view.Current is not { } view) return;
         effects.Send(view.Coordinator, _coordinator.Report(view.Id));
-    }
-
-    private void StepDeparture(in Input input, Effects effects)
-    {
-        var hadLeft = _coordinator.Departure.HasLeft;
-        switch (input.Event)
-        {
-            case EverythingStopped:
-                _coordinator.Departure.OnEverythingStopped(effects);
-                break;
-            case DepartGranted granted:
-                _coordinator.Departure.OnDepartGranted(input.From, granted, effects);
-                break;
-            case DepartureKnown known:
-                _coordinator.Departure.OnDepartureKnown(known, effects);
-                break;
-        }
-
-        if (_coordinator.Departure.HasLeft && !hadLeft) _commands.OnLeft(effects);
-        Invariant.That(IsLeaving || !_coordinator.Departure.HasLeft);
     }
 }

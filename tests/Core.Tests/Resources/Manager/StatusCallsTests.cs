@@ -1,0 +1,73 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Tests.Resources;
+
+/// <summary>A program learns where resources run, on any member.</summary>
+public sealed class StatusCallsTests
+{
+    private static readonly TimeSpan RoundTrips = TimeSpan.FromMilliseconds(50);
+
+    private readonly ResourceCluster _cluster = ResourceCluster.Up(TestResources.Cluster(3, 2, 1));
+
+    [Fact]
+    public void Every_member_names_the_node_to_which_a_resource_has_moved()
+    {
+        var home = _cluster.Where(0);
+        foreach (var node in _cluster.World.Nodes) Assert.Equal([Name(home)], Ask(node).Resources[0].RunsOn);
+        _cluster.Command(0, OperatorAction.Standby, home.Index);
+        _cluster.Run(2);
+        foreach (var told in _cluster.World.Nodes.Select(Ask))
+        {
+            Assert.Equal([Name(_cluster.Where(0))], told.Resources[0].RunsOn);
+            Assert.Equal(Name(home), Assert.Single(told.Nodes, node => node.IsStandby).Name);
+        }
+    }
+
+    [Fact]
+    public void A_member_that_does_not_report_is_named_after_a_token()
+    {
+        _cluster.World.Lose = (from, to, message) =>
+            (from.Index, to.Index) == (2, 1) && message is not Ocf.Nodes.Heartbeat;
+        _cluster[1].Raise(new GetStatus());
+        _cluster.World.Run(_cluster.World.Configuration.Timing.Token - RoundTrips);
+        Assert.Empty(_cluster[1].Answers);
+        _cluster.World.Run(2 * RoundTrips);
+        var told = (StatusTold)Assert.Single(_cluster[1].Answers).Answer;
+        Assert.Equal([true, true, false], told.Nodes.Select(node => node.HasReported));
+    }
+
+    [Fact]
+    public void A_request_that_waits_for_a_dead_member_is_answered_in_the_next_view()
+    {
+        _cluster[2].PowerOff();
+        _cluster.World.Run(_cluster.World.Configuration.Timing.Token / 2);
+        _cluster[1].Raise(new GetStatus());
+        _cluster.Run(2);
+        var told = (StatusTold)Assert.Single(_cluster[1].Answers).Answer;
+        Assert.Equal([true, true, false], told.Nodes.Select(node => node.IsMember));
+        Assert.Equal([true, true, false], told.Nodes.Select(node => node.HasReported));
+    }
+
+    [Fact]
+    public void Many_resources_are_told_in_parts()
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(3, [.. Enumerable.Repeat(1, 45)]));
+        cluster[1].Raise(new GetStatus());
+        cluster.World.Run(RoundTrips);
+        Assert.Equal([false, false, true], cluster[1].Answers.Select(answer => answer.IsLast));
+        Assert.Equal(
+            cluster.World.Configuration.Resources.Select(resource => resource.Id),
+            cluster[1].Answers.SelectMany(part => ((StatusTold)part.Answer).Resources).Select(each => each.Id));
+    }
+
+    private string Name(NodeId node) => _cluster.World.Configuration.NameOf(node);
+
+    private StatusTold Ask(MiniNode node)
+    {
+        node.Answers.Clear();
+        node.Raise(new GetStatus());
+        _cluster.World.Run(RoundTrips);
+        return (StatusTold)Assert.Single(node.Answers).Answer;
+    }
+}
