@@ -11,8 +11,12 @@ public static class Invariant
         [CallerArgumentExpression(nameof(condition))] string text = "",
         [CallerMemberName] string member = "")
     {
-        if (!condition) throw new InvariantViolation($"{member}: {text}");
+        if (!condition) Fail(text, member);
     }
+
+    // Not inlined: else each of a thousand assertions would be compiled with its own code to build the message.
+    [DoesNotReturn]
+    private static void Fail(string text, string member) => throw new InvariantViolation($"{member}: {text}");
 }
 
 /// <summary>A bug in Ocf itself. It is never caught: a node that no longer understands its state must stop.</summary>
