@@ -6,45 +6,12 @@ here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 root=$here/../../..
 seconds=${1:-5}
 sizes="64 1024 16384"
-folder=$(mktemp -d)
 nodes="1 2 3"
-started=
-
-finish() {
-    for process in $started; do kill -9 "$process" 2> /dev/null || true; done
-    for node in $nodes bridge; do ip netns del "bench-$node" 2> /dev/null || true; done
-    rm -rf "$folder"
-}
-trap finish EXIT
-
-# One bridge, and a namespace for each node.
-ip netns add bench-bridge
-ip -n bench-bridge link add lan type bridge
-ip -n bench-bridge link set lan up
-for node in $nodes; do
-    ip netns add "bench-$node"
-    ip -n "bench-$node" link set lo up
-    ip link add name lan netns "bench-$node" type veth peer name "port$node" netns bench-bridge
-    ip -n bench-bridge link set "port$node" master lan up
-    ip -n "bench-$node" addr add "10.79.0.$node/24" dev lan
-    ip -n "bench-$node" link set lan up
-done
+ocf=${OCF:-$root/ocf}
+. "$here/../network.sh"
 
 measure_ocf() {
-    ocf=$root/ocf
-    "$ocf" node keygen "$folder/key" > /dev/null
-    cat > "$folder/cluster.yaml" <<EOF
-name: bench
-key-file: key
-nodes: {n1: {address: 10.79.0.1}, n2: {address: 10.79.0.2}, n3: {address: 10.79.0.3}}
-properties: {fencing-enabled: false}
-EOF
-    for node in $nodes; do
-        ip netns exec "bench-$node" "$ocf" node run --config "$folder/cluster.yaml" --node "n$node" \
-            --data "$folder/n$node" --socket "$folder/n$node.sock" 2> "$folder/n$node.log" &
-        started="$started $!"
-    done
-    "$ocf" wait 'members == all' --timeout 60 --socket "$folder/n1.sock" > /dev/null
+    start_ocf
     for size in $sizes; do
         "$ocf" group bench "bench$size" --size "$size" --seconds "$seconds" --csv --socket "$folder/n1.sock" \
             | sed "s/^/Ocf,$size,/"
@@ -69,7 +36,7 @@ measure_corosync() {
     } > "$folder/corosync.conf"
     head -c 256 /dev/urandom > "$folder/authkey"
     for node in 2 3 1; do
-        ip netns exec "bench-$node" unshare --mount --ipc --pid --fork --kill-child sh -eu -c '
+        ip netns exec "$lab-$node" unshare --mount --ipc --pid --fork --kill-child sh -eu -c '
             for place in /run /dev/shm /var/lib/corosync /var/log /etc/corosync; do
                 mkdir -p $place && mount -t tmpfs tmpfs $place
             done
