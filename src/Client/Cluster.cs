@@ -17,6 +17,9 @@ public sealed class Cluster(string? socket = null)
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
 
+    /// <summary>How the node on this machine judges the other nodes, and why.</summary>
+    public ClusterLiveness Liveness => field ??= new ClusterLiveness(this);
+
     /// <summary>What an operator can tell the cluster.</summary>
     public Orders Orders => field ??= new Orders(this);
 

@@ -13,7 +13,7 @@ internal static class NodeCommand
     {
         var command = new Command("node", "Run and steer a node of a real cluster")
         {
-            Run(), KeyGen(terminal), AttributeCommand.Create(terminal),
+            Run(), KeyGen(terminal), AttributeCommand.Create(terminal), LivenessCommand.Create(terminal),
         };
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject == OperatorSubject.Node)

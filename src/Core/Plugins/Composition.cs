@@ -25,6 +25,7 @@ public static class Composition
         NodeQuorum.Majority,
         NodeQuorum.TwoNode,
         MembershipWatch.Kind,
+        LivenessWatch.Kind,
         GroupMessaging.Kind,
         GroupQuorum.Kind,
         ReplicatedState.Kind,

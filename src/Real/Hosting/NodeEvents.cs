@@ -66,6 +66,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case ConnectivityChanged { Connectivity: var seen }:
                 OnContactsChanged(seen.Reachable - seen.Self);
                 break;
+            case PeerJudged { Evidence: var peer }:
+                log.Notice("liveness", $"{peer.Node}: {peer.Verdict}");
+                break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided);
                 break;

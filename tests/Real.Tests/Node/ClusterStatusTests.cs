@@ -19,4 +19,18 @@ public sealed class ClusterStatusTests : ChangingCluster
             Assert.Equal(["b"], status["web"].RunsOn);
         }
     }
+
+    /// <summary>LV2.</summary>
+    [Fact]
+    public async Task A_program_and_the_status_say_why_a_peer_counts_as_dead()
+    {
+        await StartAsync("a b", Text("a b", "web", Network));
+        Nodes["b"].Dispose();
+        Nodes.Remove("b");
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        await new Cluster(Socket).Liveness.WatchAsync(patience.Token)
+            .FirstAsync(peer => peer is { Node: "b", Condition: Ocf.Nodes.PeerCondition.Dead });
+        Assert.StartsWith("b: dead: no heartbeat within ", await RunAsync("node", "liveness"));
+        await UntilStatusSaysAsync("b: dead: no heartbeat within ");
+    }
 }

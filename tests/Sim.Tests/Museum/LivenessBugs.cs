@@ -24,7 +24,8 @@ internal static class LivenessBugs
         var hasty = timing with { Token = timing.Heartbeat + new TimeSpan(timing.Heartbeat.Ticks / 4) };
         var beats = 0;
         return Planting.Lame<Heartbeat>(
-            new HeartbeatLiveness(site.Self, site.Cluster.AllNodes, hasty, SettingList.Of(site.Cluster).Hash),
+            new HeartbeatLiveness(
+                site.Self, site.Cluster.AllNodes, hasty, SettingList.Of(site.Cluster).Hash, site.Cluster.NameOf),
             beat => beats++ % 4 == 0 ? beat : null);
     }
 }

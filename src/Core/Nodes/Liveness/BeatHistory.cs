@@ -8,7 +8,9 @@ internal struct BeatHistory
     /// <summary>How many heartbeats share a number.</summary>
     public const int BeatsInRound = 5;
 
-    private const int KeptBeats = 20;
+    /// <summary>How many heartbeats the history covers.</summary>
+    public const int KeptBeats = 20;
+
     private const ulong AllCame = 0x5555555555555555;
     private const ulong Kept = AllCame << 2 & (1UL << 2 * (KeptBeats + 1)) - 1;
 

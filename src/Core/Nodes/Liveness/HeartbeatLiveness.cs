@@ -10,23 +10,25 @@ namespace Ocf.Nodes;
 /// one has overtaken counts for nothing, so a peer whose packets are late is soon taken for one that loses them.
 /// </summary>
 /// <param name="configuration">The hash of its <see cref="SettingList"/>.</param>
-public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOptions timing, ulong configuration)
+public sealed class HeartbeatLiveness(
+    NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf)
     : IComponent, IDescribed, IReported
 {
     public static ComponentKind Kind { get; } = new("liveness", "heartbeat", 1)
     {
         Create = node => new HeartbeatLiveness(
             node.Self, node.Configuration.AllNodes, node.Configuration.Timing,
-            SettingList.Of(node.Configuration).Hash),
-        Messages = [Heartbeat.Wire, Goodbye.Wire],
+            SettingList.Of(node.Configuration).Hash, node.Configuration.NameOf),
+        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
         Hears = [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(DiskAnswered)],
         Commands = [typeof(PortClosed)],
-        Raises = [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked)],
+        Raises =
+            [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked), typeof(PeerJudged)],
         Tells = [typeof(GoodbyeSaid)],
         HearsLate = true,
     };
 
-    private readonly PeerState[] _peers = new PeerState[members.IndexLimit];
+    private readonly FailureDetector _peers = new(members - self, timing);
     private readonly Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private readonly NodeSet _others = members - self;
     private readonly DiskWatch _disk = new(timing);
@@ -34,23 +36,19 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     private readonly Fitness _fitness = new(configuration);
     private ulong _incarnation;
     private BeaconSet _beacon = new(0, 0, NodeSet.Empty, false);
-    private NodeSet _returning;
     private BeaconSet? _told;
     private Instant _beatAt;
     private ulong _beats;
 
     /// <summary>The peers that this node hears at present.</summary>
-    public NodeSet Hears { get; private set; }
-
-    /// <summary>
-    /// How long a peer may be silent whose machine says that its program has ended: a heartbeat and a bit.
-    /// </summary>
-    private TimeSpan ClosedLimit => timing.Heartbeat + timing.Heartbeat / 4;
+    public NodeSet Hears => _peers.Hears;
 
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
     public IEnumerable<string> Warnings => _disk.IsSlow ? ["has a slow disk, so the others recover without it"] : [];
+
+    private PeerReports Reports => field ??= new PeerReports(self, _others, _peers, _heard, nameOf);
 
     public void Step(in Input input, Effects effects)
     {
@@ -81,6 +79,9 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
             case BeaconSet beacon:
                 _beacon = beacon;
                 Beat(effects);
+                break;
+            case GetLiveness request:
+                effects.Answer(request.Call, Reports.All(input.Now));
                 break;
             case Departing:
                 _farewell.Begin(input.Now, new Connectivity(self, [.. _heard]).Reachable - self, _incarnation, effects);
@@ -114,7 +115,7 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
             return;
         }
 
-        ref var peer = ref _peers[from.Index];
+        ref var peer = ref _peers[from];
         if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
         if (!_fitness.IsFit(from, heartbeat, _beacon.Level, effects)) return;
         // No node with this configuration says that: lives begin with one.
@@ -135,15 +136,15 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     private void OnReturn(Instant now, NodeId from, Effects effects)
     {
         Invariant.That(!Hears.Contains(from));
-        if (!_peers[from.Index].HasHeld(now, timing.Token, !_beacon.IsMajority))
+        if (!_peers[from].HasHeld(now, timing.Token, !_beacon.IsMajority))
         {
-            if (_returning.Contains(from)) return;
-            _returning += from;
+            if (_peers.Returning.Contains(from)) return;
+            _peers.Returning += from;
         }
         else
         {
-            _returning -= from;
-            Hears += from;
+            _peers.Returning -= from;
+            _peers.Hears += from;
             // An extra heartbeat with the nodes that we hear lets both sides agree within a round trip, not two beats.
             Beat(effects);
         }
@@ -167,22 +168,25 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
         if (late > timing.Heartbeat) Excuse(late);
 
         var doubts = Doubts;
-        JudgeLinks(now);
+        _peers.JudgeLinks(now);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
-        Doubts = _disk.IsSlow ? Doubts + self : Doubts - self;
+        Doubts = _disk.IsSlow ? _peers.Lossy + self : _peers.Lossy;
         if (!NoteSilence(now, effects)) Beat(effects);
         if (Doubts != doubts) Tell(effects);
         ArmSilence(now, effects);
+        Reports.TellChanges(now, effects);
     }
 
     /// <summary>True if some peer has just fallen silent, and the others were told.</summary>
     private bool NoteSilence(Instant now, Effects effects)
     {
-        var silent = Silent(now);
+        var silent = _peers.FindSilent(now);
         if (_farewell.HasBegun || silent.IsEmpty) return false;
-        Hears -= silent;
+        _peers.Hears -= silent;
         Invariant.That(_others.Contains(Hears));
         Beat(effects);
+        Reports.HasNews = true;
+        Reports.TellChanges(now, effects); // The log names the reason before its consequences.
         Tell(effects);
         return true;
     }
@@ -191,11 +195,7 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     private void ArmSilence(Instant now, Effects effects)
     {
         Invariant.That(!Hears.Contains(self));
-        var next = now + timing.Heartbeat;
-        foreach (var node in Hears)
-            if (_peers[node.Index].LastHeard + timing.Token is var due && due < next)
-                next = due;
-        var wait = next - now + new TimeSpan(1);
+        var wait = _peers.NextDeadline(now + timing.Heartbeat) - now + new TimeSpan(1);
         if (wait <= timing.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
@@ -205,29 +205,30 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     /// </summary>
     private void OnPortClosed(Instant now, NodeId node, Effects effects)
     {
-        ref var peer = ref _peers[node.Index];
+        ref var peer = ref _peers[node];
         Invariant.That(peer.IsHeard);
         peer.IsClosed = true;
-        var due = peer.LastHeard + ClosedLimit;
+        var due = peer.LastHeard + _peers.LimitOf(node);
         if (due < now) NoteSilence(now, effects);
         else effects.After(due - now + new TimeSpan(1), new SilenceDue(due));
     }
 
     private void OnGoodbye(Instant now, NodeId from, Goodbye goodbye, Effects effects)
     {
-        if (!_others.Contains(from) || !_peers[from.Index].IsHeard) return;
+        if (!_others.Contains(from) || !_peers[from].IsHeard) return;
         if (_farewell.HasBegun)
         {
             _farewell.Spare(from, now, effects);
             return;
         }
 
-        if (goodbye.Incarnation != _peers[from.Index].Incarnation) return;
+        if (goodbye.Incarnation != _peers[from].Incarnation) return;
         Invariant.That(goodbye.Incarnation > 0);
-        _peers[from.Index].HasDeparted = true;
+        _peers[from].HasDeparted = true;
+        Reports.HasNews = true;
         effects.Raise(new PeerLeft(from, goodbye.Incarnation));
         if (!Hears.Contains(from)) return;
-        Hears -= from;
+        _peers.Hears -= from;
         Beat(effects);
         Tell(effects);
     }
@@ -242,32 +243,8 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     private void Excuse(TimeSpan late)
     {
         Invariant.That(late > TimeSpan.Zero);
-        foreach (var node in _others) _peers[node.Index].LastHeard += late;
+        _peers.Excuse(late);
         _disk.Excuse(late);
-    }
-
-    private void JudgeLinks(Instant now)
-    {
-        foreach (var node in _others)
-        {
-            if (_peers[node.Index].IsBad(now, timing.Token) is not { } isBad) continue;
-            Doubts = isBad ? Doubts + node : Doubts - node;
-        }
-
-        Invariant.That(members.Contains(Doubts));
-    }
-
-    private NodeSet Silent(Instant now)
-    {
-        foreach (var node in _returning)
-            if (now - _peers[node.Index].LastHeard > timing.Token)
-                _returning -= node;
-        var silent = NodeSet.Empty;
-        foreach (var node in Hears)
-            if (now - _peers[node.Index].LastHeard > (_peers[node.Index].IsClosed ? ClosedLimit : timing.Token))
-                silent += node;
-        Invariant.That(Hears.Contains(silent));
-        return silent;
     }
 
     private void Beat(Effects effects)
@@ -288,7 +265,8 @@ public sealed class HeartbeatLiveness(NodeId self, NodeSet members, TimingOption
     {
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_heard[self.Index].Hears == Hears);
-        var seen = new Connectivity(self, [.. _heard]) { Returning = _returning };
+        Reports.HasNews = true;
+        var seen = new Connectivity(self, [.. _heard]) { Returning = _peers.Returning };
         effects.Raise(new ConnectivityChanged(seen));
     }
 }

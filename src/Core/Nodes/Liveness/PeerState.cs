@@ -30,6 +30,9 @@ internal struct PeerState
 
     public bool HasDeparted { get; set; }
 
+    /// <summary>How many of its last twenty heartbeats were lost or late. Extra heartbeats make up for some.</summary>
+    public readonly int Missed => IsHeard ? Math.Max(0, _beats.Missed) : 0;
+
     /// <summary>
     /// The next life of the peer. A reboot mends no cable: a link that was bad, or came and went, has to show that it
     /// is good.

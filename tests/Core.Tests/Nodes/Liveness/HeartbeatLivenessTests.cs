@@ -13,7 +13,7 @@ public sealed class HeartbeatLivenessTests
     private static readonly NodeId Peer = new(1);
     private static readonly TimingOptions Timing = TimingOptions.Default;
 
-    private readonly HeartbeatLiveness _liveness = new(Self, NodeSet.FirstNodes(2), Timing, Digest);
+    private readonly HeartbeatLiveness _liveness = new(Self, NodeSet.FirstNodes(2), Timing, Digest, _ => "peer");
     private readonly Effects _effects = new();
     private int _beatAt = 200;
     private bool _isDiskStalled;

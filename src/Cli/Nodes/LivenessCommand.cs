@@ -1,0 +1,28 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf node liveness</c>: how this node judges the others, and why (paper 4.2.1).</summary>
+internal static class LivenessCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var watch = new Option<bool>("--watch") { Description = "Go on, and print each change" };
+        var command = ClientCommand.CreateEndless(
+            "liveness", "Print how this node judges the others, and why", [], async (parsed, cluster, stop) =>
+            {
+                var peers = parsed.GetValue(watch)
+                    ? cluster.Liveness.WatchAsync(stop)
+                    : (await cluster.Liveness.GetAsync(stop)).ToAsyncEnumerable();
+                await foreach (var peer in peers)
+                {
+                    terminal.Output.WriteLine($"{peer.Node}: {peer.Verdict}");
+                    terminal.Output.Flush();
+                }
+
+                return ExitCode.Success;
+            });
+        command.Add(watch);
+        return command;
+    }
+}

@@ -1,0 +1,90 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Judges each peer by the times at which its heartbeats came (paper 4.2.1): suspect after half a token of silence,
+/// dead after a token, and lossy if many heartbeats are missing.
+/// </summary>
+internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
+{
+    private readonly PeerState[] _peers = new PeerState[others.IndexLimit];
+
+    /// <summary>The peers that count as heard.</summary>
+    public NodeSet Hears { get; set; }
+
+    /// <summary>The peers that were silent and are heard again, but not yet for long enough to count.</summary>
+    public NodeSet Returning { get; set; }
+
+    /// <summary>The peers that are heard, and were late at the last look.</summary>
+    public NodeSet Suspects { get; private set; }
+
+    /// <summary>The peers of which many heartbeats are lost or late.</summary>
+    public NodeSet Lossy { get; private set; }
+
+    public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
+
+    /// <summary>
+    /// How long a peer may be silent: a token, or a heartbeat and a bit if its machine says that its process has ended.
+    /// </summary>
+    public TimeSpan LimitOf(NodeId peer) =>
+        this[peer].IsClosed ? timing.Heartbeat + timing.Heartbeat / 4 : timing.Token;
+
+    /// <summary>This node has stood still for so long, and what its peers said meanwhile waits to be read.</summary>
+    public void Excuse(TimeSpan late)
+    {
+        Invariant.That(late > TimeSpan.Zero);
+        foreach (var peer in others) this[peer].LastHeard += late;
+    }
+
+    /// <summary>Counts one beat of this node.</summary>
+    public void JudgeLinks(Instant now)
+    {
+        foreach (var peer in others)
+            if (this[peer].IsBad(now, timing.Token) is { } isBad)
+                Lossy = isBad ? Lossy + peer : Lossy - peer;
+        Invariant.That(others.Contains(Lossy));
+    }
+
+    /// <summary>The peers that count as heard, and have been silent for too long.</summary>
+    public NodeSet FindSilent(Instant now)
+    {
+        Invariant.That(others.Contains(Hears) && !Hears.Overlaps(Returning));
+        foreach (var peer in Returning)
+            if (now - this[peer].LastHeard > timing.Token)
+                Returning -= peer;
+        var (silent, late) = (NodeSet.Empty, NodeSet.Empty);
+        foreach (var peer in Hears)
+        {
+            var silence = now - this[peer].LastHeard;
+            if (silence > LimitOf(peer)) silent += peer;
+            else if (2 * silence.Ticks > timing.Token.Ticks) late += peer;
+        }
+
+        Suspects = late;
+        return silent;
+    }
+
+    /// <summary>When the first peer will have been silent for a token, but no later than that time.</summary>
+    public Instant NextDeadline(Instant latest)
+    {
+        Invariant.That(others.Contains(Hears));
+        foreach (var peer in Hears)
+            if (this[peer].LastHeard + timing.Token is var due && due < latest)
+                latest = due;
+        return latest;
+    }
+
+    public PeerCondition ConditionOf(NodeId peer) => this[peer] switch
+    {
+        { HasDeparted: true } => PeerCondition.Left,
+        { IsHeard: false } => PeerCondition.Unknown,
+        _ when Hears.Contains(peer) => Suspects.Contains(peer) ? PeerCondition.Suspect : PeerCondition.Alive,
+        _ => Returning.Contains(peer) ? PeerCondition.Returning : PeerCondition.Dead,
+    };
+
+    /// <summary>How much of the time between a missed heartbeat and the limit has passed, in percent.</summary>
+    public int SuspicionOf(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
+        100 * (silence - timing.Heartbeat).Ticks / (LimitOf(peer) - timing.Heartbeat).Ticks, 0, 100);
+}

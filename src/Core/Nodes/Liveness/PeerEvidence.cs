@@ -1,0 +1,79 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>How a node judges a peer (paper 4.2.1: "finer-grained data" than alive or dead).</summary>
+public enum PeerCondition
+{
+    /// <summary>The peer has not been heard since this node started.</summary>
+    Unknown,
+    Alive,
+
+    /// <summary>The peer has been silent for half a token. It still counts as heard.</summary>
+    Suspect,
+
+    /// <summary>The peer has been silent for a token, or its machine says that its process has ended.</summary>
+    Dead,
+
+    /// <summary>The peer is heard again after a silence, but not yet for long enough to count.</summary>
+    Returning,
+
+    /// <summary>The peer has said goodbye.</summary>
+    Left,
+}
+
+/// <summary>The judgement of a peer, with the observations on which it rests.</summary>
+/// <param name="Node">The name of the peer.</param>
+/// <param name="Silence">Since its last heartbeat, without the time for which this node itself stood still.</param>
+/// <param name="Suspicion">From 0 while no heartbeat is overdue, to 100 when the peer counts as dead.</param>
+/// <param name="Missed">How many of its last twenty heartbeats were lost or overtaken.</param>
+/// <param name="IsPortClosed">Its machine has answered that no process listens.</param>
+/// <param name="IsLossy">This node counts the link from the peer as bad.</param>
+/// <param name="IsLossyThere">The peer counts the link from this node as bad.</param>
+/// <param name="IsOneWay">The peer is heard, and says that it does not hear this node.</param>
+/// <param name="HasSlowDisk">The peer says that its own disk is slow.</param>
+[Wire]
+public sealed partial record PeerEvidence(
+    [Max(255)] string Node,
+    PeerCondition Condition,
+    TimeSpan Silence,
+    [Max(100)] int Suspicion,
+    [Max(BeatHistory.KeptBeats)] int Missed,
+    bool IsPortClosed,
+    bool IsLossy,
+    bool IsLossyThere,
+    bool IsOneWay,
+    bool HasSlowDisk)
+{
+    /// <summary>The peer is alive, and neither end has a complaint.</summary>
+    public bool IsWell => Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk);
+
+    /// <summary>The condition and its reasons for people, as in "dead: no heartbeat within 1000 ms".</summary>
+    public string Verdict
+    {
+        get
+        {
+            var reasons = new List<string>();
+            if (Condition is PeerCondition.Suspect or PeerCondition.Dead)
+                reasons.Add($"no heartbeat within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
+            if (IsPortClosed) reasons.Add("its machine says that the process has ended");
+            if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");
+            if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
+            if (IsOneWay) reasons.Add("it does not hear this node");
+            if (HasSlowDisk) reasons.Add("its disk is slow");
+            var word = Condition.ToString().ToLowerInvariant();
+            return reasons.Count == 0 ? word : $"{word}: {string.Join("; ", reasons)}";
+        }
+    }
+}
+
+/// <summary>The condition of a peer has changed, or a complaint about its link or disk has begun or ended.</summary>
+public sealed record PeerJudged(NodeId Peer, PeerEvidence Evidence) : Event;
+
+/// <summary>How does this node judge its peers now?</summary>
+[Wire(1, 2), Since(2)]
+public sealed partial record GetLiveness : ClientRequest;
+
+/// <summary>The judgements of peers, in the order of their numbers.</summary>
+[Wire(1, 3), Since(2)]
+public sealed partial record LivenessTold([Max(NodeSet.Capacity)] IReadOnlyList<PeerEvidence> Peers) : ClientAnswer;
