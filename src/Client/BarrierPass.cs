@@ -1,9 +1,12 @@
+using Ocf.Groups;
+
 namespace Ocf.Client;
 
 /// <summary>All parties have reached a barrier.</summary>
-/// <param name="IsFirst">True for exactly one of them, for what only one program is to do.</param>
-/// <param name="Parties">All of them, with what each has said.</param>
-public sealed record BarrierPass(bool IsFirst, IReadOnlyList<GroupMember> Parties);
+/// <param name="Generation">How many times the barrier has released its parties, this time included.</param>
+/// <param name="IsSerial">True for exactly one of the parties, for what only one program is to do.</param>
+/// <param name="Parties">All of them, with what each has said, in the order in which they entered.</param>
+public sealed record BarrierPass(ulong Generation, bool IsSerial, IReadOnlyList<BarrierParty> Parties);
 
-/// <summary>A program that had reached a barrier has died before the others did.</summary>
+/// <summary>A party was lost or came too late. No party passes, and the barrier has to be joined anew.</summary>
 public sealed class BarrierBrokenException(string message) : InvalidOperationException(message);

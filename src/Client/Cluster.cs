@@ -36,7 +36,7 @@ public sealed class Cluster(string? socket = null)
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 
     /// <summary>Events that programs publish and read under a name. There is no need to make a topic first.</summary>
-    public Topic Topic(string name) => new(State, name);
+    public Topic Topic(string name) => new(this, name);
 
     /// <summary>
     /// Takes part in an election, and waits until this program leads. One program in the cluster leads at a time. If
@@ -66,55 +66,24 @@ public sealed class Cluster(string? socket = null)
     public Task<Group> ListenAsync(string group, CancellationToken cancellation = default) =>
         Group.OpenAsync(this, group, null, cancellation);
 
-    /// <summary>
-    /// Waits until so many programs have reached the same point (paper 4.3.5). Nobody goes on before the last one has
-    /// come, also if the first ones are quick.
-    /// </summary>
-    /// <param name="barrier">Its name. Each name is for one time: put a number into it to meet again.</param>
-    /// <param name="parties">How many programs there are to be, this one included.</param>
-    /// <param name="text">What the others are told.</param>
-    /// <param name="cancellation">Ends the wait. The others wait for another program in the place of this one.</param>
-    /// <exception cref="BarrierBrokenException">A program has died that had reached the barrier.</exception>
-    /// <exception cref="NodeUnavailableException">The node has ended.</exception>
-    public async Task<BarrierPass> PassAsync(
-        string barrier, int parties, string text = "", CancellationToken cancellation = default)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(parties, 1);
-        await using var group = await JoinAsync($"barriers/{barrier}", text, cancellation).ConfigureAwait(false);
-        await foreach (var happened in group.ReadAsync(cancellation).ConfigureAwait(false))
-        {
-            // All see the same changes in the same order, so all see the last one come, or none does.
-            if (happened is not GroupMembers members) continue;
-            if (members.Gone.FirstOrDefault(gone => gone.Because != GoneBecause.Left) is { Member.Node: var node })
-                throw new BarrierBrokenException($"a program on {node} has died at the barrier '{barrier}'");
-            if (members.Members.Count >= parties)
-                return new BarrierPass(members.Members[0] == group.Own, members.Members);
-        }
+    /// <summary>Becomes a party of a barrier (paper 4.3.5), which the first party makes.</summary>
+    /// <param name="barrier">Its name, at most 128 bytes.</param>
+    /// <param name="options">Which parties the barrier waits for, and for how long.</param>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    /// <exception cref="RequestRefusedException">The options are wrong, or not those of the barrier.</exception>
+    public Task<ClusterBarrier> JoinBarrierAsync(
+        string barrier, BarrierOptions options, CancellationToken cancellation = default) =>
+        ClusterBarrier.JoinAsync(this, barrier, options, cancellation);
 
-        throw new NodeUnavailableException("the node has ended");
-    }
-
-    /// <summary>
-    /// Votes, and waits until all have voted (paper 4.3.4). All voters get the same result. A program that wants to end
-    /// a vote early cancels it, and is not counted.
-    /// </summary>
-    /// <param name="question">Its name. Each name is for one vote.</param>
-    /// <param name="isFor">The vote of this program.</param>
-    /// <param name="voters">How many programs vote, this one included.</param>
-    /// <param name="needed">How many must be for it; null for all.</param>
-    /// <param name="cancellation">Takes the vote back, if the others have not all voted.</param>
-    /// <exception cref="BarrierBrokenException">A program has died that had voted: there is no result.</exception>
-    /// <exception cref="NodeUnavailableException">The node has ended.</exception>
-    public async Task<VoteResult> VoteAsync(
-        string question, bool isFor, int voters, int? needed = null, CancellationToken cancellation = default)
-    {
-        const string yes = "yes";
-        const string no = "no";
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(needed ?? 0, voters);
-        var all = await PassAsync($"votes/{question}", voters, isFor ? yes : no, cancellation).ConfigureAwait(false);
-        var votes = all.Parties.ToLookup(voter => voter.Text == yes);
-        return new VoteResult(votes[true].Count() >= (needed ?? voters), [.. votes[true]], [.. votes[false]]);
-    }
+    /// <summary>Joins a voting group (paper 4.3.4), whose programs decide on proposals together.</summary>
+    /// <param name="group">Its name, at most 128 bytes.</param>
+    /// <param name="text">What the others are told about this program, at most 256 bytes.</param>
+    /// <param name="weight">What its vote counts. With zero the program only proposes, and hears the results.</param>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    /// <exception cref="RequestRefusedException">A value is out of bounds, or the group is full.</exception>
+    public Task<VotingGroup> JoinVotingAsync(
+        string group, string text = "", int weight = 1, CancellationToken cancellation = default) =>
+        VotingGroup.JoinAsync(this, new JoinVoting(group, text, weight), cancellation);
 
     /// <summary>The groups that there are, by name, with the number of their members.</summary>
     public async Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(CancellationToken cancellation = default)

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Client;
 
@@ -87,9 +88,6 @@ public sealed class ClusterState
         }
     }
 
-    internal Task PublishAsync(string topic, string text, CancellationToken cancellation) =>
-        ChangeAsync([], [new StateWrite(topic, text, IsEvent: true)], cancellation);
-
     private async Task<IReadOnlyList<Entry>> ReadAsync(string key, bool isPrefix, CancellationToken cancellation)
     {
         while (true)
@@ -107,8 +105,13 @@ public sealed class ClusterState
         }
     }
 
-    private async Task<StateResult> ChangeAsync(
-        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation)
+    private Task<StateResult> ChangeAsync(
+        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation) =>
+        ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
+
+    /// <summary>Asks until the change is done. The request is made of its key and of the time that is left.</summary>
+    internal async Task<StateResult> ChangeAsync(
+        Func<string, TimeSpan, ClientRequest> request, CancellationToken cancellation)
     {
         // With this name the cluster recognises a repetition, and does nothing twice.
         var once = Guid.NewGuid().ToString("N");
@@ -123,9 +126,9 @@ public sealed class ClusterState
                 using var connection = await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
                 if (connection is not null)
                 {
-                    var change = new ChangeState(conditions, writes, once, rest);
-                    await connection.AskAsync(change, cancellation).ConfigureAwait(false);
+                    await connection.AskAsync(request(once, rest), cancellation).ConfigureAwait(false);
                     var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
+                    if (told?.Answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
                     result = (told?.Answer as StateChanged)?.Result;
                     isAsked |= result is null or { Outcome: StateOutcome.Unknown };
                 }
@@ -142,7 +145,7 @@ public sealed class ClusterState
                 case StateOutcome.Invalid:
                     throw new RequestRefusedException(
                         "a change needs a key of 1 to 255 bytes, and has at most 40,000 bytes in all; " +
-                        "a topic has at most 230 bytes and no '#'");
+                        "the keys of events/, votes/ and barriers/ can only be read");
             }
 
             if (rest <= TimeSpan.Zero)

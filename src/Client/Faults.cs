@@ -7,7 +7,11 @@ public sealed class NodeUnavailableException(string message) : IOException(messa
 public sealed class OutcomeUnknownException(string message) : TimeoutException(message);
 
 /// <summary>The cluster does not do what it was asked, or its release cannot. Nothing was done.</summary>
-public sealed class RequestRefusedException(string message) : InvalidOperationException(message);
+public sealed class RequestRefusedException(string message) : InvalidOperationException(message)
+{
+    /// <summary>Why a barrier or voting group has refused it; null for other requests.</summary>
+    public Groups.RefusalReason? Reason { get; init; }
+}
 
 /// <summary>
 /// The lock was not granted, because programs would wait for each other for ever. The program has to release what it

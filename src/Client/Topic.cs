@@ -1,54 +1,127 @@
 using System.Runtime.CompilerServices;
+using Ocf.Events;
 using Ocf.Groups;
 
 namespace Ocf.Client;
 
-/// <summary>Something that a program has published.</summary>
-/// <param name="Number">Each event of a topic has the next number.</param>
-/// <param name="Text">What was published.</param>
-/// <param name="Missed">
-/// So many events came between the last one that the program got and this one, and are not kept any more.
-/// </param>
-public sealed record TopicEvent(ulong Number, string Text, ulong Missed);
-
 /// <summary>
 /// A topic (paper 4.8.3): programs publish events, which the cluster keeps, and others read them in the same order
-/// everywhere, also later. An event that was published is on the disks of most nodes.
+/// everywhere, also later. The errors of all changes are those of <see cref="ClusterState.SetAsync"/>.
 /// </summary>
 public sealed class Topic
 {
-    private readonly ClusterState _state;
-    private readonly string _key;
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
-    internal Topic(ClusterState state, string name) => (_state, _key) = (state, $"events/{name}");
+    private readonly Cluster _cluster;
+    private readonly string _name;
 
-    /// <summary>Adds an event, once, also if this node ends meanwhile. The errors are those of the state.</summary>
-    public Task PublishAsync(string text, CancellationToken cancellation = default) =>
-        _state.PublishAsync(_key, text, cancellation);
+    internal Topic(Cluster cluster, string name)
+    {
+        TextLimit.Check(name, Topics.MaxName, "the name of a topic");
+        (_cluster, _name) = (cluster, name);
+    }
+
+    /// <summary>Adds an event, once, also if this node ends meanwhile.</summary>
+    /// <returns>Its number, when the event is on the disks of most nodes.</returns>
+    public Task<ulong> PublishAsync(string text, CancellationToken cancellation = default) =>
+        PublishAsync(new NewEvent(text), cancellation);
+
+    /// <summary>The same with a subject, a priority or a retention.</summary>
+    public async Task<ulong> PublishAsync(NewEvent news, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(news.Text, StateLimits.Value, "the text of an event");
+        TextLimit.Check(news.Subject, Topics.MaxName, "a subject");
+        TextLimit.Check(news.Publisher, Topics.MaxName, "the name of a publisher");
+        var result = await _cluster.State.ChangeAsync(
+            (once, rest) => new PublishEvent(
+                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest),
+            cancellation).ConfigureAwait(false);
+        return result.Revision;
+    }
+
+    /// <summary>Drops an event before its retention is over.</summary>
+    public Task ClearAsync(ulong number, CancellationToken cancellation = default) =>
+        UseAsync(TopicAct.Clear, "", number, cancellation);
+
+    /// <summary>Removes a cursor (<see cref="Subscription.Cursor"/>).</summary>
+    public Task ForgetAsync(string cursor, CancellationToken cancellation = default) =>
+        UseAsync(TopicAct.Forget, cursor, null, cancellation);
+
+    /// <summary>Drops all events and cursors. Programs that read go on, and so do the numbers.</summary>
+    public Task RemoveAsync(CancellationToken cancellation = default) =>
+        UseAsync(TopicAct.Remove, "", null, cancellation);
 
     /// <summary>The events of this topic, one after the other, until the caller stops.</summary>
-    /// <param name="after">
-    /// The number of the last event that the program knows, to go on there. Zero for all that are kept, null for those
-    /// that are published from now on.
-    /// </param>
+    /// <param name="after">See <see cref="Subscription.After"/>.</param>
     /// <param name="cancellation">Ends the wait for the next event.</param>
+    public IAsyncEnumerable<TopicEvent> ReadAsync(ulong? after = null, CancellationToken cancellation = default) =>
+        ReadAsync(new Subscription { After = after }, cancellation);
+
+    /// <summary>The same with filters or a cursor. While the node is down or has no quorum, the call waits.</summary>
     public async IAsyncEnumerable<TopicEvent> ReadAsync(
-        ulong? after = null, [EnumeratorCancellation] CancellationToken cancellation = default)
+        Subscription wanted, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var last = after;
-        await foreach (var update in _state.WatchAsync(StateTopic.PrefixOf(_key), cancellation).ConfigureAwait(false))
+        foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
+        if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
+            throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
+        var last = await InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation).ConfigureAwait(false);
+        var missed = 0UL;
+        while (true)
         {
-            var events = update.Entries
-                .Select(entry => (Number: StateTopic.NumberOf(entry.Key), entry.Value))
-                .OrderBy(each => each.Number).ToArray();
-            last ??= events.LastOrDefault().Number;
-            foreach (var (number, text) in events)
+            using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            while (await NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
             {
-                if (number <= last) continue;
-                var missed = last > 0 ? number - last.Value - 1 : 0;
-                last = number;
-                yield return new TopicEvent(number, text, missed);
+                if (told.IsLeaving && wanted.EndsWithNode) yield break;
+                if (told.IsLeaving) break;
+                (last, missed) = (told.Last, missed + told.Lost);
+                foreach (var (number, text, subject, priority, publisher, node, at) in told.Events)
+                {
+                    DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);
+                    yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time);
+                    missed = 0;
+                    if (wanted.Cursor == "") continue;
+                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation).ConfigureAwait(false);
+                }
+            }
+
+            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Null if the node has ended.</summary>
+    private async Task<EventsTold?> NextAsync(
+        Connection connection, Subscription wanted, ulong after, CancellationToken cancellation)
+    {
+        var read = new ReadEvents(_name, after, wanted.Subjects, wanted.Priority);
+        await connection.AskAsync(read, cancellation).ConfigureAwait(false);
+        var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
+        return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
+    }
+
+    private async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            try
+            {
+                return await UseAsync(act, cursor, number, cancellation).ConfigureAwait(false);
+            }
+            catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException)
+            {
+                // A reader outlives its node, and what it asks for does no harm if it is done twice.
             }
         }
+    }
+
+    private async Task<ulong> UseAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    {
+        TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
+        // The cluster remembers few keys of requests, and only a second removal could do harm.
+        var (outcome, last) = await _cluster.State.ChangeAsync(
+            (once, rest) => new UseTopic(_name, act, cursor, number, act == TopicAct.Remove ? once : "", rest),
+            cancellation).ConfigureAwait(false);
+        return outcome == StateOutcome.Done
+            ? last
+            : throw new RequestRefusedException($"'{_name}' has no event {number}; its last one is {last}");
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Groups;
 
 namespace Ocf.Cli;
 
@@ -8,26 +9,39 @@ internal static class BarrierCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var name = new Argument<string>("BARRIER") { Description = "Its name; each name is for one time" };
-        var parties = new Argument<int>("PARTIES") { Description = "How many commands there are to be" };
-        return ClientCommand.Create(
-            "barrier", "Wait until so many commands with the same barrier run; one of them prints 'first'",
-            [name, parties], async (parsed, cluster, stop) =>
+        var name = new Argument<string>("BARRIER") { Description = "Its name" };
+        var parties = new Argument<string>("PARTIES")
+        {
+            Description = "How many commands there are to be, or their nodes, as in alice,bob",
+        };
+        var text = new Option<string>("--text") { Description = "What all parties are to print", HelpName = "TEXT" };
+        var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the other parties");
+        var onTimeout = WordOption.Create<BarrierTimeout>(
+            "--on-timeout", "Give up alone, end the wait of all, or fence the nodes that are missing");
+        var onLoss = WordOption.Create<PartyLoss>(
+            "--on-loss", "If a party dies: end the wait of all, go on without it, or wait for another one");
+        return ClientCommand.CreateVerdict(
+            "barrier", "Wait until all parties have reached a barrier; one of them prints 'first'", [name, parties],
+            [text, timeout, onTimeout, onLoss], async (parsed, cluster, stop) =>
             {
-                try
+                var isNumber = int.TryParse(parsed.GetRequiredValue(parties), out var count);
+                var patience = TimeSpan.FromSeconds(parsed.GetValue(timeout));
+                var options = new BarrierOptions
                 {
-                    var pass = await cluster.PassAsync(
-                        parsed.GetRequiredValue(name), parsed.GetRequiredValue(parties), "", stop);
-                    terminal.Output.WriteLine(pass.IsFirst ? "first" : "passed");
-                }
-                catch (BarrierBrokenException broken)
-                {
-                    throw new CommandFailure(ExitCode.Unsatisfied, broken.Message);
-                }
-                catch (ArgumentOutOfRangeException)
-                {
-                    throw new CommandFailure(ExitCode.Usage, "PARTIES is a number from 1 on");
-                }
+                    Parties = isNumber ? count : null,
+                    Nodes = isNumber ? [] : parsed.GetRequiredValue(parties).Split(','),
+                    OnLoss = parsed.GetWord<PartyLoss>(onLoss),
+                    Timeout = patience,
+                    OnTimeout = parsed.GetWord<BarrierTimeout>(onTimeout),
+                };
+                using var joining = ClientCommand.Limited(patience, stop);
+                await using var barrier =
+                    await cluster.JoinBarrierAsync(parsed.GetRequiredValue(name), options, joining.Token);
+                var pass = await barrier.EnterAsync(parsed.GetValue(text) ?? "", stop);
+                terminal.Output.WriteLine(pass.IsSerial ? "first" : "passed");
+                foreach (var party in pass.Parties.Where(party => party.Text != ""))
+                    terminal.Output.WriteLine($"{party.Node}: {party.Text}");
+                return ExitCode.Success;
             });
     }
 }

@@ -16,8 +16,7 @@ internal static class ClientCommand
         foreach (var argument in arguments) command.Add(argument);
         command.SetAction(async (parsed, stop) =>
         {
-            using var patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            patience.CancelAfter(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+            using var patience = Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
             return await RunAsync(
                 async () =>
                 {
@@ -42,6 +41,37 @@ internal static class ClientCommand
         return command;
     }
 
+    /// <summary>The same for a command by whose success a script goes on: to be stopped is no success.</summary>
+    public static Command CreateVerdict(
+        string name, string description, Argument[] arguments, Option[] options,
+        Func<ParseResult, Cluster, CancellationToken, Task<int>> run) =>
+        CreateEndless(name, description, arguments, async (parsed, cluster, stop) =>
+        {
+            try
+            {
+                await cluster.GetMembershipAsync(stop); // Fails at once where no node runs.
+                return await run(parsed, cluster, stop);
+            }
+            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            {
+                return ExitCode.Interrupted;
+            }
+        }).With(options);
+
+    public static Command With(this Command command, params Option[] options)
+    {
+        foreach (var option in options) command.Add(option);
+        return command;
+    }
+
+    /// <summary>Cancelled after a time, or when the command is stopped.</summary>
+    public static CancellationTokenSource Limited(TimeSpan time, CancellationToken stop)
+    {
+        var limited = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limited.CancelAfter(time);
+        return limited;
+    }
+
     /// <summary>Says in the words of the command line why the cluster did not do it.</summary>
     public static async Task<int> RunAsync(Func<Task<int>> run, CancellationToken stop)
     {
@@ -62,13 +92,17 @@ internal static class ClientCommand
         {
             throw new CommandFailure(ExitCode.NotConnected, fault.Message);
         }
-        catch (RequestRefusedException fault)
+        catch (Exception fault) when (fault is RequestRefusedException or BarrierBrokenException)
         {
             throw new CommandFailure(ExitCode.Unsatisfied, fault.Message);
         }
         catch (OutcomeUnknownException fault)
         {
             throw new CommandFailure(ExitCode.Indeterminate, fault.Message);
+        }
+        catch (TimeoutException fault)
+        {
+            throw new CommandFailure(ExitCode.Timeout, fault.Message);
         }
     }
 }

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Ocf.Client;
+using Ocf.Events;
 
 namespace Ocf.Cli;
 
@@ -8,32 +10,74 @@ internal static class EventCommand
     public static Command Create(Terminal terminal)
     {
         var topic = new Argument<string>("TOPIC") { Description = "Its name" };
-        var text = new Argument<string>("TEXT") { Description = "What has happened" };
-        var after = new Option<ulong?>("--after")
+        var number = new Argument<ulong>("NUMBER") { Description = "That of the event" };
+        var cursor = new Argument<string>("CURSOR") { Description = "Its name" };
+        return new Command("event", "Publish and read the events of topics")
         {
-            Description = "Begin after the event of that number; 0 for all that are kept (default: new ones only)",
-            HelpName = "NUMBER",
+            Publish(topic),
+            Read(topic, terminal),
+            ClientCommand.Create("clear", "Drop one event", [topic, number], (parsed, cluster, stop) =>
+                cluster.Topic(parsed.GetRequiredValue(topic)).ClearAsync(parsed.GetRequiredValue(number), stop)),
+            ClientCommand.Create("forget", "Remove a cursor", [topic, cursor], (parsed, cluster, stop) =>
+                cluster.Topic(parsed.GetRequiredValue(topic)).ForgetAsync(parsed.GetRequiredValue(cursor), stop)),
+            ClientCommand.Create("remove", "Drop all events and cursors of a topic", [topic], (parsed, cluster, stop) =>
+                cluster.Topic(parsed.GetRequiredValue(topic)).RemoveAsync(stop)),
         };
-        var read = ClientCommand.CreateEndless(
+    }
+
+    private static Command Publish(Argument<string> topic)
+    {
+        var text = new Argument<string>("TEXT") { Description = "What has happened" };
+        var subject = Option<string>("--subject", "TEXT", "What readers can filter by, as in disk/full");
+        var priority = Option<int?>("--priority", "0..3", "0 is the highest, and is kept longest (default: 3)");
+        var retention = Option<int?>("--retention", "SECONDS", "Drop the event after this time");
+        return ClientCommand.Create("publish", "Add an event to a topic", [topic, text], (parsed, cluster, stop) =>
+        {
+            var news = new NewEvent(parsed.GetRequiredValue(text))
+            {
+                Subject = parsed.GetValue(subject) ?? "",
+                Priority = parsed.GetValue(priority) ?? Topics.LowestPriority,
+                Retention = parsed.GetValue(retention) is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
+                Publisher = Environment.UserName,
+            };
+            return cluster.Topic(parsed.GetRequiredValue(topic)).PublishAsync(news, stop);
+        }).With(subject, priority, retention);
+    }
+
+    private static Command Read(Argument<string> topic, Terminal terminal)
+    {
+        var after = Option<ulong?>(
+            "--after", "NUMBER", "Begin after that event; 0 for all that are kept (default: new ones only)");
+        var cursor = Option<string>("--cursor", "NAME", "Go on where the last reader with this name has stopped");
+        var subjects = Option<string[]>("--subject", "FILTER", "Only such subjects, as in 'disk/*'; can be repeated");
+        var priority = Option<int?>("--priority", "0..3", "Only this priority and higher ones; 0 is the highest");
+        var isLong = new Option<bool>("--long") { Description = "Also print time, publisher, priority and subject" };
+        var command = ClientCommand.CreateEndless(
             "read", "Print the events of a topic, until the command is stopped", [topic],
             async (parsed, cluster, stop) =>
             {
-                var events = cluster.Topic(parsed.GetRequiredValue(topic)).ReadAsync(parsed.GetValue(after), stop);
-                await foreach (var (number, what, missed) in events)
+                var wanted = new Subscription
                 {
-                    if (missed > 0) terminal.Output.WriteLine($"({Words.Count((long)missed, "event")} not kept)");
-                    terminal.Output.WriteLine($"{number}: {what}");
-                    terminal.Output.Flush();
-                }
-
+                    After = parsed.GetValue(after),
+                    Cursor = parsed.GetValue(cursor) ?? "",
+                    Subjects = parsed.GetValue(subjects) ?? [],
+                    Priority = parsed.GetValue(priority),
+                };
+                await foreach (var told in cluster.Topic(parsed.GetRequiredValue(topic)).ReadAsync(wanted, stop))
+                    Print(told, parsed.GetValue(isLong), terminal);
                 return ExitCode.Success;
             });
-        read.Add(after);
-        return new Command("event", "Publish and read the events of topics")
-        {
-            ClientCommand.Create("publish", "Add an event to a topic", [topic, text], (parsed, cluster, stop) =>
-                cluster.Topic(parsed.GetRequiredValue(topic)).PublishAsync(parsed.GetRequiredValue(text), stop)),
-            read,
-        };
+        return command.With(after, cursor, subjects, priority, isLong);
+    }
+
+    private static Option<T> Option<T>(string name, string value, string description) =>
+        new(name) { HelpName = value, Description = description };
+
+    private static void Print(TopicEvent told, bool isLong, Terminal terminal)
+    {
+        if (told.Missed > 0) terminal.Output.WriteLine($"({Words.Count((long)told.Missed, "event")} not kept)");
+        var header = $" {told.At:u} {told.Publisher}@{told.Node} p{told.Priority} {told.Subject}".TrimEnd();
+        terminal.Output.WriteLine($"{told.Number}{(isLong ? header : "")}: {told.Text}");
+        terminal.Output.Flush();
     }
 }

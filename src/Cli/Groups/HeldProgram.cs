@@ -32,12 +32,15 @@ internal static class HeldProgram
             : exitCode;
     }
 
-    private static async Task<int> RunAsync(IReadOnlyList<string> command, ulong token, CancellationToken stop)
+    /// <param name="variables">What else the command finds in its environment.</param>
+    public static async Task<int> RunAsync(
+        IReadOnlyList<string> command, ulong token, CancellationToken stop, params (string, string)[] variables)
     {
         var start = new ProcessStartInfo(command[0], command.Skip(1))
         {
             Environment = { ["OCF_TOKEN"] = token.ToString(CultureInfo.InvariantCulture) },
         };
+        foreach (var (name, value) in variables) start.Environment[name] = value;
         using var process = Start(start);
         try
         {

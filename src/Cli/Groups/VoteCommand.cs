@@ -1,44 +1,114 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Groups;
 
 namespace Ocf.Cli;
 
 /// <summary><c>ocf vote</c>: scripts on several nodes decide something together (paper 4.3.4).</summary>
 internal static class VoteCommand
 {
+    /// <summary>The exit code with which a command asks for another phase: EX_TEMPFAIL of <c>sysexits.h</c>.</summary>
+    private const int Continue = 75;
+
+    private static Argument<string> GroupName => new("GROUP") { Description = "The name of the voting group" };
+
     public static Command Create(Terminal terminal)
     {
-        var question = new Argument<string>("QUESTION") { Description = "Its name; each name is for one vote" };
-        var vote = new Argument<string>("VOTE") { Description = "yes or no" }.AcceptOnlyFromAmong("yes", "no");
-        var voters = new Argument<int>("VOTERS") { Description = "How many commands vote" };
-        var needed = new Option<int?>("--needed")
+        var group = GroupName;
+        return new Command("vote", "Have the programs of a group decide on proposals")
         {
-            Description = "How many must vote yes (default: all)",
-            HelpName = "NUMBER",
+            Join(terminal),
+            Propose(terminal),
+            ClientCommand.Create("show", "Print the state value and the voters of a group", [group],
+                async (parsed, cluster, stop) =>
+                {
+                    await using var place = await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), "", 0, stop);
+                    terminal.Output.WriteLine($"state: {place.Joined.State}");
+                    foreach (var (id, node, text, weight) in place.Joined.Voters)
+                        terminal.Output.WriteLine($"voter {id} on {node}, weight {weight}: {text}");
+                }),
         };
+    }
+
+    private static Command Join(Terminal terminal)
+    {
+        var group = GroupName;
+        var program = HeldProgram.Argument(
+            $"What to run in each phase, after '--': 0 approves, {Continue} wants another phase, all else rejects");
+        var weight = Number("--weight", "What the vote counts (default: 1)");
         var command = ClientCommand.CreateEndless(
-            "vote", "Vote on a question, and end with 0 if it is carried and with 1 if not", [question, vote, voters],
+            "join", "Vote by a command, which gets OCF_PROPOSAL, OCF_STATE, OCF_PHASE and OCF_TOKEN", [group, program],
             async (parsed, cluster, stop) =>
             {
-                try
+                var words = parsed.GetRequiredValue(program);
+                await using var place = await cluster.JoinVotingAsync(
+                    parsed.GetRequiredValue(group), Path.GetFileName(words[0]), parsed.GetValue(weight) ?? 1, stop);
+                await foreach (var happened in place.ReadAsync(stop))
                 {
-                    var result = await cluster.VoteAsync(
-                        parsed.GetRequiredValue(question), parsed.GetRequiredValue(vote) == "yes",
-                        parsed.GetRequiredValue(voters), parsed.GetValue(needed), stop);
-                    var end = result.IsCarried ? "carried" : "not carried";
-                    terminal.Output.WriteLine($"{end}: {result.For.Count} yes, {result.Against.Count} no");
-                    return result.IsCarried ? ExitCode.Success : ExitCode.ClaimFailed;
+                    if (happened is VoteDecided decided) Print(decided, terminal);
+                    if (happened is VoteAsked asked)
+                        await place.VoteAsync(asked, await AskAsync(words, asked, stop), stop);
                 }
-                catch (BarrierBrokenException broken)
-                {
-                    throw new CommandFailure(ExitCode.Unsatisfied, broken.Message);
-                }
-                catch (ArgumentOutOfRangeException)
-                {
-                    throw new CommandFailure(ExitCode.Usage, "VOTERS is a number from 1 on, and --needed at most that");
-                }
+
+                return ExitCode.Success;
             });
-        command.Add(needed);
-        return command;
+        return command.With(weight);
+    }
+
+    private static Command Propose(Terminal terminal)
+    {
+        var (group, text) = (GroupName, new Argument<string>("TEXT") { Description = "What is to be decided" });
+        var state = new Option<string>("--state") { Description = "The state value if approved", HelpName = "TEXT" };
+        var limit = SecondsOption.Create("--timeout", "Seconds to wait for the voters, and for each phase");
+        var voters = Number("--voters", "Wait until voters of this weight have joined (default: 1)");
+        var needed = Number("--needed", "The weight that must approve (default: all)");
+        var majority = new Option<bool>("--majority") { Description = "More than half of the weight is enough" };
+        var lenient = new Option<bool>("--approve-by-default") { Description = "Lost and tardy voters approve" };
+        return ClientCommand.CreateVerdict(
+            "propose", "Ask the voters, and end with 0 if they approve and with 1 if they reject", [group, text],
+            [state, limit, voters, needed, majority, lenient], async (parsed, cluster, stop) =>
+            {
+                var patience = TimeSpan.FromSeconds(parsed.GetValue(limit));
+                var proposal = new Proposal(
+                    parsed.GetRequiredValue(text), patience, parsed.GetValue(state), parsed.GetValue(lenient),
+                    parsed.GetValue(majority), parsed.GetValue(needed) ?? 0, parsed.GetValue(voters) ?? 1);
+                using var waiting = ClientCommand.Limited(patience, stop);
+                await using var place =
+                    await cluster.JoinVotingAsync(parsed.GetRequiredValue(group), "", 0, waiting.Token);
+                // If too few have come, the refusal of the proposal says how many.
+                await UntilVotersAsync(place, Math.Max(proposal.Quorum, proposal.Needed), waiting.Token)
+                    .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                var decided = await place.ProposeAsync(proposal, stop);
+                Print(decided, terminal);
+                return decided.IsApproved ? ExitCode.Success : ExitCode.ClaimFailed;
+            });
+    }
+
+    private static Option<int?> Number(string name, string description) =>
+        new(name) { Description = description, HelpName = "NUMBER" };
+
+    private static async Task UntilVotersAsync(VotingGroup place, int weight, CancellationToken stop) =>
+        await place.ReadAsync(stop).Prepend(place.Joined).OfType<VotersTold>()
+            .FirstAsync(told => told.Voters.Sum(voter => voter.Weight) >= weight, stop);
+
+    private static async Task<Vote> AskAsync(string[] command, VoteAsked asked, CancellationToken stop)
+    {
+        using var limited = ClientCommand.Limited(asked.Proposal.Limit ?? default, stop);
+        var exitCode = await HeldProgram.RunAsync(
+            command, asked.Number, limited.Token, ("OCF_PROPOSAL", asked.Proposal.Text),
+            ("OCF_STATE", asked.Proposal.State ?? ""), ("OCF_PHASE", $"{asked.Phase}"));
+        return exitCode == 0 ? Vote.Approve : exitCode == Continue ? Vote.Continue : Vote.Reject;
+    }
+
+    private static void Print(VoteDecided decided, Terminal terminal)
+    {
+        terminal.Output.WriteLine($"{(decided.IsApproved ? "approved" : "rejected")}: {decided.Proposal.Text}");
+        foreach (var (voter, vote, source, message) in decided.Votes)
+        {
+            var how = (source == VoteSource.Cast ? $"{vote}" : $"{vote} ({source})").ToLowerInvariant();
+            terminal.Output.WriteLine($"  {voter.Node}: {how} {message}".TrimEnd());
+        }
+
+        terminal.Output.Flush();
     }
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Ocf.Configuration;
+using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -28,10 +29,13 @@ public static class Composition
         LivenessWatch.Kind,
         GroupMessaging.Kind,
         GroupQuorum.Kind,
-        ReplicatedState.Kind,
+        ReplicatedState.With(GroupVoting.Procedure, GroupBarriers.Procedure, EventService.Procedure),
+        GroupVoting.Kind,
+        GroupBarriers.Kind,
         ConfigurationChanges.Kind,
         TransactionMonitor.Kind,
         NodeAttributes.Kind,
+        EventService.Kind,
         Fencer.Kind,
         DeviceWatch.Kind,
         SelfFencing.Kind,

@@ -20,8 +20,7 @@ internal static class StandardExcuses
             verb => verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
-                || promise == LocksTestbed.Exclusion || promise == StateTestbed.StateAgreement
-                || promise == TransactionsTestbed.Atomic),
+                || RestsOnState(promise)),
         new(
             "An agent says that a resource is stopped which runs, or demoted which is not: it may be started or "
             + "promoted elsewhere. Other lies of agents cost availability only.",
@@ -40,10 +39,14 @@ internal static class StandardExcuses
             "The disk of one of two nodes is replaced: what that node agreed on alone, while the other was off, was on "
             + "no other disk.",
             verb => verb is DiskFault { How: DiskFaultKind.Replaced },
-            promise => promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion
-                || promise == TransactionsTestbed.Atomic)
+            RestsOnState)
         {
             Where = cluster => cluster.Quorum.TwoNode,
         },
     ];
+
+    private static bool RestsOnState(Promise promise) =>
+        promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion
+        || promise == TransactionsTestbed.Atomic || promise == EventsTestbed.Order
+        || promise == VotingTestbed.Agreement || promise == BarriersTestbed.Agreement;
 }

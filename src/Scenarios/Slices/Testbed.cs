@@ -25,6 +25,7 @@ public sealed class Testbed
         Facts = [.. slices.SelectMany(slice => slice.Facts)];
         Metrics = [.. slices.SelectMany(slice => slice.Metrics)];
         Promises = [.. slices.SelectMany(slice => slice.Promises).OrderBy(promise => promise.Kind)
+            .ThenBy(promise => promise.Id.Count(char.IsAsciiDigit) > 1)
             .ThenBy(promise => promise.Id, StringComparer.Ordinal)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];

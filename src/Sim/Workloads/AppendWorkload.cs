@@ -19,7 +19,7 @@ internal sealed class AppendWorkload(World world, Workload workload) : ProgramWo
     private int _ends;
 
     /// <summary>Somebody looks after the stores for as long as the run lasts.</summary>
-    protected override bool HasMore => true;
+    protected internal override bool HasMore => true;
 
     public static string NameOf(SimNode store) =>
         string.Create(CultureInfo.InvariantCulture, $"store-{store.Id.Index}");

@@ -22,7 +22,7 @@ internal abstract class ProgramWorkload(World world, Workload workload) : IWorld
     protected int Keys => workload.Keys;
 
     /// <summary>Whether its clients go on to begin programs.</summary>
-    protected virtual bool HasMore => world.Simulation.Now < _end;
+    protected internal virtual bool HasMore => world.Simulation.Now < _end;
 
     public void Begin()
     {

@@ -15,7 +15,7 @@ internal sealed class TransactionWorkload : ProgramWorkload
         : base(world, workload) =>
         _stores = [.. Enumerable.Range(0, Keys).Select(number => new SimStore(world, $"s{number}"))];
 
-    protected override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
+    protected internal override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
 
     /// <summary>A transaction has ended, and its client begins another one.</summary>
     public void End(Dice dice)

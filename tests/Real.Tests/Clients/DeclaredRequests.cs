@@ -23,7 +23,7 @@ internal static class DeclaredRequests
     private static object? EmptyOf(Type type)
     {
         if (type == typeof(string)) return "";
-        if (type == typeof(AttributeName)) return MakeEmpty(type);
+        if (type == typeof(AttributeName) || type.IsClass) return MakeEmpty(type);
         return type.IsInterface
             ? Array.CreateInstance(type.GetGenericArguments()[0], 0)
             : Activator.CreateInstance(type);

@@ -102,49 +102,6 @@ public sealed class GroupTests : IDisposable
         });
     }
 
-    /// <summary>BA1, BA2 and BA7: all go on together, one is the first, and each knows what the others say.</summary>
-    [Fact]
-    public async Task Nobody_passes_a_barrier_before_the_last_has_come()
-    {
-        var waiting = Enumerable.Range(0, 4).Select(i => Cluster.PassAsync("start", 5, $"{i}")).ToArray();
-        await Task.Delay(200);
-        Assert.All(waiting, each => Assert.False(each.IsCompleted));
-        var last = await Cluster.PassAsync("start", 5, "4");
-        var all = await Task.WhenAll(waiting);
-        Assert.Single([.. all, last], pass => pass.IsFirst);
-        Assert.All(all, pass => Assert.Equal(last.Parties, pass.Parties));
-        Assert.Equal(["0", "1", "2", "3", "4"], last.Parties.Select(party => party.Text).Order());
-    }
-
-    /// <summary>BA5: a program that waits no longer makes room for another one.</summary>
-    [Fact]
-    public async Task A_program_that_gives_up_is_not_counted_at_a_barrier()
-    {
-        using var patience = new CancellationTokenSource(200);
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(
-            () => Cluster.PassAsync("start", 2, cancellation: patience.Token));
-        var first = Cluster.PassAsync("start", 2);
-        await Task.Delay(200);
-        Assert.False(first.IsCompleted);
-        Assert.Equal(2, (await Cluster.PassAsync("start", 2)).Parties.Count);
-        await first;
-    }
-
-    /// <summary>VO2, VO6 and VO9: one result for all, by unanimity or by a number.</summary>
-    [Theory]
-    [InlineData(null, false)]
-    [InlineData(2, true)]
-    [InlineData(3, false)]
-    public async Task A_vote_has_one_result_for_all_voters(int? needed, bool isCarried)
-    {
-        var results = await Task.WhenAll(
-            Cluster.VoteAsync("switch", true, 3, needed),
-            Cluster.VoteAsync("switch", false, 3, needed),
-            Cluster.VoteAsync("switch", true, 3, needed));
-        Assert.All(results, result => Assert.Equal(
-            (isCarried, 2, 1), (result.IsCarried, result.For.Count, result.Against.Count)));
-    }
-
     [Fact]
     public async Task A_member_learns_that_its_node_has_ended()
     {

@@ -1,5 +1,5 @@
 using Ocf.Client;
-using Ocf.Groups;
+using Ocf.Events;
 using Ocf.Hosting;
 
 namespace Ocf.Tests;
@@ -97,8 +97,8 @@ public sealed class KilledProcessTests : IDisposable
         Assert.InRange(published.Length, 300, 900);
     }
 
-    private static ChangeState Publishing(string text) =>
-        new([], [new StateWrite(Key, text, IsEvent: true)], text, TimeSpan.FromSeconds(30));
+    private static PublishEvent Publishing(string text) =>
+        new("requests", text, "", "", 0, null, text, TimeSpan.FromSeconds(30));
 
     private async Task<string[]> PublishedAsync() =>
         [.. (await new Cluster(Socket).State.ListAsync($"{Key}#")).Select(entry => entry.Value)];

@@ -29,6 +29,12 @@ internal static class MuseumSwarm
     public static Scenario Messaging { get; } =
         Read("messaging", "members-of-groups-survive-random-faults.yaml");
 
+    public static Scenario Votes { get; } = Read("voting", "votes-survive-random-faults.yaml");
+
+    public static Scenario Barriers { get; } = Read("barriers", "barriers-survive-random-faults.yaml");
+
+    public static Scenario Events { get; } = Read("events", "events-survive-random-faults.yaml");
+
     /// <summary>Programs take locks.</summary>
     public static Scenario Locks { get; } = Read("locks", "locks-survive-random-faults.yaml");
 

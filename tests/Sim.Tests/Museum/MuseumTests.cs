@@ -14,7 +14,7 @@ public sealed class MuseumTests
     internal static IReadOnlyList<PlantedBug> Bugs { get; } =
     [
         .. LinkBugs.All, .. LivenessBugs.All, .. MembershipBugs.All, .. QuorumBugs.All, .. StateBugs.All,
-        .. MessagingBugs.All, .. LockBugs.All, .. TransactionBugs.All, .. StoreBugs.All,
+        .. MessagingBugs.All, .. LockBugs.All, .. TransactionBugs.All, .. StoreBugs.All, .. ProcedureBugs.All,
         .. FencingBugs.All, .. ExecutorBugs.All, .. OrderBugs.All, .. ManagerBugs.All, .. HostBugs.All,
     ];
 

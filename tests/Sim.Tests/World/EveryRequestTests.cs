@@ -37,7 +37,7 @@ public sealed class EveryRequestTests : EveryRequestRules
         return Task.FromResult(
             stack.Of<MembershipWatch>().Watchers + stack.Of<ReplicatedState>().Programs
             + stack.Of<GroupMessaging>().Programs + stack.Of<LockManager>().Locks
-            + stack.Of<TransactionMonitor>().Count);
+            + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs);
     }
 
     protected override Task PauseAsync()

@@ -207,7 +207,9 @@ internal sealed class LogLeader
             return;
         }
 
-        if (follower.Next <= _log.Snapshot.At.Position)
+        // A member that only lags gets the entries: after a snapshot its programs would not know what they have missed.
+        var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.Kept > 0;
+        if (follower.Next <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))
         {
             follower.IsBusy = true;
             effects.Send(node, new SnapshotOffered(_view.Id, _log.Snapshot.Head));

@@ -11,7 +11,11 @@ internal sealed class ReplicatedLog
     /// <summary>A log below this length is not worth a snapshot.</summary>
     private const int MinSnapshot = 16 << 10;
 
+    /// <summary>So many bytes of the entries before the snapshot stay in memory.</summary>
+    private const int MaxFolded = 1 << 20;
+
     private readonly List<LogEntry> _entries = [];
+    private readonly List<LogEntry> _folded = [];
     private ulong _generation;
     private int _bytes;
 
@@ -23,11 +27,15 @@ internal sealed class ReplicatedLog
     /// <summary>The entries have grown beyond what a snapshot would save.</summary>
     public bool IsOutgrown => _bytes > Math.Max(MinSnapshot, 2 * Snapshot.Head.Bytes);
 
+    /// <summary>The entries after that position can still be given to another member.</summary>
+    public ulong Oldest => _folded.Count == 0 ? Snapshot.At.Position : _folded[0].At.Position;
+
     public LogEntry this[ulong position]
     {
         get
         {
-            Invariant.That(position > Snapshot.At.Position && position <= Last.Position);
+            Invariant.That(position >= Oldest && position <= Last.Position);
+            if (position <= Snapshot.At.Position) return _folded[(int)(position - Oldest)];
             return _entries[(int)(position - Snapshot.At.Position - 1)];
         }
     }
@@ -116,9 +124,19 @@ internal sealed class ReplicatedLog
         effects.Delete(RecordRange.Before(
             SnapshotPieceRecord.Wire.Tag, _generation << SnapshotPieceRecord.IndexBits));
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, 0, isPart ? snapshot.At.Position : ulong.MaxValue));
+        if (isPart) KeepFolded((int)(snapshot.At.Position - Snapshot.At.Position));
+        else _folded.Clear();
         _entries.RemoveRange(0, isPart ? (int)(snapshot.At.Position - Snapshot.At.Position) : _entries.Count);
         _bytes = _entries.Sum(entry => entry.Command.CountBytes());
         Snapshot = snapshot;
+    }
+
+    private void KeepFolded(int count)
+    {
+        _folded.AddRange(_entries.Take(count));
+        var first = _folded.Count;
+        for (var bytes = 0; first > 0 && bytes < MaxFolded;) bytes += _folded[--first].Command.CountBytes();
+        _folded.RemoveRange(0, first);
     }
 
     private void CutFrom(ulong position, Effects effects)

@@ -20,50 +20,56 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
     private readonly NodeId _self;
     private readonly ClusterConfiguration _configuration;
     private readonly ReplicatedLog _log = new();
-    private readonly StateMachine _machine = new();
+    private readonly StateMachine _machine;
     private readonly LogMember _member;
     private readonly RequestsUnderWay _requests;
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
     private readonly ComponentCommands _components;
+    private readonly ProgramSessions _sessions;
+    private readonly StateEditor _editor;
     private ViewId _followedIn;
     private NodeSet _fenced;
     // It has applied something of its own view, and so everything from before.
     private bool _isCurrent;
     private bool _mayHoldForLost;
 
-    public ReplicatedState(NodeId self, ClusterConfiguration configuration)
+    public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
         (_self, _configuration) = (self, configuration);
+        _machine = new StateMachine(procedures);
+        _editor = new StateEditor(_machine, configuration);
         _member = new LogMember(self, configuration, _log, _machine);
-        _requests = new RequestsUnderWay(self);
+        _requests = new RequestsUnderWay(self, _machine);
+        _sessions = new ProgramSessions(self, _requests);
         _holds = new StateHolds(self, _machine, _requests);
         _readers = new StateReaders(configuration, _machine);
         _components = new ComponentCommands(_machine, _requests);
     }
 
-    public static ComponentKind Kind { get; } = new("state", "replicated", 10)
+    /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
+    public static ComponentKind With(params StateProcedure[] procedures) => new("state", "replicated", 10)
     {
-        Create = node => new ReplicatedState(node.Self, node.Configuration),
+        Create = node => new ReplicatedState(node.Self, node.Configuration, procedures),
         Messages =
         [
             LogReport.Wire, LogLed.Wire, EntriesGiven.Wire, EntriesKept.Wire, SnapshotOffered.Wire, PieceWanted.Wire,
             PieceGiven.Wire, CommandGiven.Wire, NewestWanted.Wire, NewestIs.Wire, ChangeState.Wire, StateChanged.Wire,
-            ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire,
+            ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire,
         ],
         Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire],
         Hears =
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
-            typeof(ComponentCommand),
+            typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest),
         ],
-        Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommandDone)],
+        Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged)],
         Tells = [typeof(StateApplied)],
         Commands = [typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded)],
     };
 
     /// <summary>How many programs on this node watch or hold something.</summary>
-    public int Programs => _readers.Watches + _holds.Count;
+    public int Programs => _readers.Watches + _holds.Count + _sessions.Count;
 
     public IEnumerable<StatusValue> Status =>
     [
@@ -110,7 +116,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
             case ReportDue due:
                 _member.OnReportDue(due, effects);
                 break;
-            case ClientRequest or CallEnded or PatienceOver:
+            case ClientRequest or CallEnded or PatienceOver or ProgramCommand or SessionRequest or SessionDue:
                 OnProgram(input.Event, effects);
                 break;
             default:
@@ -139,23 +145,26 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
             case Started started:
                 _requests.Life = started.Incarnation;
                 _member.Restore(started.Records, effects);
-                TellAllClusterEntries(effects);
+                StateNews.TellAll(_machine, _isCurrent, effects);
                 break;
             case ViewInstalled installed:
                 _member.OnViewInstalled(installed.View, effects);
                 break;
             case QuorumDecided decided:
                 _member.OnQuorumDecided(decided, effects);
+                if (_member.View is null) _sessions.Lose("this node has lost quorum", effects);
                 _mayHoldForLost = true;
                 break;
             case NodesKnownOff off:
                 _member.OnKnownOff(off.Nodes, effects);
                 _fenced = off.Fenced;
+                _sessions.OnKnownOff(off.Nodes, effects);
                 _mayHoldForLost = true;
                 break;
             case LeaveBegun:
                 _member.IsLeaving = true;
                 _holds.Leave(effects);
+                _sessions.Lose("this node leaves the cluster", effects);
                 break;
             case ComponentCommand asked:
                 _components.Take(asked, effects);
@@ -170,6 +179,15 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         {
             case ChangeState change:
                 _requests.Change(change, effects);
+                break;
+            case ProgramCommand command:
+                _requests.Change(command, effects);
+                break;
+            case SessionRequest request:
+                _sessions.Take(request, _member is { View: not null, IsLeaving: false }, effects);
+                break;
+            case SessionDue due:
+                _sessions.OnDue(due, effects);
                 break;
             case HoldEntry hold:
                 _holds.Begin(hold, effects);
@@ -187,6 +205,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
                 _requests.End(ended.Call);
                 _holds.End(ended.Call, effects);
                 _readers.End(ended.Call);
+                _sessions.End(ended, effects);
                 break;
         }
     }
@@ -205,7 +224,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         if (!_isCurrent && _member.View is { } current && _machine.At.Term == current.Id.Packed)
         {
             _isCurrent = true;
-            TellAllClusterEntries(effects);
+            StateNews.TellAll(_machine, _isCurrent, effects);
         }
 
         foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);
@@ -216,9 +235,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
 
     private void Apply(LogEntry entry, Effects effects)
     {
-        var result = _machine.Apply(entry);
+        var result = _machine.Apply(entry, _editor);
         Invariant.That(_machine.At == entry.At);
-        TellClusterEntries(effects);
+        StateNews.TellChanges(_machine, effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Life)
         {
             _requests.OnApplied(caller.Number, result, effects);
@@ -226,6 +245,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         }
 
         _holds.OnApplied(entry, result, effects);
+        _sessions.Tell(_editor.Notices, effects);
         _readers.OnApplied(effects);
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
     }
@@ -240,26 +260,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         }
 
         _holds.OnReplaced(effects);
+        _sessions.Lose("this node has fallen too far behind the others", effects);
         _readers.OnReplaced(effects);
-        TellAllClusterEntries(effects);
+        StateNews.TellAll(_machine, _isCurrent, effects);
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
-    }
-
-    /// <summary>Tells what the last command has changed.</summary>
-    private void TellClusterEntries(Effects effects)
-    {
-        List<ClusterEntry>? changed = null;
-        foreach (var change in _machine.Changes)
-            if (ClusterEntry.IsMeant(change.Key))
-                (changed ??= []).Add(new ClusterEntry(change.Key, change.After?.Value, change.After?.Changed ?? 0));
-        if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
-    }
-
-    private void TellAllClusterEntries(Effects effects)
-    {
-        var all = _machine.Select(ClusterEntry.Prefix, isPrefix: true);
-        ClusterEntry[] entries = [.. all.Select(entry => new ClusterEntry(entry.Key, entry.Value, entry.Changed))];
-        effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, _isCurrent));
     }
 
     /// <summary>
@@ -285,8 +289,3 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         leading.Take(new StateCommand([], actions), effects);
     }
 }
-
-/// <summary>The state of this node is that after the entry at that point of the log. Told to checkers.</summary>
-/// <param name="Digest">The same on every node that has come to the same state.</param>
-/// <param name="IsFetched">The node has the state from another one, and did not apply what led to it.</param>
-public sealed record StateApplied(LogPoint At, ulong Digest, bool IsFetched) : Event;

@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 /// What this node has to tell the leader of the log: commands, and reads that need the newest state. A new leader is
 /// told all of it again. The log knows by their numbers which commands it has already.
 /// </summary>
-internal sealed class RequestsUnderWay(NodeId self)
+internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
 {
     /// <summary>The most commands that may be under way. Those that end a hold are taken beyond it.</summary>
     private const int MaxCommands = 1000;
@@ -41,21 +41,26 @@ internal sealed class RequestsUnderWay(NodeId self)
         StateAction[] actions =
         [
             .. change.Writes.Select(write => write.Value is { } value
-                ? new StateAction(write.IsEvent ? StateActionKind.Publish : StateActionKind.Set, write.Key, value)
+                ? new StateAction(StateActionKind.Set, write.Key, value)
                 : new StateAction(StateActionKind.Remove, write.Key)),
         ];
         var command = new StateCommand(change.Conditions, actions, change.Once);
+        Change(new ProgramCommand(command, change.Call, change.Patience), effects);
+    }
+
+    public void Change(ProgramCommand asked, Effects effects)
+    {
+        var (command, call, patience) = asked;
         var outcome = Objection(command);
-        if (change.Patience < TimeSpan.Zero || change.Patience > ChangeState.MaxPatience)
-            outcome = StateOutcome.Invalid;
+        if (patience < TimeSpan.Zero || patience > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
         {
-            effects.Answer(change.Call, new StateChanged(new StateResult(refused, 0)));
+            if (call is not null) effects.Answer(call.Value, new StateChanged(new StateResult(refused, 0)));
             return;
         }
 
-        var number = Give(command, change.Call, effects);
-        effects.After(change.Patience, new PatienceOver(number));
+        var number = Give(command, call, effects);
+        if (call is not null) effects.After(patience, new PatienceOver(number));
     }
 
     /// <summary>
@@ -136,7 +141,7 @@ internal sealed class RequestsUnderWay(NodeId self)
     {
         if (command.Actions.Count == 0 || command.CountBytes() > StateLimits.Command) return StateOutcome.Invalid;
         foreach (var action in command.Actions)
-            if (action.Key == "" || action.Kind == StateActionKind.Publish && !StateTopic.IsValid(action.Key))
+            if (action.Key == "" || action.IsCall != machine.OwnerOf(action.Key) is not null)
                 return StateOutcome.Invalid;
         return _commands.Count >= MaxCommands ? StateOutcome.Busy : null;
     }

@@ -30,7 +30,7 @@ public sealed partial record StateCommand(
             bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(condition.Key);
         foreach (var action in Actions)
             bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(action.Key)
-                + Encoding.UTF8.GetByteCount(action.Value);
+                + Encoding.UTF8.GetByteCount(action.Value) + action.Data.Bytes.Length;
         return bytes;
     }
 }
@@ -61,7 +61,7 @@ public enum StateActionKind
     /// <summary>That life of a node is over for certain: whatever its programs hold goes.</summary>
     NodeOver,
 
-    /// <summary>Adds the next event to a topic, which is the key (<see cref="StateTopic"/>).</summary>
+    /// <summary>A <see cref="Call"/> that adds the next event to a topic, which is the key.</summary>
     Publish,
 
     /// <summary>
@@ -69,12 +69,16 @@ public enum StateActionKind
     /// value already.
     /// </summary>
     Renew,
+
+    /// <summary>Runs the <see cref="StateProcedure"/> that owns the key. A call is alone in its command.</summary>
+    Call,
 }
 
 /// <summary>One action of a command.</summary>
 /// <param name="Number">Of a release: the request that ends. It is one of the caller's own.</param>
 /// <param name="Node">Of a node that left, or is over.</param>
 /// <param name="Life">The last life of that node that it is true of.</param>
+/// <param name="Data">Of a call: its arguments.</param>
 [Wire]
 public readonly partial record struct StateAction(
     StateActionKind Kind,
@@ -83,11 +87,13 @@ public readonly partial record struct StateAction(
     bool IsExclusive = false,
     ulong Number = 0,
     NodeId Node = default,
-    ulong Life = 0)
+    ulong Life = 0,
+    [Max(StateLimits.Data)] Payload Data = default)
 {
     /// <summary>The state may be larger after it.</summary>
-    internal bool Adds =>
-        Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Publish or StateActionKind.Renew;
+    internal bool Adds => Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Renew;
+
+    internal bool IsCall => Kind is StateActionKind.Call or StateActionKind.Publish;
 }
 
 /// <summary>What became of a command.</summary>
@@ -118,6 +124,6 @@ public enum StateOutcome
 }
 
 /// <summary>What became of a command, and when.</summary>
-/// <param name="Revision">The revision that it made, or that refused it.</param>
+/// <param name="Revision">The revision that it made, or that refused it. Of a topic: the number of an event.</param>
 [Wire]
 public readonly partial record struct StateResult(StateOutcome Outcome, ulong Revision);

@@ -11,6 +11,7 @@ internal static class StateDigest
         hash = Add(Add(hash, entry.Created), entry.Changed);
         hash = Add(hash, entry.Holder ?? default);
         foreach (var (caller, value) in entry.Waiting) hash = Add(Add(hash, caller), value);
+        foreach (var each in entry.Data.Bytes.Span) hash = Add(hash, each);
         return hash;
     }
 

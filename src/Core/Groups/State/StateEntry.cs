@@ -11,6 +11,7 @@ namespace Ocf.Groups;
 /// It outlives the contact with its node, and goes only when what held it can no longer run.
 /// </param>
 /// <param name="Waiting">Those that hold it next, in their order.</param>
+/// <param name="Data">What the <see cref="StateProcedure"/> that owns the entry keeps beside its text.</param>
 [Wire]
 public sealed partial record StateEntry(
     [Max(StateLimits.Key)] string Key,
@@ -19,7 +20,8 @@ public sealed partial record StateEntry(
     ulong Changed,
     ProgramCall? Holder,
     bool IsExclusive,
-    [Max(StateLimits.Waiting)] IReadOnlyList<StateWaiter> Waiting)
+    [Max(StateLimits.Waiting)] IReadOnlyList<StateWaiter> Waiting,
+    [Max(StateLimits.Data)] Payload Data = default)
 {
     /// <summary>About how many bytes it takes in a message.</summary>
     public int CountBytes()
@@ -27,7 +29,7 @@ public sealed partial record StateEntry(
         var bytes = StateLimits.Overhead + Encoding.UTF8.GetByteCount(Key) + Encoding.UTF8.GetByteCount(Value);
         foreach (var waiter in Waiting)
             bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(waiter.Value);
-        return bytes;
+        return bytes + Data.Bytes.Length;
     }
 }
 
@@ -47,6 +49,14 @@ public static class StateLimits
 
     /// <summary>The longest value, in bytes.</summary>
     public const int Value = 32 << 10;
+
+    /// <summary>The most bytes that a procedure is given in a call, or keeps in one entry beside its text.</summary>
+    public const int Data = 1024;
+
+    /// <summary>
+    /// So many bytes beyond <see cref="Total"/> are for sessions: a vote or barrier must end also in a full state.
+    /// </summary>
+    internal const int Reserve = 12 << 20;
 
     /// <summary>The most conditions, and the most writes, of one change.</summary>
     public const int Parts = 64;

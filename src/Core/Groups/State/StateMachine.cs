@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// What the members of a cluster keep in common (paper 4.3 and 4.7): entries by key. It is changed by the commands of
 /// the log alone, one after the other, so that every member that has applied the same log holds the same entries.
 /// </summary>
-internal sealed class StateMachine
+internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 {
     /// <summary>
     /// The results that are kept for programs that repeat a command: those of some minutes under a heavy load.
@@ -20,12 +20,14 @@ internal sealed class StateMachine
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
-    private int _bytes;
 
     /// <summary>The last entry of the log that it has applied.</summary>
     public LogPoint At { get; private set; }
 
     public int Count => _entries.Count;
+
+    /// <summary>About how many bytes all entries take.</summary>
+    public int Bytes { get; private set; }
 
     /// <summary>
     /// A number for all entries together, so that two members can be compared: an exclusive or of the hash of each.
@@ -34,6 +36,14 @@ internal sealed class StateMachine
 
     /// <summary>What the last command changed, in order.</summary>
     public IReadOnlyList<StateChange> Changes => _changes;
+
+    public StateProcedure? OwnerOf(string key)
+    {
+        for (var i = 0; i < procedures.Count; i++)
+            if (procedures[i].Owns(key))
+                return procedures[i];
+        return null;
+    }
 
     public StateEntry? Find(string key) => _entries.TryGetValue(Probe(key), out var entry) ? entry : null;
 
@@ -74,7 +84,7 @@ internal sealed class StateMachine
     public StateResult ResultOf(string once) =>
         _results.TryGetValue(once, out var known) ? known : new StateResult(StateOutcome.Unknown, 0);
 
-    public StateResult Apply(LogEntry entry)
+    public StateResult Apply(LogEntry entry, StateEditor editor)
     {
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term);
         At = entry.At;
@@ -82,13 +92,15 @@ internal sealed class StateMachine
         if (entry.Caller is { } caller) _callers[caller.Node.Index] = caller;
         var (command, once) = (entry.Command, entry.Command.Once);
         if (once != "" && _results.TryGetValue(once, out var known)) return known;
-        var outcome = Judge(command);
-        if (outcome == StateOutcome.Done)
+        var result = new StateResult(Judge(command), At.Position);
+        if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
+            result = editor.Call(call, entry.Caller ?? default);
+        else if (result.Outcome == StateOutcome.Done)
             foreach (var action in command.Actions)
                 CarryOut(action, entry.Caller ?? default);
-        var result = new StateResult(outcome, At.Position);
+        if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
         if (once != "") Keep(new KeptResult(once, result));
-        Invariant.That(_bytes >= 0 && _bytes <= StateLimits.Total);
+        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Total + StateLimits.Reserve);
         return result;
     }
 
@@ -112,7 +124,7 @@ internal sealed class StateMachine
             pieces.Add(new StatePiece([], results));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
-        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, _bytes, callers), pieces);
+        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, Bytes, callers), pieces);
     }
 
     /// <summary>Takes the place of whatever it held.</summary>
@@ -124,7 +136,7 @@ internal sealed class StateMachine
         _resultsInOrder.Clear();
         _changes.Clear();
         Array.Clear(_callers);
-        (_bytes, Digest, At) = (0, 0, snapshot.At);
+        (Bytes, Digest, At) = (0, 0, snapshot.At);
         foreach (var caller in snapshot.Head.Callers) _callers[caller.Node.Index] = caller;
         foreach (var piece in snapshot.Pieces)
         {
@@ -155,7 +167,7 @@ internal sealed class StateMachine
             if (canWait && isFull) return StateOutcome.Full;
         }
 
-        return added > 0 && _bytes + added > StateLimits.Total ? StateOutcome.Full : StateOutcome.Done;
+        return added > 0 && Bytes + added > StateLimits.Total ? StateOutcome.Full : StateOutcome.Done;
     }
 
     private void CarryOut(in StateAction action, ProgramCall caller)
@@ -170,9 +182,6 @@ internal sealed class StateMachine
                 break;
             case StateActionKind.Remove:
                 if (known is not null) PassOn(known, StateChangeReason.Removed);
-                break;
-            case StateActionKind.Publish:
-                Publish(action.Key, action.Value);
                 break;
             case StateActionKind.Renew when known?.Value != action.Value:
                 foreach (var below in Select(action.Key + StateLimits.Below, isPrefix: true).ToArray())
@@ -196,19 +205,6 @@ internal sealed class StateMachine
                 EndLife(action);
                 break;
         }
-    }
-
-    private void Publish(string topic, string value)
-    {
-        var prefix = StateTopic.PrefixOf(topic);
-        var events = _entries.GetViewBetween(Probe(prefix), Probe(prefix + char.MaxValue));
-        var last = events.Max is { } newest ? StateTopic.NumberOf(newest.Key) : 0;
-
-        // The newest event stays whatever happens: the next number follows from it.
-        Put(new StateEntry(StateTopic.KeyOf(topic, last + 1), value, At.Position, At.Position, null, false, []));
-        while (events.Min is { } oldest && StateTopic.NumberOf(oldest.Key) is var first && first <= last
-            && (last - first >= StateTopic.MaxEvents - 1 || _bytes > StateLimits.Total / 2))
-            PassOn(oldest, StateChangeReason.Removed);
     }
 
     private void EndLife(StateAction action)
@@ -238,7 +234,7 @@ internal sealed class StateMachine
     }
 
     /// <summary>Removes an entry, or gives it to the request that waits for it.</summary>
-    private void PassOn(StateEntry entry, StateChangeReason reason)
+    public void PassOn(StateEntry entry, StateChangeReason reason)
     {
         Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive);
         if (entry.Waiting is not [var next, ..])
@@ -253,13 +249,13 @@ internal sealed class StateMachine
             entry.Key, next.Value, At.Position, At.Position, next.Caller, true, [.. entry.Waiting.Skip(1)]), reason);
     }
 
-    private void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
+    public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
     {
         Invariant.That(entry.Changed <= At.Position);
         var known = Find(entry.Key);
         if (known is not null) Take(known);
         _entries.Add(entry);
-        _bytes += entry.CountBytes();
+        Bytes += entry.CountBytes();
         Digest ^= StateDigest.Of(entry);
         _changes.Add(new StateChange(entry.Key, known, entry, reason));
     }
@@ -268,7 +264,7 @@ internal sealed class StateMachine
     {
         var isThere = _entries.Remove(entry);
         Invariant.That(isThere);
-        _bytes -= entry.CountBytes();
+        Bytes -= entry.CountBytes();
         Digest ^= StateDigest.Of(entry);
     }
 

@@ -20,10 +20,9 @@ public sealed partial record ChangeState(
 }
 
 /// <param name="Value">Absent: the entry is removed.</param>
-/// <param name="IsEvent">The key is a topic, and the value its next event.</param>
 [Wire]
 public readonly partial record struct StateWrite(
-    [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value, bool IsEvent = false);
+    [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value);
 
 /// <summary>What became of a <see cref="ChangeState"/>.</summary>
 [Wire(10, 17), Since(2)]

@@ -8,9 +8,6 @@ namespace Ocf.Groups;
 /// </summary>
 public static class StateTopic
 {
-    /// <summary>The last events that a topic keeps. It keeps fewer while the state is more than half full.</summary>
-    public const int MaxEvents = 1000;
-
     /// <summary>Between the topic and the number. No topic may contain it.</summary>
     public const char Separator = '#';
 
@@ -26,8 +23,4 @@ public static class StateTopic
             key.AsSpan(key.LastIndexOf(Separator) + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             ? number
             : 0;
-
-    /// <summary>Whether the keys of the events of a topic are short enough, and belong to no other topic.</summary>
-    internal static bool IsValid(string topic) =>
-        !topic.Contains(Separator) && System.Text.Encoding.UTF8.GetByteCount(KeyOf(topic, 0)) <= StateLimits.Key;
 }

@@ -97,6 +97,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("a=2", cluster.Nodes[0].Read());
     }
 
+    /// <summary>VO8: an election is such an entry.</summary>
     [Fact]
     public void Programs_hold_an_exclusive_entry_one_after_the_other()
     {

@@ -20,9 +20,11 @@ internal static class StatePrograms
     public static ClientCall Watch(this MiniNode node, string prefix, ulong after = 0) =>
         Ask(node, call => new ReadState(prefix, true, false, true, after) { Call = call });
 
+    public static ClientCall NextCall() => new(Interlocked.Increment(ref _lastSession), 1);
+
     public static ClientCall Ask(MiniNode node, Func<ClientCall, ClientRequest> make)
     {
-        var call = new ClientCall(++_lastSession, 1);
+        var call = NextCall();
         node.Raise(make(call));
         return call;
     }

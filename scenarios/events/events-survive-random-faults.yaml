@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: events-survive-random-faults
+summary: The seed draws a cluster of 2 to 5 nodes and the faults of 40 seconds. Programs publish and read, and each event comes once and in one order.
+tags: [chaos, workload, drawn-cluster]
+seeds: 1..10
+limit: 20m
+
+cluster: {drawn: {nodes: 2..5}}
+
+network:
+  default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
+
+workload:
+  - {id: programs, kind: events, clients: 8, keys: 2, think: exp(300ms), from: 5s, until: 55s}
+
+steps:
+  - {at: 10s, id: swarm, for: 40s, chaos: {mean-gap: 4s, then: heal-core}}
+
+expect:
+  eventually:
+    - {id: over, that: "done(swarm) and active(g1) <= 1", after: swarm, within: 2m, hold: 10s}
+  sometimes:
+    - {id: much-was-agreed, that: "revision(n1) > 300"}

@@ -1,0 +1,25 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// How a program uses a barrier. All parties name the same <see cref="Parties"/>, <see cref="Nodes"/> and
+/// <see cref="OnLoss"/>. With neither a number nor nodes the barrier waits for all programs that have joined.
+/// </summary>
+public sealed record BarrierOptions
+{
+    /// <summary>How many programs pass together, from 1 to 256.</summary>
+    public int? Parties { get; init; }
+
+    /// <summary>The names of the nodes on each of which one program must enter.</summary>
+    public IReadOnlyList<string> Nodes { get; init; } = [];
+
+    /// <summary>What happens when a party dies or loses its node. By default the barrier breaks.</summary>
+    public PartyLoss OnLoss { get; init; }
+
+    /// <summary>How long this party waits each time, at most a day; null for any time.</summary>
+    public TimeSpan? Timeout { get; init; }
+
+    /// <summary>What happens then. By default this party withdraws. Only administrators may fence.</summary>
+    public BarrierTimeout OnTimeout { get; init; }
+}

@@ -1,0 +1,100 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A program's place at a barrier (paper 4.3.5), which it can pass again and again. A program that enters before its
+/// work and once more after it has a double barrier.
+/// </summary>
+public sealed class ClusterBarrier : IAsyncDisposable
+{
+    private readonly Cluster _cluster;
+    private readonly ProgramSession _session;
+    private readonly string _name;
+    private readonly BarrierOptions _options;
+
+    private ClusterBarrier(Cluster cluster, ProgramSession session, string name, BarrierOptions options) =>
+        (_cluster, _session, _name, _options) = (cluster, session, name, options);
+
+    /// <summary>Waits until all parties have entered.</summary>
+    /// <param name="text">What the other parties are told, at most 256 bytes.</param>
+    /// <param name="cancellation">Withdraws this party, unless the release is decided already.</param>
+    /// <exception cref="BarrierBrokenException">A party was lost or came too late.</exception>
+    /// <exception cref="OutcomeUnknownException">
+    /// The node has ended or lost quorum, and the place with it. The others may have passed.
+    /// </exception>
+    /// <exception cref="TimeoutException">This party has withdrawn after its timeout. It can enter again.</exception>
+    /// <exception cref="RequestRefusedException">The party has not entered. The message says why.</exception>
+    public async Task<BarrierPass> EnterAsync(string text = "", CancellationToken cancellation = default)
+    {
+        TextLimit.Check(text, SessionLimits.Text, "the text of a party");
+        var told = await WaitAsync(text, cancellation).ConfigureAwait(false);
+        var nodes = string.Join(", ", told.Nodes);
+        var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
+        return told.Outcome switch
+        {
+            BarrierOutcome.Released => new BarrierPass(told.Generation, told.Parties[0].Id == told.Party, told.Parties),
+            BarrierOutcome.Withdrawn => throw new TimeoutException(late),
+            BarrierOutcome.TimedOut => throw new BarrierBrokenException(late),
+            _ => throw new BarrierBrokenException($"the barrier '{_name}' has lost a party on {nodes}"),
+        };
+    }
+
+    /// <summary>Leaves in good order, which does not count as the loss of a party.</summary>
+    public ValueTask DisposeAsync() => _session.DisposeAsync();
+
+    internal static async Task<ClusterBarrier> JoinAsync(
+        Cluster cluster, string name, BarrierOptions options, CancellationToken cancellation)
+    {
+        TextLimit.Check(name, SessionLimits.Name, "the name of a barrier");
+        var parties = options.Parties is not null ? BarrierParties.Count
+            : options.Nodes.Count > 0 ? BarrierParties.Nodes
+            : BarrierParties.Joined;
+        var join = new JoinBarrier(name, parties, options.Parties ?? 0, options.Nodes, options.OnLoss);
+        var session = await ProgramSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false);
+        return new ClusterBarrier(cluster, session, name, options);
+    }
+
+    private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
+    {
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var orders = new List<Task>();
+        var refusal = default(string);
+        var arrival = new BarrierArrival(text, _options.Timeout, _options.OnTimeout);
+        try
+        {
+            return await _session
+                .AskAsync<BarrierTold>(new EnterBarrier(ProgramSession.Place, arrival), ending.Token, GoesOn)
+                .ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (refusal is not null)
+        {
+            throw new BarrierBrokenException(refusal);
+        }
+        finally
+        {
+            await ending.CancelAsync().ConfigureAwait(false);
+            // The barrier itself learns whether the nodes are off.
+            await Task.WhenAll(orders).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        bool GoesOn(BarrierTold told)
+        {
+            if (told.Outcome == BarrierOutcome.Fence) orders.AddRange(told.Nodes.Select(FenceAsync));
+            return told.Outcome == BarrierOutcome.Fence;
+        }
+
+        async Task FenceAsync(string node)
+        {
+            try
+            {
+                await _cluster.Fencing.FenceAsync(node, $"the barrier '{_name}'", ending.Token).ConfigureAwait(false);
+            }
+            catch (RequestRefusedException refused)
+            {
+                refusal = $"{node} is late at the barrier '{_name}', and cannot be fenced: {refused.Message}";
+                await ending.CancelAsync().ConfigureAwait(false);
+            }
+        }
+    }
+}

@@ -1,0 +1,14 @@
+using System.Text;
+
+namespace Ocf.Client;
+
+/// <summary>A node cannot read a request with a text that is too long, so it could not name that text.</summary>
+internal static class TextLimit
+{
+    /// <exception cref="RequestRefusedException">The text has more bytes than it may.</exception>
+    public static void Check(string? text, int most, string what)
+    {
+        if (Encoding.UTF8.GetByteCount(text ?? "") is var bytes && bytes > most)
+            throw new RequestRefusedException($"{what} has {bytes} bytes, and may have {most}");
+    }
+}

@@ -1,0 +1,58 @@
+namespace Ocf.Client;
+
+/// <summary>Something that a program or the cluster has published.</summary>
+/// <param name="Number">Each event of a topic has the next number.</param>
+/// <param name="Text">What was published.</param>
+/// <param name="Missed">
+/// So many events came between the last one that the program got and this one, and are not kept any more.
+/// </param>
+/// <param name="Subject">What filters look at.</param>
+/// <param name="Priority">From 0, the highest, to 3.</param>
+/// <param name="Publisher">The name that the program gave itself; empty for the cluster.</param>
+/// <param name="Node">The node on which the event was published.</param>
+/// <param name="At">When, to the second, by the clock of that node; null if that is not known.</param>
+public sealed record TopicEvent(
+    ulong Number, string Text, ulong Missed, string Subject, int Priority, string Publisher, string Node,
+    DateTimeOffset? At);
+
+/// <summary>An event that is to be published.</summary>
+/// <param name="Text">At most 32 KiB.</param>
+public sealed record NewEvent(string Text)
+{
+    /// <summary>What filters look at, such as <c>disk/full</c>; at most 128 bytes.</summary>
+    public string Subject { get; init; } = "";
+
+    /// <summary>From 0, the highest, to 3. A full topic drops its oldest event of the lowest priority.</summary>
+    public int Priority { get; init; } = Events.Topics.LowestPriority;
+
+    /// <summary>The event is dropped after this time; null to keep it while the topic has room.</summary>
+    public TimeSpan? Retention { get; init; }
+
+    /// <summary>At most 128 bytes; by default the name of this program.</summary>
+    public string Publisher { get; init; } = AppDomain.CurrentDomain.FriendlyName;
+}
+
+/// <summary>Which events of a topic a program reads.</summary>
+public sealed record Subscription
+{
+    /// <summary>
+    /// The number of the last event that the program knows. Zero for all that are kept, null for those that are
+    /// published from now on. With a cursor it counts only while the cursor is new.
+    /// </summary>
+    public ulong? After { get; init; }
+
+    /// <summary>
+    /// A name under which the cluster remembers how far the program has come, so that it can go on there on any node.
+    /// An event counts as done when the program asks for the next one. So after a crash one event can come again.
+    /// </summary>
+    public string Cursor { get; init; } = "";
+
+    /// <summary>Up to 16 subjects; none for all. A <c>*</c> at the beginning or end stands for any text.</summary>
+    public IReadOnlyList<string> Subjects { get; init; } = [];
+
+    /// <summary>Events of a lower priority, which is a greater number, are left out; null for none.</summary>
+    public int? Priority { get; init; }
+
+    /// <summary>The events end when this node leaves the cluster. Otherwise they go on when it is back.</summary>
+    public bool EndsWithNode { get; init; }
+}

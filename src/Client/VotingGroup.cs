@@ -1,0 +1,77 @@
+using System.Runtime.CompilerServices;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A program's place in a voting group (paper 4.3.4). All methods throw an <see cref="OutcomeUnknownException"/> once
+/// the node has ended or lost quorum. The program then joins anew, and learns the state value of the group.
+/// </summary>
+public sealed class VotingGroup : IAsyncDisposable
+{
+    private readonly ProgramSession _session;
+
+    private VotingGroup(ProgramSession session) => _session = session;
+
+    /// <summary>The voters and the state value when this program joined, and its own id.</summary>
+    public VotersTold Joined => (VotersTold)_session.First;
+
+    /// <summary>
+    /// Has the group decide, and waits for the result. A program that is a voter must go on reading meanwhile, because
+    /// it is asked too.
+    /// </summary>
+    /// <param name="proposal">Its texts have at most 256 bytes.</param>
+    /// <param name="cancellation">Ends the wait, not the vote.</param>
+    /// <exception cref="RequestRefusedException">
+    /// Nothing was proposed. The reason is <see cref="RefusalReason.Busy"/> if another proposal is under way.
+    /// </exception>
+    public Task<VoteDecided> ProposeAsync(Proposal proposal, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(proposal.Text, SessionLimits.Text, "the text of a proposal");
+        TextLimit.Check(proposal.State, SessionLimits.Text, "a state value");
+        return _session.AskAsync<VoteDecided>(new ProposeVote(ProgramSession.Place, proposal), cancellation);
+    }
+
+    /// <summary>Votes in a phase. False if the vote does not count, because it is late or a second one.</summary>
+    public Task<bool> VoteAsync(VoteAsked asked, Vote vote, CancellationToken cancellation = default) =>
+        VoteAsync(new Ballot(asked.Number, asked.Phase, vote), cancellation);
+
+    /// <summary>The same with a message for the others, another state value or another default vote.</summary>
+    public async Task<bool> VoteAsync(Ballot ballot, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(ballot.Message, SessionLimits.Text, "the message of a vote");
+        TextLimit.Check(ballot.State, SessionLimits.Text, "a state value");
+        try
+        {
+            var cast = new CastVote(ProgramSession.Place, ballot);
+            await _session.AskAsync<VoteTaken>(cast, cancellation).ConfigureAwait(false);
+            return true;
+        }
+        catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.NotAsked)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// What happens after <see cref="Joined"/>, in the same order for all programs: <see cref="VotersTold"/>,
+    /// <see cref="VoteAsked"/> and <see cref="VoteDecided"/>.
+    /// </summary>
+    /// <exception cref="RequestRefusedException">The group has expelled this program.</exception>
+    public async IAsyncEnumerable<ClientAnswer> ReadAsync(
+        [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        while (true) yield return (ClientAnswer)await _session.NextAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Leaves the group. In a vote that is under way the program counts with the default vote.</summary>
+    public ValueTask DisposeAsync() => _session.DisposeAsync();
+
+    internal static async Task<VotingGroup> JoinAsync(Cluster cluster, JoinVoting join, CancellationToken cancellation)
+    {
+        TextLimit.Check(join.Group, SessionLimits.Name, "the name of a group");
+        TextLimit.Check(join.Text, SessionLimits.Text, "the text of a voter");
+        return new VotingGroup(await ProgramSession.OpenAsync(cluster, join, cancellation).ConfigureAwait(false));
+    }
+}

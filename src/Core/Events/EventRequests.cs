@@ -1,0 +1,108 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>A program adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event.</summary>
+/// <param name="Subject">What filters look at, such as <c>disk/full</c>.</param>
+/// <param name="Publisher">The name that the program gives itself.</param>
+/// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest one.</param>
+/// <param name="Retention">The event is dropped after this time; absent to keep it while there is room.</param>
+/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Patience">The time within which it is answered, at most an hour.</param>
+[Wire(26, 16), Since(2)]
+public sealed partial record PublishEvent(
+    [Max(Topics.MaxName)] string Topic,
+    [Max(StateLimits.Value)] string Text,
+    [Max(Topics.MaxName)] string Subject,
+    [Max(Topics.MaxName)] string Publisher,
+    int Priority,
+    TimeSpan? Retention,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>A program opens or changes a topic. A <see cref="StateChanged"/> answers it.</summary>
+/// <param name="Cursor">The name under which the cluster remembers how far a reader has come; empty for none.</param>
+/// <param name="Number">That of an event; absent for the last one that was published.</param>
+/// <param name="Once">See <see cref="StateCommand"/>.</param>
+/// <param name="Patience">The time within which it is answered, at most an hour.</param>
+[Wire(26, 17), Since(2)]
+public sealed partial record UseTopic(
+    [Max(Topics.MaxName)] string Topic,
+    TopicAct Act,
+    [Max(Topics.MaxCursor)] string Cursor,
+    ulong? Number,
+    [Max(StateCommand.MaxOnce)] string Once,
+    TimeSpan Patience) : ClientRequest
+{
+    public override ClientAccess Needs =>
+        Topic == Topics.Fencing || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
+            ? ClientAccess.Administer
+            : Act == TopicAct.Open && Cursor == "" ? ClientAccess.Read : ClientAccess.Use;
+}
+
+public enum TopicAct
+{
+    /// <summary>Answers with the number after which to read: that of the cursor, which is made if it is new.</summary>
+    Open,
+
+    /// <summary>Moves the cursor forward to the event.</summary>
+    Acknowledge,
+
+    /// <summary>Removes the cursor.</summary>
+    Forget,
+
+    /// <summary>Drops the event before its retention is over.</summary>
+    Clear,
+
+    /// <summary>Drops all events and cursors. Readers go on, and so do the numbers.</summary>
+    Remove,
+}
+
+/// <summary>
+/// A program asks for the next events of a topic, and is answered once: as soon as there are some. So a program gets
+/// more only when it is ready, and the node queues nothing for a slow one.
+/// </summary>
+/// <param name="After">The number of the last event that the program knows.</param>
+/// <param name="Subjects">
+/// An event must match one of these, if there are any. A <c>*</c> at the beginning or end stands for any text.
+/// </param>
+/// <param name="Priority">Events of a lower priority, which is a greater number, are left out; absent for none.</param>
+[Wire(26, 18), Since(2)]
+public sealed partial record ReadEvents(
+    [Max(Topics.MaxName)] string Topic,
+    ulong After,
+    [Max(ReadEvents.MaxSubjects, Topics.MaxName)] IReadOnlyList<string> Subjects,
+    int? Priority = null) : ClientRequest
+{
+    public const int MaxSubjects = 16;
+
+    public override ClientAccess Needs => Topic == Topics.Fencing ? ClientAccess.Administer : ClientAccess.Read;
+}
+
+/// <summary>The next events of a topic, in the order of their numbers.</summary>
+/// <param name="Lost">So many events before these are not kept any more. Whether they matched is not known.</param>
+/// <param name="Last">The number after which the program goes on reading.</param>
+/// <param name="IsLeaving">There are no events, and this node leaves the cluster.</param>
+[Wire(26, 19), Since(2)]
+public sealed partial record EventsTold(
+    ulong Lost,
+    [Max(Topics.MaxEvents)] IReadOnlyList<EventTold> Events,
+    ulong Last,
+    bool IsLeaving = false) : ClientAnswer;
+
+/// <param name="Number">Each event of a topic has the next one.</param>
+/// <param name="Node">The node on which the event was published.</param>
+/// <param name="At">When, in seconds since 1970 by the clock of that node; zero if that is not known.</param>
+[Wire]
+public sealed partial record EventTold(
+    ulong Number,
+    [Max(StateLimits.Value)] string Text,
+    [Max(Topics.MaxName)] string Subject,
+    int Priority,
+    [Max(Topics.MaxName)] string Publisher,
+    [Max(255)] string Node,
+    long At);

@@ -1,0 +1,169 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Events;
+
+/// <summary>
+/// Events (paper 4.8.3): programs and components publish to topics, and programs on all nodes read the same events in
+/// the same order. Filters, priorities, retention and the marker for lost events follow the SAF Event Service.
+/// </summary>
+/// <remarks>
+/// The replicated state keeps the events (<see cref="TopicLog"/>). It knows no time, so the coordinator tells it when a
+/// retention is over.
+/// </remarks>
+public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IComponent
+{
+    /// <summary>The most topics whose old events are cleared in one second.</summary>
+    private const int MaxCleared = 64;
+
+    /// <summary>The longest wait for the end of a retention, in seconds. The alarm is then set anew.</summary>
+    private const int MaxWait = 3600;
+
+    // Null until the cluster has a topic, or a program asks for one.
+    private TopicReaders? _readers;
+
+    // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
+    private long _epoch;
+    private long _now;
+    private long _due = long.MaxValue;
+
+    // The view while this node coordinates it with quorum.
+    private View? _led;
+    private ViewId _announced;
+    private bool _isLeaving;
+
+    public static StateProcedure Procedure { get; } = new TopicProcedure();
+
+    public static ComponentKind Kind { get; } = new("events", "replicated", 26)
+    {
+        Create = node => new EventService(node.Self, node.Configuration),
+        Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
+        Hears =
+        [
+            typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(ConfigurationAgreed), typeof(LeaveBegun),
+            typeof(CallEnded),
+        ],
+        Raises = [typeof(ProgramCommand)],
+        Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
+    };
+
+    /// <summary>How many programs on this node wait for events.</summary>
+    public int Programs => _readers?.Count ?? 0;
+
+    private TopicReaders Readers => _readers ??= new TopicReaders(configuration);
+
+    public void Step(in Input input, Effects effects)
+    {
+        _now = _epoch + input.Now.Ticks / TimeSpan.TicksPerSecond;
+        switch (input.Event)
+        {
+            case Started started:
+                _epoch = started.Date - _now;
+                break;
+            case QuorumDecided decided:
+                _led = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+                break;
+            case MirroredEntriesChanged changed:
+                Readers.OnChanged(changed, effects);
+                break;
+            case ConfigurationAgreed agreed when _led is not null && Readers.IsOpen(Topics.Configuration):
+                Announce(Topics.Configuration, "change", $"{agreed.Number}", "", effects);
+                break;
+            case RetentionDue due when due.At == _due:
+                OnRetentionDue(effects);
+                break;
+            case LeaveBegun:
+                _isLeaving = true;
+                break;
+            case CallEnded ended:
+                _readers?.End(ended.Call);
+                break;
+            case ClientRequest request:
+                OnRequest(request, effects);
+                break;
+        }
+
+        if (_isLeaving) _readers?.Dismiss(effects);
+        if (_readers is not null && _led is not null) Coordinate(_led, effects);
+    }
+
+    private static string? Objection(ClientRequest request) => request switch
+    {
+        PublishEvent publish when ClusterEntry.IsMeant(publish.Topic) =>
+            $"only the cluster publishes to topics that begin with '{ClusterEntry.Prefix}'",
+        PublishEvent { Priority: < 0 or > Topics.LowestPriority }
+            or ReadEvents { Priority: < 0 or > Topics.LowestPriority } => "a priority is from 0, the highest, to 3",
+        PublishEvent { Retention: { } kept } when kept < TimeSpan.Zero || kept > Topics.MaxRetention =>
+            "a retention is from zero to ten years",
+        UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
+        ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
+            "a '*' stands only at the beginning or the end of a filter",
+        PublishEvent publish => Topics.Objection(publish.Topic),
+        UseTopic use => Topics.Objection(use.Topic),
+        ReadEvents read => Topics.Objection(read.Topic),
+        _ => null,
+    };
+
+    private static StateCommand Publishing(string topic, string text, EventHeader header, string once) =>
+        new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: header.Pack())], once);
+
+    private static StateCommand Calling(string key, TopicCall call, string once = "") =>
+        new([], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
+
+    private void OnRequest(ClientRequest request, Effects effects)
+    {
+        switch (request)
+        {
+            case not null when Objection(request) is { } why:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+                break;
+            case PublishEvent publish:
+                // Both the date and the retention are cut to seconds, and the event must not go early.
+                var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
+                var header = new EventHeader(publish.Subject, publish.Publisher, publish.Priority, _now, until);
+                var command = Publishing(publish.Topic, publish.Text, header, publish.Once);
+                effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
+                break;
+            case UseTopic use:
+                var call = Calling(Topics.KeyOf(use.Topic), new TopicCall(use.Act, use.Cursor, use.Number), use.Once);
+                effects.Raise(new ProgramCommand(call, use.Call, use.Patience));
+                break;
+            case ReadEvents read:
+                Readers.Read(read, effects);
+                break;
+        }
+    }
+
+    /// <summary>What one node does for all: it announces its view, and watches the retentions.</summary>
+    private void Coordinate(View view, Effects effects)
+    {
+        if (view.Id != _announced && Readers.IsOpen(Topics.Membership))
+        {
+            _announced = view.Id;
+            var members = string.Join(',', view.Members.Select(member => configuration.NameOf(member.Node)));
+            Announce(Topics.Membership, "view", $"{view.Id}", $" members={members}", effects);
+        }
+
+        if (Readers.NextEnd is not { } end) return;
+        var due = Math.Clamp(end, _now + 1, _now + MaxWait);
+        if (due >= _due) return;
+        _due = due;
+        effects.After(TimeSpan.FromSeconds(due - _now), new RetentionDue(due));
+    }
+
+    private void OnRetentionDue(Effects effects)
+    {
+        _due = long.MaxValue;
+        if (_led is null) return;
+        foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
+            effects.Raise(new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, "", null, _now))));
+    }
+
+    /// <param name="id">Of the view or change. A second coordinator that announces the same one adds nothing.</param>
+    private void Announce(string topic, string subject, string id, string more, Effects effects) => effects.Raise(
+        new ProgramCommand(
+            Publishing(topic, $"{subject}={id}{more}", new EventHeader(subject, "", 0, _now), $"{topic}/{id}")));
+}

@@ -1,0 +1,47 @@
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>This node's copy of one topic, from which its programs read.</summary>
+internal sealed class TopicCopy
+{
+    /// <summary>An answer that has reached so many characters is full.</summary>
+    private const int MaxAnswer = 32 << 10;
+
+    /// <summary>What an event counts in an answer beside its text.</summary>
+    private const int Overhead = 256;
+
+    public SortedList<ulong, EventTold> Events { get; } = [];
+
+    public TopicHead Head { get; set; } = new(0, []);
+
+    /// <summary>The events that follow what a program knows, up to the next gap. Both may be none.</summary>
+    public EventsTold Next(ReadEvents read)
+    {
+        var (told, lost, last, size) = (new List<EventTold>(), 0UL, read.After, 0);
+        var index = Events.Count;
+        while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
+        for (; last < Head.Last && size < MaxAnswer; index++)
+        {
+            var next = index < Events.Count ? Events.GetValueAtIndex(index) : null;
+            var gap = (next?.Number - 1 ?? Head.Last) - last;
+            if (gap > 0 && told.Count > 0) break;
+            (lost, last) = (lost + gap, next?.Number ?? Head.Last);
+            if (next is null || next.Priority > read.Priority) continue;
+            if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, next.Subject))) continue;
+            told.Add(next);
+            size += Overhead + next.Text.Length;
+        }
+
+        Invariant.That(lost + (ulong)told.Count <= last - read.After);
+        return new EventsTold(lost, told, last);
+    }
+
+    private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
+    {
+        ['*', .. var middle, '*'] => subject.IndexOf(middle) >= 0,
+        ['*', .. var suffix] => subject.EndsWith(suffix),
+        [.. var prefix, '*'] => subject.StartsWith(prefix),
+        _ => subject.SequenceEqual(filter),
+    };
+}

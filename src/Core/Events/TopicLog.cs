@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>The events and cursors of one topic in the replicated state, while a command is applied.</summary>
+internal sealed class TopicLog
+{
+    /// <summary>What the entries of one call take at most beside the text of an event, in bytes.</summary>
+    private const int Overhead = 1024;
+
+    private readonly StateEditor _state;
+    private readonly string _key;
+    private readonly int[] _kept;
+    private ulong _last;
+    private bool _isRemoved;
+
+    public TopicLog(StateEditor state, string key)
+    {
+        var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
+        (_state, _key, _last, _isRemoved) = (state, key, head.Last, head.IsRemoved);
+        _kept = [.. head.Kept];
+    }
+
+    private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
+
+    public StateResult Publish(string text, EventHeader header)
+    {
+        var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
+        if (bytes > _state.Room) return new StateResult(StateOutcome.Full, 0);
+        // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
+        var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
+        while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
+        {
+            var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
+            Drop(Events.First(entry => HeaderOf(entry).Priority == lowest));
+        }
+
+        _kept[header.Priority]++;
+        _state.Put(StateTopic.KeyOf(_key, ++_last), text, (header with { Node = _state.Caller.Node }).Pack());
+        return Save(_last);
+    }
+
+    public StateResult Take(TopicCall call)
+    {
+        var (cursor, number) = (_key + Topics.Cursor + call.Cursor, call.Number ?? _last);
+        if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
+        ulong? read = _state.Find(cursor) is { } known ? ulong.Parse(known.Value, CultureInfo.InvariantCulture) : null;
+        switch (call.Act)
+        {
+            case TopicAct.Open when call.Cursor != "" && read is null && _state.Room < Overhead:
+                return new StateResult(StateOutcome.Full, 0);
+            case TopicAct.Open:
+                (_isRemoved, number) = (false, read ?? number);
+                if (call.Cursor != "" && read is null) PutNumber(cursor, number, default);
+                break;
+            case TopicAct.Acknowledge when number > read:
+                PutNumber(cursor, number, default);
+                break;
+            case TopicAct.Forget:
+                _state.Remove(cursor);
+                break;
+            case TopicAct.Clear when call.Now > 0:
+                foreach (var entry in Events.ToArray())
+                    if (HeaderOf(entry).Until is > 0 and var until && until <= call.Now)
+                        Drop(entry);
+                break;
+            case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_key, number)) is { } entry:
+                Drop(entry);
+                break;
+            case TopicAct.Remove:
+                foreach (var entry in Events.ToArray()) Drop(entry);
+                foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
+                _isRemoved = true;
+                break;
+        }
+
+        return Save(number);
+    }
+
+    private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
+
+    private void Drop(StateEntry entry)
+    {
+        var left = --_kept[HeaderOf(entry).Priority];
+        Invariant.That(left >= 0);
+        _state.Remove(entry.Key);
+    }
+
+    private StateResult Save(ulong number)
+    {
+        // A user who may only read must not be able to fill the state with empty topics.
+        var isNeeded = _last > 0 || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
+        var head = new TopicHead(_last, _kept, _isRemoved).Pack();
+        if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
+        return new StateResult(StateOutcome.Done, number);
+    }
+
+    private void PutNumber(string key, ulong number, Payload data) =>
+        _state.Put(key, number.ToString(CultureInfo.InvariantCulture), data);
+}

@@ -1,0 +1,88 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>This node's copies of all topics, and the programs that wait for their next events.</summary>
+internal sealed class TopicReaders(ClusterConfiguration configuration)
+{
+    private readonly SortedDictionary<string, TopicCopy> _topics = new(StringComparer.Ordinal);
+    private readonly List<(string Key, ReadEvents Read)> _waiting = [];
+
+    // By the end of their retention and their revision: the topics of the events that have a retention.
+    private readonly SortedDictionary<(long Until, ulong Revision), string> _retained = [];
+
+    public int Count => _waiting.Count;
+
+    /// <summary>When the next retention is over, in seconds since 1970; null if no event has one.</summary>
+    public long? NextEnd => _retained.Count == 0 ? null : _retained.Keys.First().Until;
+
+    /// <summary>The keys of the topics with events whose retention is over.</summary>
+    public IEnumerable<string> Overdue(long now) =>
+        _retained.TakeWhile(each => each.Key.Until <= now).Select(each => each.Value).Distinct();
+
+    public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
+
+    public void Read(ReadEvents read, Effects effects)
+    {
+        var key = Topics.KeyOf(read.Topic);
+        var told = _topics.GetValueOrDefault(key)?.Next(read);
+        if (told is { Lost: > 0 } or { Events.Count: > 0 }) effects.Answer(read.Call, told);
+        else _waiting.Add((key, read with { After = told?.Last ?? read.After }));
+    }
+
+    public void End(ClientCall call) => _waiting.RemoveAll(each => each.Read.Call == call);
+
+    /// <summary>This node leaves the cluster, and no program is left waiting.</summary>
+    public void Dismiss(Effects effects)
+    {
+        foreach (var (_, read) in _waiting) effects.Answer(read.Call, new EventsTold(0, [], read.After, true));
+        _waiting.Clear();
+    }
+
+    public void OnChanged(MirroredEntriesChanged changed, Effects effects)
+    {
+        if (changed.IsWhole)
+        {
+            _topics.Clear();
+            _retained.Clear();
+        }
+
+        foreach (var entry in changed.Removed) Copy(entry, isThere: false);
+        foreach (var entry in changed.Written) Copy(entry, isThere: true);
+        var woken = _waiting.FindAll(HasNews);
+        _waiting.RemoveAll(HasNews);
+        foreach (var (_, read) in woken) Read(read, effects);
+    }
+
+    private bool HasNews((string Key, ReadEvents Read) waiting) =>
+        _topics.GetValueOrDefault(waiting.Key)?.Head.Last > waiting.Read.After;
+
+    private void Copy(StateEntry entry, bool isThere)
+    {
+        if (entry.Key.Contains(Topics.Cursor)) return;
+        var key = Topics.TopicOf(entry.Key).ToString();
+        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy());
+        if (key == entry.Key)
+        {
+            Invariant.That(isThere);
+            topic.Head = entry.Data.Unpack<TopicHead>();
+            return;
+        }
+
+        var (subject, publisher, priority, at, until, node) = entry.Data.Unpack<EventHeader>();
+        var number = StateTopic.NumberOf(entry.Key);
+        if (isThere)
+        {
+            var name = configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "";
+            topic.Events.Add(number, new EventTold(number, entry.Value, subject, priority, publisher, name, at));
+            if (until > 0) _retained.Add((until, entry.Created), key);
+        }
+        else
+        {
+            topic.Events.Remove(number);
+            _retained.Remove((until, entry.Created));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using Ocf.Groups;
+
+namespace Ocf.Events;
+
+/// <summary>The names and bounds of topics, and the keys under which the replicated state keeps them.</summary>
+public static class Topics
+{
+    /// <summary>The longest name of a topic, and the longest subject or publisher, in bytes.</summary>
+    public const int MaxName = 128;
+
+    /// <summary>The longest name of a cursor, in bytes.</summary>
+    public const int MaxCursor = 64;
+
+    /// <summary>The most events that a topic keeps. It keeps fewer while the state is more than half full.</summary>
+    public const int MaxEvents = 1000;
+
+    /// <summary>Priorities go from zero, the highest, to this one.</summary>
+    public const int LowestPriority = 3;
+
+    /// <summary>Each view with quorum, once a program has opened the topic.</summary>
+    public const string Membership = ClusterEntry.Prefix + "membership";
+
+    /// <summary>Each change of the cluster file, once a program has opened the topic.</summary>
+    public const string Configuration = ClusterEntry.Prefix + "configuration";
+
+    /// <summary>Each attempt to fence. Only administrators read it, because it quotes what devices say.</summary>
+    public const string Fencing = ClusterEntry.Prefix + "fencing";
+
+    public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
+
+    /// <summary>What the keys of all topics begin with, except that of <see cref="Fencing"/>.</summary>
+    internal const string Prefix = "events/";
+
+    /// <summary>Between the key of a topic and the name of a cursor.</summary>
+    internal const char Cursor = '@';
+
+    internal static string KeyOf(string topic) => topic == Fencing ? topic : Prefix + topic;
+
+    /// <summary>The key of the topic to which the entry of an event or cursor belongs.</summary>
+    internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key) =>
+        key.IndexOfAny(StateTopic.Separator, Cursor) is >= 0 and var end ? key[..end] : key;
+
+    internal static string? Objection(string topic)
+    {
+        if (topic == "" || TopicOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
+        return ClusterEntry.IsMeant(topic) && topic is not (Membership or Configuration or Fencing)
+            ? $"the topics of the cluster are {Membership}, {Configuration} and {Fencing}"
+            : null;
+    }
+}

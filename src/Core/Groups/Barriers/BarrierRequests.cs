@@ -1,0 +1,113 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// A program is a party of a barrier for as long as this request lasts. The first party makes the barrier, and the
+/// others must name the same rules.
+/// </summary>
+/// <param name="Count">With <see cref="BarrierParties.Count"/>: how many parties a generation has.</param>
+/// <param name="Nodes">With <see cref="BarrierParties.Nodes"/>: their names.</param>
+[Wire(25, 16), Since(2)]
+public sealed partial record JoinBarrier(
+    [Max(SessionLimits.Name)] string Barrier,
+    BarrierParties Parties,
+    int Count,
+    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes,
+    PartyLoss OnLoss) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>Which parties a generation waits for.</summary>
+public enum BarrierParties
+{
+    /// <summary>A number of them, in the order in which they enter.</summary>
+    Count,
+
+    /// <summary>All that had joined when the first one entered.</summary>
+    Joined,
+
+    /// <summary>One on each of some nodes.</summary>
+    Nodes,
+}
+
+/// <summary>What happens when a party dies or loses its node.</summary>
+public enum PartyLoss
+{
+    /// <summary>The barrier breaks for all parties.</summary>
+    Break,
+
+    /// <summary>The others go on without the party, until another one joins in its place.</summary>
+    Shrink,
+
+    /// <summary>The others wait for another party in its place.</summary>
+    Wait,
+}
+
+/// <summary>A party has reached the barrier. The last answer says whether it may go on.</summary>
+/// <param name="Party">The number of the call by which the program has joined.</param>
+[Wire(25, 17), Since(2)]
+public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) : ClientRequest
+{
+    public override ClientAccess Needs =>
+        Arrival.OnTimeout == BarrierTimeout.Fence ? ClientAccess.Administer : ClientAccess.Use;
+}
+
+/// <param name="Text">What the other parties are told with the release.</param>
+/// <param name="Timeout">How long the party waits, at most a day; absent for any time.</param>
+[Wire]
+public sealed partial record BarrierArrival(
+    [Max(SessionLimits.Text)] string Text, TimeSpan? Timeout = null, BarrierTimeout OnTimeout = default);
+
+/// <summary>What happens when a party has waited for its whole timeout.</summary>
+public enum BarrierTimeout
+{
+    /// <summary>The party is not counted any more. The others go on waiting.</summary>
+    Withdraw,
+
+    /// <summary>The barrier breaks for all parties.</summary>
+    Break,
+
+    /// <summary>The others are released once the nodes of the stragglers are known to be off.</summary>
+    Fence,
+}
+
+/// <summary>What has happened at a barrier.</summary>
+/// <param name="Barrier">The revision that made the barrier. It tells barriers of one name apart.</param>
+/// <param name="Generation">Counts from one.</param>
+/// <param name="Party">The id of the party that is told.</param>
+/// <param name="Parties">Of a release: the parties in the order in which they entered. The first is serial.</param>
+/// <param name="Nodes">The nodes of the lost parties, or of the stragglers as far as these are known.</param>
+[Wire(25, 18), Since(2)]
+public sealed partial record BarrierTold(
+    BarrierOutcome Outcome,
+    ulong Barrier,
+    ulong Generation,
+    ulong Party,
+    [Max(SessionLimits.Programs)] IReadOnlyList<BarrierParty> Parties,
+    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes) : ClientAnswer;
+
+public enum BarrierOutcome
+{
+    Joined,
+    Released,
+
+    /// <summary>The timeout of this party is over, and it was not counted. It can enter again.</summary>
+    Withdrawn,
+
+    /// <summary>The program is to order that the nodes are fenced. Another answer follows.</summary>
+    Fence,
+
+    /// <summary>The barrier is broken and gone, because a party was lost.</summary>
+    PartyLost,
+
+    /// <summary>The barrier is broken and gone, because the timeout of a party was over.</summary>
+    TimedOut,
+}
+
+/// <param name="Id">No other party of any barrier has the same.</param>
+/// <param name="Text">What it said when it entered.</param>
+[Wire]
+public readonly partial record struct BarrierParty(
+    ulong Id, [Max(255)] string Node, [Max(SessionLimits.Text)] string Text);

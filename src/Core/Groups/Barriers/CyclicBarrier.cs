@@ -1,0 +1,189 @@
+using Ocf.Kernel;
+using Party = Ocf.Groups.Session<Ocf.Groups.PartyEntry>;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The rules of one barrier (paper 4.3.5). As in POSIX it is used again and again, and one party of each generation is
+/// serial. A broken barrier ends the sessions of all its parties, so that no party enters later and waits alone.
+/// </summary>
+internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<BarrierHead, PartyEntry>(state, key)
+{
+    /// <summary>The barrier breaks if stragglers are not known to be off after this time.</summary>
+    private static readonly TimeSpan FenceTimeout = TimeSpan.FromMinutes(2);
+
+    private IEnumerable<Party> Waiting =>
+        Members.Where(party => party.Data.Arrival is not null).OrderBy(party => party.Data.Entered);
+
+    /// <summary>The nodes that the generation still waits for; none where any party will do.</summary>
+    private NodeSet Stragglers => Head.Rules.Parties == BarrierParties.Joined
+        ? NodesOf(Members.Where(party => party.Id <= Head.Begun && party.Data.Arrival is null))
+        : Head.Nodes - NodesOf(Waiting);
+
+    protected override void OnJoin(Payload data)
+    {
+        var rules = data.Unpack<BarrierRules>();
+        if (Members.Count == 0) Head = new BarrierHead(rules, State.Revision, 1, rules.Count, rules.Nodes);
+        if (rules != Head.Rules)
+        {
+            Refuse(RefusalReason.OtherRules, "the barrier exists with other parties, or another rule for lost ones");
+        }
+        else if (rules.Parties == BarrierParties.Nodes && !rules.Nodes.Contains(State.Caller.Node))
+        {
+            Refuse(RefusalReason.Invalid, "this node is not among the nodes of the barrier");
+        }
+        else
+        {
+            var party = Add(new PartyEntry());
+            Tell(party.Call, Told(BarrierOutcome.Joined, party));
+        }
+    }
+
+    protected override void OnAct(Party member, Payload data)
+    {
+        var arrival = data.Unpack<BarrierArrival>();
+        if (member.Data.Arrival is not null)
+        {
+            Refuse(RefusalReason.Busy, "this party has entered the barrier already");
+        }
+        else if (arrival.OnTimeout == BarrierTimeout.Fence && Head.Rules.Parties == BarrierParties.Count)
+        {
+            Refuse(RefusalReason.Invalid, "a barrier with a number of parties knows no stragglers; name their nodes");
+        }
+        else
+        {
+            member.Data = new PartyEntry(arrival, State.Caller, State.Revision);
+            SetTimer(member, arrival.Timeout);
+        }
+    }
+
+    protected override void OnCancel(Party member, ulong request)
+    {
+        if (member.Data.Request.Number == request) EndWait(member, Told(BarrierOutcome.Withdrawn, member));
+    }
+
+    protected override void OnTimer(Party member, bool areNodesOff)
+    {
+        Invariant.That(member.Data.Arrival is not null && (!areNodesOff || member.Id == Head.Accuser));
+        var (wish, stragglers) = (member.Data.Arrival.OnTimeout, Stragglers);
+        if (areNodesOff) OnFenced(member);
+        else if (wish == BarrierTimeout.Withdraw) EndWait(member, Told(BarrierOutcome.Withdrawn, member, stragglers));
+        else if (wish == BarrierTimeout.Break || member.Id == Head.Accuser) Break(BarrierOutcome.TimedOut, stragglers);
+        else if (!Head.Condemned.IsEmpty) SetTimer(member, FenceTimeout);
+        else Condemn(member, stragglers);
+    }
+
+    protected override void OnGone(IReadOnlyList<Party> gone, bool hasDied)
+    {
+        foreach (var party in gone) Remove(party);
+        var lost = NodesOf(gone) - Head.Condemned;
+        if (!hasDied || lost.IsEmpty) return;
+        if (Head.Rules.OnLoss == PartyLoss.Break) Break(BarrierOutcome.PartyLost, lost);
+        if (Head.Rules.OnLoss != PartyLoss.Shrink) return;
+        Head = Head with
+        {
+            // Parties beyond the number take the places of lost ones.
+            Count = Math.Min(Head.Count, Math.Max(Head.Count - gone.Count, Members.Count)),
+            Nodes = Head.Nodes - (lost - NodesOf(Members)),
+        };
+    }
+
+    protected override void Settle()
+    {
+        if (!Head.Condemned.IsEmpty)
+        {
+            if (!Waiting.Any(party => party.Id == Head.Accuser)) Break(BarrierOutcome.TimedOut, Head.Condemned);
+            return;
+        }
+
+        while (Waiting.Any())
+        {
+            if (!Waiting.Any(IsOfGeneration)) Begin();
+            Party[] parties = Head.Rules.Parties switch
+            {
+                BarrierParties.Count => [.. Waiting.Take(Head.Count)],
+                BarrierParties.Nodes => [.. Waiting.Where(IsOfGeneration).DistinctBy(party => party.Call.Node)],
+                _ => [.. Waiting.Where(IsOfGeneration)],
+            };
+            if (parties.Length < Head.Count || !Stragglers.IsEmpty) return;
+            Release(parties);
+        }
+
+        Head = Head with { Begun = 0 };
+    }
+
+    private static NodeSet NodesOf(IEnumerable<Party> parties) =>
+        parties.Aggregate(NodeSet.Empty, (nodes, party) => nodes + party.Call.Node);
+
+    private bool IsOfGeneration(Party party) => Head.Begun > 0 && Head.Rules.Parties switch
+    {
+        BarrierParties.Joined => party.Id <= Head.Begun,
+        BarrierParties.Nodes => Head.Nodes.Contains(party.Call.Node),
+        _ => true,
+    };
+
+    /// <summary>A generation begins. A barrier that has shrunk grows by the parties that have joined since.</summary>
+    private void Begin() => Head = Head with
+    {
+        Begun = State.Revision,
+        Count = Math.Clamp(Members.Count, Head.Count, Head.Rules.Count),
+        Nodes = Head.Nodes | (Head.Rules.Nodes & NodesOf(Members)),
+    };
+
+    private void Release(Party[] parties)
+    {
+        Invariant.That(parties.Length > 0);
+        BarrierParty[] all =
+        [
+            .. from party in parties
+               select new BarrierParty(party.Id, State.NameOf(party.Call.Node), party.Data.Arrival?.Text ?? ""),
+        ];
+        foreach (var party in parties) EndWait(party, Told(BarrierOutcome.Released, party) with { Parties = all });
+        Head = Head with { Generation = Head.Generation + 1, Begun = 0 };
+    }
+
+    private void Condemn(Party accuser, NodeSet stragglers)
+    {
+        Invariant.That(!stragglers.IsEmpty);
+        // One party that comes too early must not switch off the rest of the cluster.
+        var areFew = stragglers.Count == 1 || stragglers.Count < (NodesOf(Waiting) - stragglers).Count;
+        if (!areFew || stragglers.Contains(accuser.Call.Node))
+        {
+            Break(BarrierOutcome.TimedOut, stragglers);
+            return;
+        }
+
+        Head = Head with { Condemned = stragglers, Accuser = accuser.Id };
+        Tell(accuser.Data.Request, Told(BarrierOutcome.Fence, accuser, stragglers));
+        SetTimer(accuser, FenceTimeout, stragglers);
+    }
+
+    private void OnFenced(Party accuser)
+    {
+        foreach (var party in Members.FindAll(each => Head.Condemned.Contains(each.Call.Node)))
+            Remove(party, new ProgramRefused(RefusalReason.Lost, "this node was fenced as a straggler"));
+        Head = Head with { Nodes = Head.Nodes - Head.Condemned, Condemned = NodeSet.Empty, Accuser = 0 };
+        // Another party may have withdrawn meanwhile.
+        SetTimer(accuser, accuser.Data.Arrival?.Timeout);
+    }
+
+    private void Break(BarrierOutcome why, NodeSet nodes)
+    {
+        foreach (var party in Members.ToArray()) Remove(party, Told(why, party, nodes));
+    }
+
+    private void EndWait(Party party, BarrierTold answer)
+    {
+        Invariant.That(party.Data.Arrival is not null);
+        Tell(party.Data.Request, answer, isLast: true);
+        party.Data = new PartyEntry();
+        SetTimer(party, null);
+    }
+
+    private BarrierTold Told(BarrierOutcome outcome, Party party, NodeSet nodes = default)
+    {
+        var names = new List<string>();
+        foreach (var node in nodes) names.Add(State.NameOf(node));
+        return new BarrierTold(outcome, Head.Created, Head.Generation, party.Id, [], names);
+    }
+}

@@ -1,0 +1,64 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Barriers (paper 4.3.5): programs go on only when all of them have reached the same point. This component checks the
+/// requests. The replicated state carries them out by the rules of <see cref="CyclicBarrier"/>.
+/// </summary>
+public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent
+{
+    private const string Prefix = "barriers/";
+
+    public static StateProcedure Procedure { get; } =
+        new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key));
+
+    public static ComponentKind Kind { get; } = new("barriers", "replicated", 25)
+    {
+        Create = node => new GroupBarriers(node.Configuration),
+        Messages = [JoinBarrier.Wire, EnterBarrier.Wire, BarrierTold.Wire],
+        Raises = [typeof(SessionRequest)],
+        Commands = [typeof(JoinBarrier), typeof(EnterBarrier)],
+    };
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ClientRequest request when Objection(request) is { } why:
+                effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+                break;
+            case JoinBarrier join:
+                var nodes = NodeSet.Empty;
+                foreach (var name in join.Nodes) nodes += configuration.FindNode(name) ?? default;
+                var rules = new BarrierRules(join.Parties, join.Count, nodes, join.OnLoss);
+                effects.Raise(new SessionRequest(join.Call, Prefix + join.Barrier, null, rules.Pack()));
+                break;
+            case EnterBarrier enter:
+                effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));
+                break;
+        }
+    }
+
+    private string? Objection(ClientRequest request) => request switch
+    {
+        JoinBarrier { Parties: BarrierParties.Count, Count: < 1 or > SessionLimits.Programs } =>
+            $"a barrier has from 1 to {SessionLimits.Programs} parties",
+        JoinBarrier { Parties: BarrierParties.Nodes, Nodes: [] } => "a barrier of nodes needs their names",
+        JoinBarrier { Parties: not BarrierParties.Count, Count: not 0 }
+            or JoinBarrier { Parties: not BarrierParties.Nodes, Nodes: not [] } =>
+            "a barrier waits for a number of parties, for nodes or for all that have joined; name only one of these",
+        JoinBarrier { Parties: BarrierParties.Joined, OnLoss: PartyLoss.Wait } =>
+            "no program can take the place of a lost one among all that have joined; break or shrink instead",
+        JoinBarrier join when join.Nodes.FirstOrDefault(name => configuration.FindNode(name) is null) is { } name =>
+            $"there is no node '{name}'",
+        JoinBarrier join => SessionLimits.ObjectionToName(join.Barrier),
+        EnterBarrier { Arrival.Timeout: { } timeout } when timeout < TimeSpan.Zero || timeout > SessionLimits.Timeout =>
+            "a timeout is from zero to one day",
+        EnterBarrier { Arrival.OnTimeout: BarrierTimeout.Fence } when !configuration.Properties.FencingEnabled =>
+            "stragglers cannot be fenced, because this cluster runs without fencing",
+        _ => null,
+    };
+}

@@ -1,0 +1,157 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The programs that have joined under one name: what barriers and voting groups have in common. The object lives for
+/// one command. It reads the entries of the name, has the rules change them, and writes back what has changed.
+/// </summary>
+/// <typeparam name="THead">What is kept of the name as a whole.</typeparam>
+/// <typeparam name="TMember">What is kept of each program.</typeparam>
+internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
+    where THead : class, IWirePart<THead>
+    where TMember : class, IWirePart<TMember>
+{
+    protected StateEditor State => state;
+
+    /// <summary>All its fields are zero for a new name.</summary>
+    protected THead Head { get; set; } = (state.Find(key)?.Data ?? default).Unpack<THead>();
+
+    /// <summary>In the order in which they joined.</summary>
+    protected List<Session<TMember>> Members { get; } = [.. state.Below(StateTopic.PrefixOf(key)).Select(Read)];
+
+    /// <summary>The text of the entry of the name. While it is not empty, the entry outlives the members.</summary>
+    protected virtual string Value => "";
+
+    /// <param name="isFull">The cluster has no room for another session.</param>
+    public void Take(SessionCall call, bool isFull)
+    {
+        var opened = state.Caller with { Number = call.Session };
+        if (call.Step != SessionStep.Open)
+        {
+            // The node of a session that has ended has answered all its requests.
+            if (Members.Find(each => each.Call == opened && each.IsOpen) is { } member) Take(member, call);
+        }
+        else if (isFull)
+        {
+            Refuse(RefusalReason.Full, "the cluster has no room for more names and programs");
+        }
+        else if (Members.Count == SessionLimits.Programs)
+        {
+            Refuse(RefusalReason.Full, $"{SessionLimits.Programs} programs have joined under that name already");
+        }
+        else
+        {
+            OnJoin(call.Data);
+        }
+
+        Save();
+    }
+
+    public void Lose(IEnumerable<StateEntry> entries)
+    {
+        Session<TMember>[] lost = [.. entries.Select(Read)];
+        Members.AddRange(lost);
+        Members.Sort((left, right) => left.Id.CompareTo(right.Id));
+        foreach (var member in lost) member.IsOpen = false;
+        OnGone(lost, hasDied: true);
+        Save();
+    }
+
+    protected abstract void OnJoin(Payload data);
+
+    protected abstract void OnAct(Session<TMember> member, Payload data);
+
+    protected virtual void OnCancel(Session<TMember> member, ulong request)
+    {
+    }
+
+    /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
+    protected abstract void OnTimer(Session<TMember> member, bool areNodesOff);
+
+    /// <summary>The members are closed, and stay among <see cref="Members"/> until they are removed.</summary>
+    protected virtual void OnGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
+    {
+    }
+
+    /// <summary>Draws the consequences, after each command.</summary>
+    protected abstract void Settle();
+
+    protected Session<TMember> Add(TMember data)
+    {
+        Members.Add(new Session<TMember>(state.Revision, state.Caller, data));
+        return Members[^1];
+    }
+
+    /// <param name="last">The answer with which the session ends; null if its program is gone.</param>
+    protected void Remove(Session<TMember> member, ClientAnswer? last = null)
+    {
+        Invariant.That(last is not null || !member.IsOpen);
+        if (last is not null) Tell(member.Call, last, isLast: true);
+        Members.Remove(member);
+        state.Remove(StateTopic.KeyOf(key, member.Id));
+    }
+
+    protected void Tell(ProgramCall call, ClientAnswer answer, bool isLast = false) =>
+        state.Notices.Add(new SessionAnswer(call, answer, isLast));
+
+    /// <summary>Ends the request that is being carried out.</summary>
+    protected void Refuse(RefusalReason reason, string why) =>
+        Tell(state.Caller, new ProgramRefused(reason, why), isLast: true);
+
+    /// <param name="delay">Null stops the timer.</param>
+    protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
+    {
+        member.Timer = delay is null ? 0 : state.Revision;
+        state.Notices.Add(new SessionTimer(member.Call, member.Timer, delay ?? default, untilOff));
+    }
+
+    private static Session<TMember> Read(StateEntry entry)
+    {
+        var (call, timer, packed) = entry.Data.Unpack<SessionEntry>();
+        var (data, isOpen) = (packed.Unpack<TMember>(), entry.Holder is not null);
+        return new Session<TMember>(StateTopic.NumberOf(entry.Key), call, data)
+        {
+            IsOpen = isOpen,
+            Timer = timer,
+            Stored = (data, isOpen, timer),
+        };
+    }
+
+    private void Take(Session<TMember> member, SessionCall call)
+    {
+        switch (call.Step)
+        {
+            case SessionStep.Act:
+                OnAct(member, call.Data);
+                break;
+            case SessionStep.Cancel:
+                OnCancel(member, call.About);
+                break;
+            case SessionStep.Leave or SessionStep.Die:
+                member.IsOpen = false;
+                OnGone([member], call.Step == SessionStep.Die);
+                break;
+            case SessionStep.Overdue or SessionStep.NodesOff when member.Timer == call.About:
+                SetTimer(member, null);
+                OnTimer(member, call.Step == SessionStep.NodesOff);
+                break;
+        }
+    }
+
+    private void Save()
+    {
+        Settle();
+        // Nothing would ever remove closed members that are alone.
+        Invariant.That(Members.Count == 0 || Members.Exists(member => member.IsOpen));
+        foreach (var member in Members)
+        {
+            if (member.Stored.Equals((member.Data, member.IsOpen, member.Timer))) continue;
+            var entry = new SessionEntry(member.Call, member.Timer, member.Data.Pack());
+            state.Put(StateTopic.KeyOf(key, member.Id), "", entry.Pack(), member.IsOpen ? member.Call : null);
+        }
+
+        if (Members.Count == 0 && Value == "") state.Remove(key);
+        else if (Head.Pack() is var head && head != state.Find(key)?.Data) state.Put(key, Value, head);
+    }
+}

@@ -1,0 +1,51 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The entry of one session in the replicated state.</summary>
+/// <param name="Call">The request that opened the session.</param>
+/// <param name="Timer">The revision that set its timer; zero if no timer runs.</param>
+[Wire]
+public sealed partial record SessionEntry(ProgramCall Call, ulong Timer, [Max(StateLimits.Data)] Payload Data);
+
+/// <summary>One program at a barrier or in a voting group, while a command is applied.</summary>
+/// <param name="id">The revision at which the program joined.</param>
+internal sealed class Session<T>(ulong id, ProgramCall call, T data)
+    where T : class
+{
+    public ulong Id => id;
+
+    public ProgramCall Call => call;
+
+    public T Data { get; set; } = data;
+
+    /// <summary>False once the program is gone.</summary>
+    public bool IsOpen { get; set; } = true;
+
+    public ulong Timer { get; set; }
+
+    /// <summary>What its entry says; the default if it has no entry.</summary>
+    public (T? Data, bool IsOpen, ulong Timer) Stored { get; set; }
+}
+
+/// <summary>The bounds of votes and barriers.</summary>
+public static class SessionLimits
+{
+    /// <summary>The longest name of a barrier or voting group, in bytes.</summary>
+    public const int Name = 128;
+
+    /// <summary>The longest text, state value or message, in bytes.</summary>
+    public const int Text = 256;
+
+    /// <summary>The most programs at one barrier, or in one voting group.</summary>
+    public const int Programs = 256;
+
+    /// <summary>The most barriers and parties of a cluster together, and the most voting groups and voters.</summary>
+    public const int Entries = 4096;
+
+    /// <summary>The longest timeout.</summary>
+    public static readonly TimeSpan Timeout = TimeSpan.FromDays(1);
+
+    internal static string? ObjectionToName(string name) =>
+        name == "" || name.Contains(StateTopic.Separator) ? "a name is not empty, and has no '#'" : null;
+}

@@ -1,0 +1,28 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>A procedure whose entries are gatherings of programs, each under its name behind a prefix.</summary>
+internal sealed class SessionProcedure<THead, TMember>(
+    string prefix, Func<StateEditor, string, Gathering<THead, TMember>> load) : StateProcedure
+    where THead : class, IWirePart<THead>
+    where TMember : class, IWirePart<TMember>
+{
+    internal override bool Owns(string key) => key.StartsWith(prefix, StringComparison.Ordinal);
+
+    internal override StateResult Call(StateEditor state, StateAction call)
+    {
+        var asked = call.Data.Unpack<SessionCall>();
+        // A name that exists stays usable, or its state value could never be cleared to make room.
+        var isFull = asked.Step == SessionStep.Open && state.Below(prefix).Count() >=
+            SessionLimits.Entries - (state.Find(call.Key) is null ? SessionLimits.Programs : 0);
+        load(state, call.Key).Take(asked, isFull);
+        return new StateResult(StateOutcome.Done, state.Revision);
+    }
+
+    internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
+    {
+        foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
+            load(state, entries.Key).Lose(entries);
+    }
+}

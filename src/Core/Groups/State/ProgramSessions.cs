@@ -1,0 +1,137 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The sessions that programs on this node have with procedures. A session is told every result in the order of the
+/// log, or ends as lost: it never goes on after a gap.
+/// </summary>
+internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
+{
+    // Sessions and their unanswered requests, by the number of their command.
+    private readonly SortedDictionary<ulong, OpenCall> _calls = [];
+    private NodeSet _off;
+
+    public int Count => _calls.Count;
+
+    public void Take(SessionRequest request, bool isAvailable, Effects effects)
+    {
+        var session = request.Session is { } opened ? Find(request.Call with { Number = opened }) : null;
+        var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
+        var step = session is null ? SessionStep.Open : SessionStep.Act;
+        var key = session?.Key ?? request.Key;
+        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, 0, request.Data));
+        ProgramRefused? refusal =
+            request.Session is not null && !isKnown ? new(RefusalReason.Invalid, "no such call has joined")
+            : !isAvailable ? new(RefusalReason.TryAgain, "this node has no quorum")
+            : requests.Objection(command) is not null ? new(RefusalReason.TryAgain, "too many requests are under way")
+            : null;
+        if (refusal is not null)
+        {
+            effects.Answer(request.Call, refusal);
+            return;
+        }
+
+        var number = requests.Give(command, null, effects);
+        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
+    }
+
+    /// <summary>A program wants no more answers, or has ended.</summary>
+    public void End(CallEnded ended, Effects effects)
+    {
+        if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
+        _calls.Remove(call.Number);
+        var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
+        Give(call, step, call.Number, effects);
+        if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the program has left"), effects);
+    }
+
+    /// <summary>This node cannot tell its programs every result any more. For the others they have died.</summary>
+    public void Lose(string why, Effects effects)
+    {
+        if (_calls.Count == 0) return;
+        foreach (var call in _calls.Values)
+        {
+            effects.Answer(call.Call, new ProgramRefused(RefusalReason.Lost, why));
+            if (call.IsSession) Give(call, SessionStep.Die, 0, effects);
+        }
+
+        _calls.Clear();
+    }
+
+    /// <summary>Takes the notices of the command that was applied last.</summary>
+    public void Tell(List<SessionNotice> notices, Effects effects)
+    {
+        foreach (var notice in notices)
+        {
+            var (node, life, number) = notice.To;
+            if (node != self || life != requests.Life || !_calls.TryGetValue(number, out var call)) continue;
+            switch (notice)
+            {
+                case SessionAnswer { IsLast: true } last when call.IsSession:
+                    Close(call, last.Answer, effects);
+                    break;
+                case SessionAnswer answer:
+                    effects.Answer(call.Call, answer.Answer, answer.IsLast);
+                    if (answer.IsLast) _calls.Remove(number);
+                    break;
+                case SessionTimer timer:
+                    (call.Timer, call.UntilOff) = (timer.Revision, timer.UntilOff);
+                    if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
+                    LookForOff(call, effects);
+                    break;
+            }
+        }
+
+        notices.Clear();
+    }
+
+    public void OnDue(SessionDue due, Effects effects)
+    {
+        if (_calls.TryGetValue(due.Session, out var call) && call.Timer == due.Revision)
+            Give(call, SessionStep.Overdue, due.Revision, effects);
+    }
+
+    public void OnKnownOff(NodeSet off, Effects effects)
+    {
+        _off = off;
+        if (_calls.Count == 0) return;
+        foreach (var call in _calls.Values) LookForOff(call, effects);
+    }
+
+    private static StateCommand CommandOf(string key, SessionCall call) =>
+        StateCommand.Of(new StateAction(StateActionKind.Call, key, Data: call.Pack()));
+
+    /// <summary>Each node counts once it was off: the first one may be back before the last one is off.</summary>
+    private void LookForOff(OpenCall session, Effects effects)
+    {
+        if (session.UntilOff.IsEmpty) return;
+        session.UntilOff -= _off;
+        if (session.UntilOff.IsEmpty) Give(session, SessionStep.NodesOff, session.Timer, effects);
+    }
+
+    /// <summary>The session and all its open requests get the same last answer.</summary>
+    private void Close(OpenCall session, ClientAnswer answer, Effects effects)
+    {
+        Invariant.That(session.IsSession);
+        foreach (var call in _calls.Values.Where(each => each.Session == session.Number).ToArray())
+        {
+            _calls.Remove(call.Number);
+            effects.Answer(call.Call, answer);
+        }
+    }
+
+    private void Give(OpenCall call, SessionStep step, ulong about, Effects effects) =>
+        requests.Give(CommandOf(call.Key, new SessionCall(step, call.Session, about)), null, effects);
+
+    private OpenCall? Find(ClientCall call) => _calls.Values.FirstOrDefault(each => each.Call == call);
+
+    private sealed record OpenCall(ClientCall Call, string Key, ulong Number, ulong Session)
+    {
+        public bool IsSession => Number == Session;
+
+        public ulong Timer { get; set; }
+
+        public NodeSet UntilOff { get; set; }
+    }
+}

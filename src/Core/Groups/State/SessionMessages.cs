@@ -1,0 +1,81 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>A program opens a session with a procedure, or asks for something in its session.</summary>
+/// <param name="Key">Of a new session: the barrier or group. Otherwise what that key must begin with.</param>
+/// <param name="Session">The number of the call by which the program has opened its session; null to open one.</param>
+public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event;
+
+/// <summary>What has happened to a session, as the log has it.</summary>
+/// <param name="Session">The request that opened the session, among those of the caller's node.</param>
+/// <param name="About">The request that is cancelled, or the revision that set the timer.</param>
+[Wire]
+public sealed partial record SessionCall(
+    SessionStep Step, ulong Session, ulong About = 0, [Max(StateLimits.Data)] Payload Data = default);
+
+public enum SessionStep
+{
+    Open,
+    Act,
+
+    /// <summary>The program waits no longer for the answer to a request.</summary>
+    Cancel,
+
+    Leave,
+    Die,
+
+    /// <summary>The timer of the session has run out.</summary>
+    Overdue,
+
+    /// <summary>The nodes that the session waits for are known to be off.</summary>
+    NodesOff,
+}
+
+/// <summary>The last answer to a request that is not carried out, or to a session that is lost.</summary>
+/// <param name="Why">A clause for people.</param>
+[Wire(10, 22), Since(2)]
+public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] string Why) : ClientAnswer;
+
+public enum RefusalReason
+{
+    /// <summary>The request makes no sense.</summary>
+    Invalid,
+
+    /// <summary>Nothing was done. The node has no quorum, or too many requests under way.</summary>
+    TryAgain,
+
+    /// <summary>The session is over. What its open requests have caused is not known.</summary>
+    Lost,
+
+    /// <summary>There is no room for another session.</summary>
+    Full,
+
+    /// <summary>The barrier exists with other rules.</summary>
+    OtherRules,
+
+    /// <summary>The party has entered already, or the group votes on another proposal.</summary>
+    Busy,
+
+    /// <summary>The vote is late, is a second one, or comes from a program that was not asked.</summary>
+    NotAsked,
+
+    /// <summary>The voters have less weight than the proposal needs.</summary>
+    TooFewVoters,
+
+    /// <summary>The group has voted to expel the program.</summary>
+    Expelled,
+}
+
+/// <summary>What a procedure wants from the node of a program.</summary>
+internal abstract record SessionNotice(ProgramCall To);
+
+internal sealed record SessionAnswer(ProgramCall To, ClientAnswer Answer, bool IsLast) : SessionNotice(To);
+
+/// <summary>Replaces the timer of a session. Only the node of the session measures the time.</summary>
+/// <param name="Revision">The revision that set the timer; zero stops it.</param>
+/// <param name="UntilOff">The timer ends early when all these nodes are known to be off.</param>
+internal sealed record SessionTimer(ProgramCall To, ulong Revision, TimeSpan Delay, NodeSet UntilOff)
+    : SessionNotice(To);
+
+internal sealed record SessionDue(ulong Session, ulong Revision) : Alarm;

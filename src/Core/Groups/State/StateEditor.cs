@@ -1,0 +1,53 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>What a <see cref="StateProcedure"/> can see and do while a command is applied.</summary>
+internal sealed class StateEditor(StateMachine machine, ClusterConfiguration configuration)
+{
+    /// <summary>The request that is being carried out.</summary>
+    public ProgramCall Caller { get; private set; }
+
+    /// <summary>The position of the command in the log.</summary>
+    public ulong Revision => machine.At.Position;
+
+    /// <summary>How many more bytes the state can hold.</summary>
+    public int Room => StateLimits.Total - machine.Bytes;
+
+    /// <summary>What the command means for programs. Each node passes on what is for its own.</summary>
+    public List<SessionNotice> Notices { get; } = [];
+
+    /// <summary>For answers only: while the configuration changes, members can know different names.</summary>
+    public string NameOf(NodeId node) => configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "";
+
+    public StateEntry? Find(string key) => machine.Find(key);
+
+    public IEnumerable<StateEntry> Below(string prefix) => machine.Select(prefix, isPrefix: true);
+
+    /// <param name="holder">The request with whose node the entry goes; null if the entry stays.</param>
+    public void Put(string key, string value, Payload data, ProgramCall? holder = null)
+    {
+        Invariant.That(data.Bytes.Length <= StateLimits.Data);
+        machine.Put(new StateEntry(key, value, Find(key)?.Created ?? Revision, Revision, holder, false, [], data));
+    }
+
+    public void Remove(string key)
+    {
+        if (Find(key) is { } entry) machine.PassOn(entry, StateChangeReason.Removed);
+    }
+
+    public StateResult Call(StateAction call, ProgramCall caller)
+    {
+        Caller = caller;
+        return machine.OwnerOf(call.Key)?.Call(this, call) ?? new StateResult(StateOutcome.Invalid, Revision);
+    }
+
+    /// <summary>The leader has taken back what the programs of lost nodes held.</summary>
+    public void EndLostSessions()
+    {
+        Caller = default;
+        StateEntry[] lost = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
+        foreach (var owned in lost.GroupBy(entry => machine.OwnerOf(entry.Key))) owned.Key?.OnLost(this, owned);
+    }
+}

@@ -1,0 +1,44 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>Entries of a procedure that asks for them have changed (<see cref="StateProcedure.IsMirrored"/>).</summary>
+/// <param name="IsWhole">These are all that there are: what was known before is void.</param>
+public sealed record MirroredEntriesChanged(
+    IReadOnlyList<StateEntry> Written, IReadOnlyList<StateEntry> Removed, bool IsWhole) : Event;
+
+/// <summary>Tells the other components of this node about the entries that concern them.</summary>
+internal static class StateNews
+{
+    /// <summary>Tells what the last command has changed.</summary>
+    public static void TellChanges(StateMachine machine, Effects effects)
+    {
+        if (machine.Changes is not [var first, ..] changes) return;
+        // A procedure changes only its own entries, and nothing else changes those.
+        if (IsMirrored(machine, first.Key))
+        {
+            var written = changes.Select(change => change.After).OfType<StateEntry>();
+            var removed = changes.Select(change => change.After is null ? change.Before : null).OfType<StateEntry>();
+            effects.Raise(new MirroredEntriesChanged([.. written], [.. removed], IsWhole: false));
+            return;
+        }
+
+        List<ClusterEntry>? changed = null;
+        foreach (var change in changes)
+            if (ClusterEntry.IsMeant(change.Key))
+                (changed ??= []).Add(new ClusterEntry(change.Key, change.After?.Value, change.After?.Changed ?? 0));
+        if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
+    }
+
+    public static void TellAll(StateMachine machine, bool isCurrent, Effects effects)
+    {
+        var (entries, mirrored) = (new List<ClusterEntry>(), new List<StateEntry>());
+        foreach (var entry in machine.Select("", isPrefix: true))
+            if (IsMirrored(machine, entry.Key)) mirrored.Add(entry);
+            else if (ClusterEntry.IsMeant(entry.Key)) entries.Add(new(entry.Key, entry.Value, entry.Changed));
+        effects.Raise(new ClusterEntriesChanged(entries, IsWhole: true, isCurrent));
+        if (mirrored.Count > 0) effects.Raise(new MirroredEntriesChanged(mirrored, [], IsWhole: true));
+    }
+
+    private static bool IsMirrored(StateMachine machine, string key) => machine.OwnerOf(key) is { IsMirrored: true };
+}

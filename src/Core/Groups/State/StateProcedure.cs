@@ -1,0 +1,28 @@
+namespace Ocf.Groups;
+
+/// <summary>
+/// The rules of an upper component that run inside the replicated state machine, as a stored procedure runs inside a
+/// database. Every member runs a call at the same place of the log, so one entry of the log decides for all.
+/// </summary>
+/// <remarks>
+/// A procedure keeps nothing outside its entries, and what it writes depends on nothing but them and the call. Its
+/// rules are part of the protocol: a change of them needs a new protocol level.
+/// </remarks>
+public abstract class StateProcedure
+{
+    /// <summary>
+    /// Whether its component keeps a copy of its entries (<see cref="MirroredEntriesChanged"/>). Such a procedure never
+    /// removes its last entry, because an empty copy is not announced.
+    /// </summary>
+    internal virtual bool IsMirrored => false;
+
+    /// <summary>Whether the entry is one of this procedure. Programs can only read such entries.</summary>
+    internal abstract bool Owns(string key);
+
+    internal abstract StateResult Call(StateEditor state, StateAction call);
+
+    /// <summary>Entries that programs held have gone with their node.</summary>
+    internal virtual void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
+    {
+    }
+}

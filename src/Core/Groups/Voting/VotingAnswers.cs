@@ -1,0 +1,65 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The voters of a group. Told when a program joins, and whenever they change.</summary>
+/// <param name="Own">The id of the program that is told.</param>
+/// <param name="State">The state value that was approved last.</param>
+/// <param name="Last">The number of the proposal that was decided last; zero if the group remembers none.</param>
+[Wire(24, 19), Since(2)]
+public sealed partial record VotersTold(
+    ulong Own,
+    [Max(SessionLimits.Programs)] IReadOnlyList<Voter> Voters,
+    [Max(SessionLimits.Text)] string State,
+    ulong Last) : ClientAnswer;
+
+/// <param name="Id">No other voter of any group has the same.</param>
+/// <param name="Text">What the voter says about itself.</param>
+[Wire]
+public readonly partial record struct Voter(
+    ulong Id, [Max(255)] string Node, [Max(SessionLimits.Text)] string Text, int Weight);
+
+/// <summary>A phase begins, and the voter is to vote.</summary>
+/// <param name="Number">Grows with each proposal, so it can serve as a fencing token.</param>
+/// <param name="Phase">Counts from one.</param>
+/// <param name="Proposal">As the votes have amended it so far.</param>
+/// <param name="Votes">Those of the phase before.</param>
+[Wire(24, 20), Since(2)]
+public sealed partial record VoteAsked(
+    ulong Number,
+    int Phase,
+    Proposal Proposal,
+    [Max(SessionLimits.Programs)] IReadOnlyList<CountedVote> Votes) : ClientAnswer;
+
+/// <summary>The vote of a <see cref="CastVote"/> counts.</summary>
+[Wire(24, 21), Since(2)]
+public sealed partial record VoteTaken(ulong Number, int Phase) : ClientAnswer;
+
+/// <summary>The result of a proposal, the same for all voters and subscribers.</summary>
+/// <param name="Phase">The last phase; zero for a proposal without votes.</param>
+/// <param name="Votes">Those of the last phase.</param>
+/// <param name="State">The state value of the group from now on.</param>
+[Wire(24, 22), Since(2)]
+public sealed partial record VoteDecided(
+    ulong Number,
+    int Phase,
+    Proposal Proposal,
+    [Max(SessionLimits.Programs)] IReadOnlyList<CountedVote> Votes,
+    bool IsApproved,
+    [Max(SessionLimits.Text)] string State) : ClientAnswer;
+
+[Wire]
+public readonly partial record struct CountedVote(
+    Voter Voter, Vote Vote, VoteSource Source, [Max(SessionLimits.Text)] string Message);
+
+/// <summary>Where a vote has come from.</summary>
+public enum VoteSource
+{
+    Cast,
+
+    /// <summary>It is the default vote, because the voter did not vote within the limit.</summary>
+    Tardy,
+
+    /// <summary>It is the default vote, because the voter has left, died or lost its node.</summary>
+    Lost,
+}

@@ -1,0 +1,144 @@
+using Ocf.Kernel;
+using VoterSession = Ocf.Groups.Session<Ocf.Groups.VoterEntry>;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The rules of one voting group (paper 4.3.4), after the n-phase protocols of IBM's RSCT Group Services. One proposal
+/// is under way at a time. Its voters are fixed when it is made, and a phase ends when each of them has voted, is tardy
+/// or is lost.
+/// </summary>
+internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<VotingHead, VoterEntry>(state, key)
+{
+    protected override string Value => Head.State;
+
+    private IEnumerable<VoterSession> Voters => Members.Where(member => member.Data.Weight > 0);
+
+    /// <summary>The voters of the proposal under way. A lost one keeps its weight until the result.</summary>
+    private IEnumerable<VoterSession> Electorate =>
+        Voters.Where(voter => Head.Phase > 0 && voter.Id < Head.Number && voter.Id != Head.Proposal?.Expel);
+
+    protected override void OnJoin(Payload data)
+    {
+        var member = Add(data.Unpack<VoterEntry>());
+        TellVoters(member.Data.Weight > 0 ? Members : [member]);
+    }
+
+    protected override void OnAct(VoterSession member, Payload data)
+    {
+        var (proposal, ballot) = data.Unpack<VoterAct>();
+        if (proposal is not null) OnProposal(proposal);
+        else if (ballot is not null) OnBallot(member, ballot);
+    }
+
+    protected override void OnTimer(VoterSession member, bool areNodesOff)
+    {
+        Invariant.That(Head.Proposal is not null && IsAwaited(member));
+        member.Data = member.Data with { IsTardy = true };
+    }
+
+    protected override void Settle()
+    {
+        while (Head.Proposal is { } proposal && !Electorate.Any(IsAwaited)) Tally(proposal);
+        var gone = Members.FindAll(member => !member.IsOpen && !Electorate.Contains(member));
+        foreach (var member in gone) Remove(member);
+        if (gone.Exists(member => member.Data.Weight > 0)) TellVoters(Members);
+    }
+
+    private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
+
+    private void OnProposal(Proposal proposal)
+    {
+        var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
+        var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
+        if (Head.Proposal is not null)
+        {
+            Refuse(RefusalReason.Busy, $"the group votes on proposal {Head.Number}; try again after its result");
+        }
+        else if (proposal.Expel > 0 && !Voters.Any(voter => voter.Id == proposal.Expel))
+        {
+            Refuse(RefusalReason.Invalid, $"the group has no voter {proposal.Expel}");
+        }
+        else if (weight < least)
+        {
+            Refuse(RefusalReason.TooFewVoters, $"the voters have a weight of {weight}, and {least} is needed");
+        }
+        else
+        {
+            Head = Head with { Proposal = proposal, Number = State.Revision, Proposer = State.Caller };
+            if (proposal.Limit is null) Decide(proposal, [], isApproved: true);
+            else BeginPhase(proposal, []);
+        }
+    }
+
+    private void OnBallot(VoterSession voter, Ballot ballot)
+    {
+        if (Head.Proposal is not { } proposal || (ballot.Number, ballot.Phase) != (Head.Number, Head.Phase)
+            || !Electorate.Contains(voter) || !IsAwaited(voter))
+        {
+            Refuse(RefusalReason.NotAsked, "the vote is late, is a second one, or was not asked for");
+            return;
+        }
+
+        voter.Data = voter.Data with { Vote = ballot.Vote, Message = ballot.Message };
+        SetTimer(voter, null);
+        // A voter that is outvoted must not decide what the others approve.
+        if (ballot.Vote != Vote.Reject) proposal = proposal with { State = ballot.State ?? proposal.State };
+        if (ballot.ApprovesByDefault is { } approves) proposal = proposal with { ApprovesByDefault = approves };
+        Head = Head with { Proposal = proposal };
+        Tell(State.Caller, new VoteTaken(Head.Number, Head.Phase), isLast: true);
+    }
+
+    private void BeginPhase(Proposal proposal, CountedVote[] before)
+    {
+        Head = Head with { Phase = Head.Phase + 1 };
+        var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before);
+        foreach (var voter in Electorate)
+        {
+            voter.Data = new VoterEntry(voter.Data.Text, voter.Data.Weight);
+            if (!voter.IsOpen) continue;
+            Tell(voter.Call, asked);
+            SetTimer(voter, proposal.Limit);
+        }
+    }
+
+    private void Tally(Proposal proposal)
+    {
+        var byDefault = proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject;
+        CountedVote[] votes =
+        [
+            .. from voter in Electorate
+               let source = voter.Data.Vote is not null ? VoteSource.Cast
+                   : voter.Data.IsTardy ? VoteSource.Tardy
+                   : VoteSource.Lost
+               select new CountedVote(Told(voter), voter.Data.Vote ?? byDefault, source, voter.Data.Message),
+        ];
+        var all = votes.Sum(vote => vote.Voter.Weight);
+        var needed = proposal.NeedsMajority ? all / 2 + 1 : proposal.Needed > 0 ? proposal.Needed : all;
+        Invariant.That(needed > 0 && needed <= all);
+        var isEnough = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= needed;
+        if (isEnough && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
+        else Decide(proposal, votes, isEnough);
+    }
+
+    private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved)
+    {
+        var value = isApproved ? proposal.State ?? Head.State : Head.State;
+        var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value);
+        foreach (var member in Members) Tell(member.Call, decided);
+        Tell(Head.Proposer, decided, isLast: true);
+        Head = new VotingHead(value, Head.Number);
+        if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
+        Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this program"));
+        TellVoters(Members);
+    }
+
+    private void TellVoters(List<VoterSession> members)
+    {
+        Voter[] voters = [.. Voters.Select(Told)];
+        foreach (var member in members) Tell(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
+    }
+
+    private Voter Told(VoterSession voter) =>
+        new(voter.Id, State.NameOf(voter.Call.Node), voter.Data.Text, voter.Data.Weight);
+}

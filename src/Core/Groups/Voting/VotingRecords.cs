@@ -1,0 +1,32 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>What the replicated state keeps of a voting group.</summary>
+/// <param name="Last">The number of the proposal that was decided last.</param>
+/// <param name="Proposal">The one under way, as amended so far; absent if there is none.</param>
+/// <param name="Number">The revision at which it was proposed.</param>
+/// <param name="Proposer">The request that waits for the result.</param>
+[Wire]
+public sealed partial record VotingHead(
+    [Max(SessionLimits.Text)] string State,
+    ulong Last,
+    Proposal? Proposal = null,
+    ulong Number = 0,
+    int Phase = 0,
+    ProgramCall Proposer = default);
+
+/// <summary>What the replicated state keeps of a voter or subscriber.</summary>
+/// <param name="Vote">Its vote in this phase; absent if it has cast none.</param>
+/// <param name="IsTardy">Its time in this phase is over.</param>
+[Wire]
+public sealed partial record VoterEntry(
+    [Max(SessionLimits.Text)] string Text,
+    int Weight,
+    Vote? Vote = null,
+    [Max(SessionLimits.Text)] string Message = "",
+    bool IsTardy = false);
+
+/// <summary>What a member does, as the log has it: one of the two.</summary>
+[Wire]
+public sealed partial record VoterAct(Proposal? Proposal, Ballot? Ballot);

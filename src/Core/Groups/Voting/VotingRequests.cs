@@ -1,0 +1,78 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>A program is in a voting group for as long as this request lasts.</summary>
+/// <param name="Text">What the others are told about the program.</param>
+/// <param name="Weight">
+/// What its vote counts, at most a million. Zero makes it a subscriber: it can propose, and is told only results.
+/// </param>
+[Wire(24, 16), Since(2)]
+public sealed partial record JoinVoting(
+    [Max(SessionLimits.Name)] string Group, [Max(SessionLimits.Text)] string Text, int Weight) : ClientRequest
+{
+    public const int MaxWeight = 1_000_000;
+
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>A program asks its group to vote. The answer is the <see cref="VoteDecided"/>.</summary>
+/// <param name="Member">The number of the call by which the program has joined.</param>
+[Wire(24, 17), Since(2)]
+public sealed partial record ProposeVote(ulong Member, Proposal Proposal) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>What a group is to decide, and by which rules.</summary>
+/// <param name="Text">The question, or the message of a proposal with one phase.</param>
+/// <param name="Limit">
+/// The time that each voter has in each phase, at most a day. Absent: the proposal is approved at once, without votes.
+/// </param>
+/// <param name="State">The state value of the group if the proposal is approved; absent to keep it.</param>
+/// <param name="ApprovesByDefault">Whether a lost or tardy voter counts as approving, and not as rejecting.</param>
+/// <param name="NeedsMajority">More than half of the weight is enough. Otherwise all voters must agree.</param>
+/// <param name="Needed">So much weight is needed and enough; zero for all or the majority.</param>
+/// <param name="Quorum">The proposal is refused if the voters of the group have less weight.</param>
+/// <param name="Expel">The id of a voter that is out of the group if the others approve; zero for none.</param>
+[Wire]
+public sealed partial record Proposal(
+    [Max(SessionLimits.Text)] string Text,
+    TimeSpan? Limit,
+    [Max(SessionLimits.Text)] string? State = null,
+    bool ApprovesByDefault = false,
+    bool NeedsMajority = false,
+    int Needed = 0,
+    int Quorum = 0,
+    ulong Expel = 0);
+
+/// <summary>A voter answers a <see cref="VoteAsked"/>.</summary>
+/// <param name="Member">The number of the call by which the program has joined.</param>
+[Wire(24, 18), Since(2)]
+public sealed partial record CastVote(ulong Member, Ballot Ballot) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>One vote in one phase.</summary>
+/// <param name="Number">That of the proposal.</param>
+/// <param name="Message">Told to all with the next phase or the result.</param>
+/// <param name="State">Replaces the proposed state value; absent to keep it. A vote that rejects cannot.</param>
+/// <param name="ApprovesByDefault">Replaces the default vote from this phase on; absent to keep it.</param>
+[Wire]
+public sealed partial record Ballot(
+    ulong Number,
+    int Phase,
+    Vote Vote,
+    [Max(SessionLimits.Text)] string Message = "",
+    [Max(SessionLimits.Text)] string? State = null,
+    bool? ApprovesByDefault = null);
+
+public enum Vote
+{
+    Reject,
+    Approve,
+
+    /// <summary>The voter agrees so far, and wants another phase.</summary>
+    Continue,
+}

@@ -1,0 +1,76 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S11: a generation ends in the same way for all its parties, and no party passes before all have entered. The
+/// programs never enter twice with the same text, so a text stands for one arrival.
+/// </summary>
+internal sealed class BarrierAgreement(IExactTruth truth) : ProgramChecker<BarrierAgreement.Party>(truth)
+{
+    private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _ends = [];
+    private readonly HashSet<(ulong Party, string Text)> _entered = [];
+
+    // By arrival: the generation that it has passed in, or zero if it has withdrawn.
+    private readonly Dictionary<(ulong Party, string Text), ulong> _counted = [];
+
+    protected override Party? Begin(Message first) => first is JoinBarrier join ? new Party(join) : null;
+
+    protected override string? Awaited(Party program) => program.Text is null ? null : "its release or timeout";
+
+    protected override string? Judge(Party program, Message what)
+    {
+        switch (what)
+        {
+            case EnterBarrier { Arrival.Text: var text }:
+                _entered.Add((program.Id, program.Text = text));
+                return null;
+            case BarrierTold { Outcome: BarrierOutcome.Joined } told:
+                (program.Id, program.Barrier) = (told.Party, told.Barrier);
+                return null;
+            case BarrierTold told:
+                var arrival = (program.Id, program.Text ?? "");
+                program.Text = null;
+                if (told.Outcome == BarrierOutcome.Withdrawn)
+                    return Agrees(_counted, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
+                if (!Agrees(_ends, (told.Barrier, told.Generation), told with { Party = 0 }))
+                    return $"is told another end of generation {told.Generation} than other parties are";
+                if (told.Outcome != BarrierOutcome.Released) return null;
+                return told.Parties.Any(party => (party.Id, party.Text) == arrival)
+                    ? Judge(program.Rules, told)
+                    : "passes with a generation that it has not entered";
+            default:
+                return null;
+        }
+    }
+
+    private string? Judge(JoinBarrier rules, BarrierTold released)
+    {
+        foreach (var (id, node, text) in released.Parties)
+            if (!_entered.Contains((id, text)) || !Agrees(_counted, (id, text), released.Generation))
+                return $"passes with a party on {node} that does not wait at the barrier";
+        if (rules.OnLoss == PartyLoss.Shrink) return null;
+        var newest = released.Parties.Max(party => party.Id);
+        var older = Programs.Where(each => each.Barrier == released.Barrier && each.Id <= newest);
+        var isComplete = rules.Parties switch
+        {
+            BarrierParties.Count => released.Parties.Count == rules.Count,
+            BarrierParties.Nodes => released.Parties.Select(party => party.Node).ToHashSet().SetEquals(rules.Nodes),
+            _ => older.All(each => released.Parties.Any(party => party.Id == each.Id)),
+        };
+        return isComplete ? null : $"passes '{rules.Barrier}' before all parties have entered";
+    }
+
+    internal sealed class Party(JoinBarrier rules)
+    {
+        public JoinBarrier Rules => rules;
+
+        public ulong Id { get; set; }
+
+        public ulong Barrier { get; set; }
+
+        /// <summary>What it has entered with; null while it does not wait.</summary>
+        public string? Text { get; set; }
+    }
+}

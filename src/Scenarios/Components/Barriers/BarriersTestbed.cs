@@ -1,0 +1,37 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Where programs wait for each other.</summary>
+public static class BarriersTestbed
+{
+    public static WorkloadKind Parties { get; } = new("barrier-parties");
+
+    public static Promise Agreement { get; } = new(
+        "S11",
+        "barrier-agreement",
+        FailureKind.Safety,
+        "no party passes a barrier before all have entered",
+        "A party has passed a barrier too early, was told another end of a generation than the others, or was told "
+        + "none. Look at the parties that were lost or had withdrawn just before.",
+        static truth => truth is IExactTruth exact ? new BarrierAgreement(exact) : null)
+    {
+        WhyUnknown = "the reports of the nodes do not name barriers",
+    };
+
+    public static TestbedSlice Slice { get; } = new("barriers")
+    {
+        Promises = [Agreement],
+        Observes = [typeof(ProgramTalked)],
+        Workloads = [Parties],
+        Probes =
+        [
+            ProgramTalked.Probe<BarrierTold>(
+                "barriers: parties pass again", told => told is { Parties.Count: > 1, Generation: > 1 }),
+            ProgramTalked.Probe<BarrierTold>(
+                "barriers: a party withdraws", told => told.Outcome is BarrierOutcome.Withdrawn),
+            ProgramTalked.Probe<BarrierTold>(
+                "barriers: a party is lost", told => told.Outcome is BarrierOutcome.PartyLost),
+        ],
+    };
+}

@@ -1,0 +1,80 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S9: each event has one number and each number one event, a reader skips nothing without being told, and a cursor
+/// never goes back. The programs give each event a text of its own, and ask one thing at a time.
+/// </summary>
+internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.User>(truth)
+{
+    private readonly Dictionary<string, PublishEvent> _published = [];
+    private readonly Dictionary<string, ulong> _numbers = [];
+    private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
+    private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
+
+    protected override User? Begin(Message first) => first is PublishEvent or UseTopic ? new User() : null;
+
+    protected override string? Awaited(User program) =>
+        program.Asked is ReadEvents { Subjects: [] } read && _texts.ContainsKey((read.Topic, read.After + 1))
+            ? $"event {read.After + 1} of '{read.Topic}'"
+            : null;
+
+    protected override string? Judge(User program, Message what)
+    {
+        var asked = program.Asked;
+        program.Asked = what as ClientRequest;
+        var done = what is StateChanged { Result: (StateOutcome.Done, var revision) } ? revision : default(ulong?);
+        if (what is PublishEvent news) _published[news.Text] = news;
+        if (what is UseTopic open) program.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
+        switch (asked)
+        {
+            case PublishEvent publish when done is { } number:
+                return Place(publish.Topic, number, publish.Text);
+            case UseTopic { Act: TopicAct.Open } use when done < program.Least:
+                return $"finds the cursor '{use.Cursor}' at {done} after event {program.Least} was acknowledged";
+            case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } use when done is not null:
+                _cursors[(use.Topic, use.Cursor)] = Math.Max(number, program.Least);
+                return null;
+            case ReadEvents read when what is EventsTold told:
+                return Judge(read, told);
+            default:
+                return null;
+        }
+    }
+
+    private string? Place(string topic, ulong number, string text) =>
+        !_published.ContainsKey(text) ? $"is told '{text}', which no program has published"
+        : !Agrees(_numbers, text, number) ? $"is told that '{text}' is event {number}, and it is {_numbers[text]} too"
+        : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
+        : null;
+
+    private string? Judge(ReadEvents read, EventsTold told)
+    {
+        var (next, skipped) = (0, 0UL);
+        for (var number = read.After + 1; number <= told.Last; number++)
+        {
+            var isTold = next < told.Events.Count && told.Events[next].Number == number;
+            if (isTold && Place(read.Topic, number, told.Events[next++].Text) is { } wrong) return wrong;
+            var known = _texts.TryGetValue((read.Topic, number), out var text) ? _published[text] : null;
+            var isWanted = read.Subjects is [] || (known is not null && read.Subjects.Contains(known.Subject));
+            if (isTold && !isWanted) return $"is told event {number} of '{read.Topic}' against its filter";
+            if (isTold || !isWanted) continue;
+            var isKept = known is { Retention: null } && _published.Count <= Topics.MaxEvents;
+            if (isKept || ++skipped > told.Lost) return $"misses event {number} of '{read.Topic}'";
+        }
+
+        return next < told.Events.Count ? $"is told event {told.Events[next].Number} again or out of order" : null;
+    }
+
+    internal sealed class User
+    {
+        /// <summary>The request that has no answer yet.</summary>
+        public ClientRequest? Asked { get; set; }
+
+        /// <summary>Where its cursor was known to be when it asked.</summary>
+        public ulong Least { get; set; }
+    }
+}

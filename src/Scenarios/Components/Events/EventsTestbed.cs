@@ -1,0 +1,33 @@
+using Ocf.Events;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What programs publish to topics and read there.</summary>
+public static class EventsTestbed
+{
+    public static WorkloadKind Users { get; } = new("events");
+
+    public static Promise Order { get; } = new(
+        "S9",
+        "event-order",
+        FailureKind.Safety,
+        "every event comes once, in one order, and no gap is silent",
+        "A program was told an event twice, at another place than others were, or not at all. Look at requests that "
+        + "were repeated, and at nodes that have fetched the replicated state.",
+        static truth => truth is IExactTruth exact ? new EventOrder(exact) : null)
+    {
+        WhyUnknown = "the reports of the nodes do not name the events of topics",
+    };
+
+    public static TestbedSlice Slice { get; } = new("events")
+    {
+        Promises = [Order],
+        Observes = [typeof(ProgramTalked)],
+        Workloads = [Users],
+        Probes =
+        [
+            ProgramTalked.Probe<EventsTold>("events: a reader catches up", told => told.Events.Count > 1),
+            ProgramTalked.Probe<EventsTold>("events: a reader is told of lost ones", told => told.Lost > 0),
+        ],
+    };
+}

@@ -1,0 +1,107 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S10: all programs of a group are told the same results in the same order, without a gap, and each result follows
+/// from the votes that were cast.
+/// </summary>
+internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
+{
+    private readonly Dictionary<ulong, (VoteDecided Result, ulong Before)> _results = [];
+    private readonly Dictionary<(ulong Number, int Phase), VoteAsked> _phases = [];
+    private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
+
+    protected override Member? Begin(Message first) => first is JoinVoting ? new Member() : null;
+
+    protected override string? Awaited(Member program) =>
+        program.Open > 0 ? $"the result of proposal {program.Open}" : null;
+
+    protected override string? Judge(Member program, Message what)
+    {
+        switch (what)
+        {
+            case VotersTold told when program.Id == 0:
+                (program.Id, program.Last, program.State) = (told.Own, told.Last, told.State);
+                return null;
+            case CastVote { Ballot: var ballot }:
+                _cast.Add((program.Id, ballot.Number, ballot.Phase, ballot.Vote));
+                return null;
+            case VoteTaken taken:
+                if (program.Taken == taken) return $"has voted twice in one phase of proposal {taken.Number}";
+                program.Taken = taken;
+                return null;
+            case VoteAsked asked:
+                return Judge(program, asked);
+            // A proposer is told its result twice.
+            case VoteDecided decided when decided.Number != program.Last:
+                return Judge(program, decided);
+            default:
+                return null;
+        }
+    }
+
+    private static Vote Count(Proposal proposal, IReadOnlyList<CountedVote> votes)
+    {
+        var against = votes.Where(each => each.Vote == Vote.Reject).Sum(each => each.Voter.Weight);
+        var rest = votes.Sum(each => each.Voter.Weight) - against;
+        if (proposal.NeedsMajority ? rest <= against : proposal.Needed > 0 ? rest < proposal.Needed : against > 0)
+            return Vote.Reject;
+        return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
+    }
+
+    private string? Judge(Member program, VoteAsked asked)
+    {
+        var (number, phase, proposal, votes) = asked;
+        if (program.Open != (phase == 1 ? 0 : number)) return $"is asked about {number} during proposal {program.Open}";
+        program.Open = number;
+        if (!Agrees(_phases, (number, phase), asked)) return $"is asked something else about {number} than others are";
+        return phase == 1 ? null : Judge(program, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
+    }
+
+    private string? Judge(Member program, VoteDecided decided)
+    {
+        var (number, phase, proposal, votes, isApproved, state) = decided;
+        if (!Agrees(_results, number, (decided, program.Last)))
+            return $"is told another result of proposal {number} than others are, or after another one";
+        if (state != (isApproved ? proposal.State ?? program.State : program.State))
+            return $"is told the state value '{state}', which proposal {number} has not made";
+        if (program.Open > 0 && votes.All(each => each.Voter.Id != program.Id))
+            return $"was asked about proposal {program.Open}, and is not counted";
+        (program.Last, program.State, program.Open) = (number, state, 0);
+        var outcome = isApproved ? Vote.Approve : Vote.Reject;
+        return proposal.Limit is null ? null : Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
+    }
+
+    private string? Judge(
+        Member program, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
+    {
+        foreach (var (voter, vote, source, _) in votes)
+        {
+            var isCast = source == VoteSource.Cast;
+            var isRight = isCast
+                ? _cast.Contains((voter.Id, phase.Number, phase.Phase, vote))
+                : vote == (proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject);
+            if (!isRight || (voter.Id == program.Id && isCast != (program.Taken == phase)))
+                return $"is told a vote of voter {voter.Id} on proposal {phase.Number} that this voter has not given";
+        }
+
+        return Count(proposal, votes) == outcome ? null : $"is told '{outcome}' against the votes on {phase.Number}";
+    }
+
+    internal sealed class Member
+    {
+        public ulong Id { get; set; }
+
+        /// <summary>The last proposal whose result it knows.</summary>
+        public ulong Last { get; set; }
+
+        /// <summary>The proposal that it was asked about since; zero for none.</summary>
+        public ulong Open { get; set; }
+
+        public string State { get; set; } = "";
+
+        public VoteTaken? Taken { get; set; }
+    }
+}

@@ -1,0 +1,37 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the programs of a group decide together.</summary>
+public static class VotingTestbed
+{
+    public static WorkloadKind Voters { get; } = new("voters");
+
+    public static Promise Agreement { get; } = new(
+        "S10",
+        "vote-agreement",
+        FailureKind.Safety,
+        "a vote has one result, which follows from the votes cast",
+        "Programs were told different results of a vote, or one that the votes do not give, or none. The number of a "
+        + "proposal is its position in the log of the replicated state.",
+        static truth => truth is IExactTruth exact ? new VoteAgreement(exact) : null)
+    {
+        WhyUnknown = "the reports of the nodes do not name votes",
+    };
+
+    public static TestbedSlice Slice { get; } = new("voting")
+    {
+        Promises = [Agreement],
+        Observes = [typeof(ProgramTalked)],
+        Workloads = [Voters],
+        Probes =
+        [
+            ProgramTalked.Probe<VoteDecided>(
+                "voting: approved after several phases", told => told is { IsApproved: true, Phase: > 1 }),
+            ProgramTalked.Probe<VoteDecided>(
+                "voting: a voter was tardy", told => told.Votes.Any(vote => vote.Source == VoteSource.Tardy)),
+            ProgramTalked.Probe<VoteDecided>(
+                "voting: a voter was lost", told => told.Votes.Any(vote => vote.Source == VoteSource.Lost)),
+        ],
+    };
+}

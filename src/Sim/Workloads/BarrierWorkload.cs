@@ -1,0 +1,50 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Programs that pass barriers again and again, with short timeouts. The rules of each barrier are drawn for the run.
+/// </summary>
+internal sealed class BarrierWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+{
+    private readonly Dictionary<long, JoinBarrier> _barriers = [];
+
+    protected override void BeginOn(SimNode node, Dice dice)
+    {
+        var key = dice.Below(Keys);
+        if (!_barriers.TryGetValue(key, out var join))
+        {
+            var parties = dice.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
+            _barriers[key] = join = new JoinBarrier(
+                $"{Id}/{key}", parties, parties == BarrierParties.Count ? (int)dice.Between(2, 4) : 0,
+                parties == BarrierParties.Nodes ? [.. World.Configuration.Names.Take(2)] : [],
+                (PartyLoss)dice.Below(parties == BarrierParties.Joined ? 2 : 3));
+        }
+
+        new Party(this, node, dice).Begin(join);
+    }
+
+    private sealed class Party(BarrierWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
+    {
+        private bool _hasJoined;
+        private int _arrivals;
+
+        protected override void TakeTurn()
+        {
+            if (!_hasJoined || IsWaiting) return;
+            IsWaiting = true;
+            var timeout = TimeSpan.FromMilliseconds(Dice.OneOf(0, 300, 2000, 5000));
+            var wish = Dice.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
+            Ask(new EnterBarrier(Place, new BarrierArrival($"{++_arrivals}", timeout, wish)));
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            (_hasJoined, IsWaiting) = (true, false);
+            if (answer is ProgramRefused) Ended();
+            if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) Ended();
+        }
+    }
+}

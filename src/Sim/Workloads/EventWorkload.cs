@@ -1,0 +1,81 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Programs that publish events, and programs that read them with filters and cursors. A request to publish is now and
+/// then repeated by another program, as one does that has lost its node.
+/// </summary>
+internal sealed class EventWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    private PublishEvent? _last;
+    private long _published;
+
+    protected override void BeginOn(SimNode node, Dice dice)
+    {
+        if (dice.Below(3) == 0)
+        {
+            new Publisher(this, node, dice).Begin(NextEvent(dice));
+            return;
+        }
+
+        var open = new UseTopic(
+            DrawTopic(dice), TopicAct.Open, dice.OneOf("", "c"), dice.Below(2) == 0 ? 0 : null, "", Patience);
+        new Reader(this, node, dice, open).Begin(open);
+    }
+
+    private string DrawTopic(Dice dice) => $"{Id}/{dice.Below(Keys)}";
+
+    private PublishEvent NextEvent(Dice dice)
+    {
+        if (_last is not null && dice.Below(5) == 0) return _last;
+        var text = $"{Id}/{++_published}";
+        TimeSpan? retention = dice.Below(5) == 0 ? TimeSpan.FromSeconds(dice.Below(5)) : null;
+        return _last = new PublishEvent(
+            DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Patience);
+    }
+
+    private sealed class Publisher(EventWorkload events, SimNode node, Dice dice) : JudgedProgram(events, node, dice)
+    {
+        private bool _isAnswered;
+
+        protected override void TakeTurn()
+        {
+            if (_isAnswered) Ask(events.NextEvent(Dice));
+            _isAnswered = false;
+        }
+
+        protected override void Hear(ClientAnswer answer) => _isAnswered = true;
+    }
+
+    private sealed class Reader(EventWorkload workload, SimNode node, Dice dice, UseTopic open)
+        : JudgedProgram(workload, node, dice)
+    {
+        private readonly string[] _subjects = dice.Below(3) == 0 ? ["a"] : [];
+        private ClientRequest? _next;
+
+        protected override void TakeTurn()
+        {
+            if (_next is null) return;
+            Ask(_next);
+            (_next, IsWaiting) = (null, true);
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            IsWaiting = false;
+            _next = answer switch
+            {
+                EventsTold told when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = told.Last },
+                EventsTold told => new ReadEvents(open.Topic, told.Last, _subjects),
+                StateChanged { Result: (StateOutcome.Done, var after) } => new ReadEvents(open.Topic, after, _subjects),
+                _ => open,
+            };
+        }
+    }
+}

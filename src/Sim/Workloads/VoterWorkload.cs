@@ -1,0 +1,50 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Programs in voting groups that propose by all rules, and vote in time, late, twice or never.</summary>
+internal sealed class VoterWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
+
+    protected override void BeginOn(SimNode node, Dice dice) =>
+        new Member(this, node, dice).Begin(new JoinVoting($"g{dice.Below(Keys)}", "", (int)dice.Below(4)));
+
+    private sealed class Member(VoterWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
+    {
+        private IReadOnlyList<Voter> _voters = [];
+        private VoteAsked? _asked;
+
+        protected override void TakeTurn()
+        {
+            var state = Dice.Below(3) == 0 ? $"s{Dice.Below(1000)}" : null;
+            if (_asked is { } asked)
+            {
+                var vote = Dice.Below(4) > 0 ? Vote.Approve : Dice.OneOf(Vote.Reject, Vote.Continue, Vote.Continue);
+                bool? byDefault = Dice.Below(8) == 0 ? Dice.Below(2) == 0 : null;
+                var ballot = new Ballot(asked.Number, asked.Phase, vote, "", state, byDefault);
+                if (Dice.Below(10) > 0) Ask(new CastVote(Place, ballot));
+                if (Dice.Below(10) > 0) _asked = null;
+            }
+            else if (_voters.Count > 0 && Dice.Below(4) == 0)
+            {
+                var rule = Dice.Below(3);
+                var expel = Dice.Below(10) == 0 ? _voters[(int)Dice.Below(_voters.Count)].Id : 0;
+                Ask(new ProposeVote(Place, new Proposal(
+                    "", Dice.Below(8) == 0 ? null : Limit, state, Dice.Below(2) == 0, rule == 1, rule == 2 ? 3 : 0, 0,
+                    expel)));
+            }
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            if (answer is VotersTold told) _voters = told.Voters;
+            else if (answer is VoteAsked asked) (_asked, IsWaiting) = (asked, true);
+            else if (answer is VoteDecided) IsWaiting = false;
+            else if (answer is ProgramRefused { Reason: RefusalReason.Lost or RefusalReason.TryAgain }) Ended();
+            else if (answer is ProgramRefused { Reason: RefusalReason.Expelled }) Ended();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Tests;
+
+/// <summary>Barriers, votes and topics, as programs and scripts beside a real node use them.</summary>
+public sealed class CoordinationTests : IDisposable
+{
+    private readonly LocalNode _local = new LocalNode().Start();
+
+    private Cluster Cluster => new(_local.Socket);
+
+    public void Dispose() => _local.Dispose();
+
+    /// <summary>BA1, BA2, BA8: as a double barrier it keeps the rounds of all parties apart.</summary>
+    [Fact]
+    public async Task No_party_is_a_round_ahead_of_another()
+    {
+        var (done, serial) = (0, 0);
+        await Task.WhenAll(Enumerable.Range(0, 4).Select(async _ =>
+        {
+            await using var barrier = await Cluster.JoinBarrierAsync("rounds", new() { Parties = 4 });
+            for (var round = 1; round <= 5; round++)
+            {
+                Interlocked.Increment(ref done);
+                if ((await barrier.EnterAsync()).IsSerial) Interlocked.Increment(ref serial);
+                Assert.Equal(4 * round, done);
+                await barrier.EnterAsync();
+            }
+        }));
+        Assert.Equal(5, serial);
+    }
+
+    /// <summary>BA5.</summary>
+    [Fact]
+    public async Task A_party_that_gives_up_withdraws_or_breaks_the_barrier()
+    {
+        var hasty = new BarrierOptions { Parties = 2, Timeout = TimeSpan.Zero };
+        await using var first = await Cluster.JoinBarrierAsync("b", hasty);
+        await using var second = await Cluster.JoinBarrierAsync("b", hasty with { OnTimeout = BarrierTimeout.Break });
+        await Assert.ThrowsAsync<TimeoutException>(() => first.EnterAsync());
+        await Assert.ThrowsAsync<BarrierBrokenException>(() => second.EnterAsync());
+        await Assert.ThrowsAsync<BarrierBrokenException>(() => first.EnterAsync());
+    }
+
+    [Fact]
+    public async Task A_party_enters_again_after_it_has_cancelled_and_learns_that_its_node_has_ended()
+    {
+        await using var barrier = await Cluster.JoinBarrierAsync("b", new() { Parties = 2 });
+        using var patience = new CancellationTokenSource(50);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => barrier.EnterAsync("", patience.Token));
+        var waiting = barrier.EnterAsync();
+        var second = await Assert.ThrowsAsync<RequestRefusedException>(() => barrier.EnterAsync());
+        Assert.Equal(RefusalReason.Busy, second.Reason);
+        _local.Crash();
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => waiting);
+    }
+
+    /// <summary>VO2, VO7.</summary>
+    [Fact]
+    public async Task A_script_proposes_and_a_program_votes_in_two_phases()
+    {
+        var script = OcfProgram.RunAsync(90, "vote", "propose", "g", "up", "--state", "v2", "--socket", _local.Socket);
+        await using var group = await Cluster.JoinVotingAsync("g");
+        await foreach (var asked in group.ReadAsync().OfType<VoteAsked>().Take(2))
+        {
+            Assert.True(await group.VoteAsync(asked, asked.Phase == 1 ? Vote.Continue : Vote.Approve));
+            Assert.False(await group.VoteAsync(asked, Vote.Reject));
+        }
+
+        Assert.Equal("v2", (await group.ReadAsync().OfType<VoteDecided>().FirstAsync()).State);
+        using var ended = await script;
+        Assert.StartsWith("approved: up\n", ended.Output);
+    }
+
+    /// <summary>EV6, EV8: the event at which a reader has stopped comes again.</summary>
+    [Fact]
+    public async Task A_reader_goes_on_at_its_cursor()
+    {
+        var topic = Cluster.Topic("t");
+        foreach (var subject in new[] { "a", "b", "a", "a", "a" })
+            await topic.PublishAsync(new NewEvent("") { Subject = subject });
+        await topic.ClearAsync(4);
+        var wanted = new Subscription { After = 0, Cursor = "c", Subjects = ["a"] };
+        Assert.Equal([1UL, 3], await topic.ReadAsync(wanted).Take(2).Select(each => each.Number).ToListAsync());
+        var rest = await topic.ReadAsync(wanted).Take(2).ToArrayAsync();
+        Assert.Equal([(3UL, 0UL), (5, 1)], rest.Select(each => (each.Number, each.Missed)));
+        Assert.Equal(DateTimeOffset.UtcNow, rest[0].At ?? default, TimeSpan.FromMinutes(2));
+    }
+}
