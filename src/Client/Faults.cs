@@ -9,7 +9,7 @@ public sealed class OutcomeUnknownException(string message) : TimeoutException(m
 /// <summary>The cluster does not do what it was asked, or its release cannot. Nothing was done.</summary>
 public sealed class RequestRefusedException(string message) : InvalidOperationException(message)
 {
-    /// <summary>Why a barrier or voting group has refused it; null for other requests.</summary>
+    /// <summary>Why a barrier or voting group has refused it, or that a member was expelled; else null.</summary>
     public Groups.RefusalReason? Reason { get; init; }
 }
 

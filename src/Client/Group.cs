@@ -21,18 +21,19 @@ public sealed class Group : IAsyncDisposable
     private readonly Connection _connection;
     private readonly string _name;
     private readonly GroupSender _sender;
-    private readonly GroupReader _reader = new();
+    private readonly GroupReader _reader;
     private readonly Channel<GroupEvent> _events =
         System.Threading.Channels.Channel.CreateBounded<GroupEvent>(MaxWaiting);
 
     private readonly CancellationTokenSource _ending = new();
     private readonly Func<ReadOnlyMemory<byte>>? _state;
     private readonly Task _working;
-    private volatile string? _refusal;
+    private volatile RequestRefusedException? _refusal;
 
-    private Group(Connection connection, string name, Func<ReadOnlyMemory<byte>>? state)
+    private Group(Connection connection, string name, GroupOptions? options)
     {
-        (_connection, _name, _state) = (connection, name, state);
+        (_connection, _name, _state) = (connection, name, options?.State);
+        _reader = new GroupReader(options?.SkipsOwnMessages ?? false);
         _sender = new GroupSender(connection, name, Place);
         _working = Task.WhenAll(HearAsync(), _sender.RunAsync(_ending.Token));
     }
@@ -59,9 +60,19 @@ public sealed class Group : IAsyncDisposable
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
         _sender.SendAsync(content, GroupItemKind.Said, how: how);
 
-    /// <summary>Tells the others something new about this member.</summary>
-    public Task SetTextAsync(string text) =>
-        _sender.SendAsync(Encoding.UTF8.GetBytes(text), GroupItemKind.Changed);
+    /// <summary>Answers a message with at most 32 KiB. Its sender alone gets a <see cref="GroupReply"/>.</summary>
+    public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
+        return _sender.SendAsync(content, GroupItemKind.Replied, message.Sender, about: message.Number);
+    }
+
+    /// <summary>Tells the others something new about this member, in at most 128 bytes.</summary>
+    public Task SetTextAsync(string text)
+    {
+        TextLimit.Check(text, GroupItem.MaxName, "the text of a member");
+        return _sender.SendAsync(Encoding.UTF8.GetBytes(text), GroupItemKind.Changed);
+    }
 
     /// <summary>Sends another member away. It can join again.</summary>
     public Task ExpelAsync(GroupMember member) => AboutAsync(member, GroupItemKind.Expelled);
@@ -87,7 +98,7 @@ public sealed class Group : IAsyncDisposable
             else if (_state is not null) _ = GiveStateAsync(member, _state());
         }
 
-        if (_refusal is { } why) throw new RequestRefusedException($"'{_name}': {why}");
+        if (_refusal is { } refusal) throw refusal;
         if (!_ending.IsCancellationRequested)
             throw new NodeUnavailableException(
                 $"the place in '{_name}' is lost: the node has ended, or this program did not read in time");
@@ -109,15 +120,20 @@ public sealed class Group : IAsyncDisposable
         Cluster cluster, string name, GroupOptions? options, CancellationToken cancellation)
     {
         if (name == "") throw new ArgumentException("a group needs a name", nameof(name));
+        TextLimit.Check(name, GroupItem.MaxName, "the name of a group");
+        TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
         // A program that only listens has no options, and accepts all rules.
         var rules = options is null
             ? default
-            : new GroupRules(options.IsClosed, options.AsksMembers, (GroupQuorumRule)options.Quorum);
+            : new GroupRules(
+                options.IsClosed, options.AsksMembers, (GroupQuorumRule)options.Quorum,
+                NeedsCluster: options.NeedsClusterQuorum);
         var keepsState = options?.State is not null;
-        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState);
+        var voters = string.Join(',', options?.Voters ?? []);
+        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters);
         await connection.AskAsync(join, cancellation, Place).ConfigureAwait(false);
-        return new Group(connection, name, options?.State);
+        return new Group(connection, name, options);
     }
 
     private Task AboutAsync(GroupMember member, GroupItemKind kind) => _sender.SendAsync(default, kind, member.Call);
@@ -143,7 +159,7 @@ public sealed class Group : IAsyncDisposable
                 if (told.Answer is SaidInGroup { Outcome: var outcome })
                 {
                     if (told.Call != Place) _sender.OnSaid(told.Call, outcome);
-                    else _refusal = WhyOut(outcome);
+                    else _refusal = Refusal(outcome);
                 }
 
                 foreach (var happened in _reader.Read(told.Answer))
@@ -154,16 +170,26 @@ public sealed class Group : IAsyncDisposable
         {
             // The program leaves.
         }
+        catch (RequestRefusedException refused)
+        {
+            _refusal = refused;
+        }
 
         _sender.End();
         _events.Writer.TryComplete();
     }
+
+    private RequestRefusedException Refusal(GroupOutcome outcome) => new($"'{_name}': {WhyOut(outcome)}")
+    {
+        Reason = outcome == GroupOutcome.Expelled ? RefusalReason.Expelled : null,
+    };
 
     private static string WhyOut(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.OtherRules => "the group has other rules than this program wants",
         GroupOutcome.Refused => "a member has refused this program",
         GroupOutcome.Expelled => "another member has sent this program away",
-        _ => "the node does not know this group",
+        GroupOutcome.Full => "the cluster has no room for another group with dynamic voting",
+        _ => "a voter is no node of the cluster",
     };
 }

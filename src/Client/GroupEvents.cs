@@ -14,8 +14,9 @@ public abstract record GroupEvent;
 /// <param name="Members">All members, oldest node first.</param>
 /// <param name="Joined">Those that are new.</param>
 /// <param name="Gone">Those that were members before.</param>
+/// <param name="View">The view of the cluster in which they have changed (<see cref="Membership.View"/>).</param>
 public sealed record GroupMembers(
-    IReadOnlyList<GroupMember> Members, IReadOnlyList<GroupMember> Joined, IReadOnlyList<GoneMember> Gone)
+    IReadOnlyList<GroupMember> Members, IReadOnlyList<GroupMember> Joined, IReadOnlyList<GoneMember> Gone, ulong View)
     : GroupEvent;
 
 /// <summary>A program that is no member any more.</summary>
@@ -73,7 +74,23 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
 {
     /// <summary>What it has said, as text.</summary>
     public string Text => Encoding.UTF8.GetString(Content.Span);
+
+    /// <summary>Tells the message from all others of its sender. Later ones have greater numbers.</summary>
+    public ulong Number { get; init; }
+
+    /// <summary>The view of the cluster in which the message is heard (<see cref="Membership.View"/>).</summary>
+    public ulong View { get; init; }
+
+    /// <summary>Whether the message was sent as <see cref="GroupSend.Safe"/>.</summary>
+    public bool IsSafe { get; init; }
+
+    internal ProgramCall Sender { get; init; }
 }
+
+/// <summary>A member has answered a message of this program. No other program hears the reply.</summary>
+/// <param name="Number">The <see cref="GroupMessage.Number"/> of that message.</param>
+/// <param name="Answer">What the member has said.</param>
+public sealed record GroupReply(ulong Number, GroupMessage Answer) : GroupEvent;
 
 /// <summary>A program in a group.</summary>
 /// <param name="Id">Tells it from all others.</param>

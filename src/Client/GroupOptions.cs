@@ -15,6 +15,15 @@ public sealed record GroupOptions
     /// <summary>When the members in one partition of the network may act for the group.</summary>
     public GroupQuorum Quorum { get; init; }
 
+    /// <summary>The names of the nodes whose votes count for <see cref="Quorum"/>; none for all nodes.</summary>
+    public IReadOnlyList<string> Voters { get; init; } = [];
+
+    /// <summary>Besides <see cref="Quorum"/>, the nodes of the partition must have the quorum of the cluster.</summary>
+    public bool NeedsClusterQuorum { get; init; }
+
+    /// <summary>This program does not hear its own messages. That is its own choice, and no rule.</summary>
+    public bool SkipsOwnMessages { get; init; }
+
     /// <summary>
     /// The members keep a state that follows from what they hear. A new member gets it as a <see cref="GroupState"/>
     /// before its first message, from a member that is asked for it here. The function is called by the loop that reads

@@ -7,7 +7,7 @@ namespace Ocf.Client;
 /// Makes events of what the node tells: keeps the members, puts long messages together, and keeps messages back until
 /// the program has the state that they change.
 /// </summary>
-internal sealed class GroupReader
+internal sealed class GroupReader(bool skipsOwn)
 {
     private readonly SortedDictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
@@ -47,7 +47,7 @@ internal sealed class GroupReader
             if (!each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers([.. _members.Values], joined, gone);
+        return new GroupMembers([.. _members.Values], joined, gone, changed.View);
     }
 
     private IEnumerable<GroupEvent> TakeState(GroupStateTold told)
@@ -76,9 +76,11 @@ internal sealed class GroupReader
     }
 
     /// <summary>Null if more of the message is to come, its beginning is not known, or it has to wait.</summary>
-    private GroupMessage? Hear(MessageTold told)
+    private GroupEvent? Hear(MessageTold told)
     {
         var content = told.Content.Bytes;
+        if (told.About > 0) return new GroupReply(told.About, MessageOf(told, content));
+        if (skipsOwn && told.From == Own?.Call) return null;
         if (told.IsRest && !_parts.ContainsKey(told.From)) return null;
         if (!told.IsRest) _parts.Remove(told.From);
         if (told.IsPart || _parts.ContainsKey(told.From))
@@ -90,10 +92,19 @@ internal sealed class GroupReader
             _parts.Remove(told.From);
         }
 
-        var message = new GroupMessage(_members.GetValueOrDefault(told.From), content);
+        var message = MessageOf(told, content);
         _early?.Add(message);
         return _early is null ? message : null;
     }
+
+    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content) =>
+        new(_members.GetValueOrDefault(told.From), content)
+        {
+            Number = told.Number,
+            View = told.View,
+            IsSafe = told.IsSafe,
+            Sender = told.From,
+        };
 
     private static GroupMember MemberOf(MemberJoined told) =>
         new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text) { Call = told.Id };

@@ -24,10 +24,11 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
 
     /// <summary>Says something, or does something else that is about a member.</summary>
     public async Task SendAsync(
-        ReadOnlyMemory<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed)
+        ReadOnlyMemory<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
+        ulong about = 0)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var whole = new Item(new Payload(content), done, kind, to, how);
+        var whole = new Item(new Payload(content), done, kind, to, how, about);
         // The parts of two long messages must not mix.
         await _turn.WaitAsync().ConfigureAwait(false);
         try
@@ -113,7 +114,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
             ? new SayInGroup(
                 group, place, [.. items.Select(item => item.Content)], last.How.HasFlag(GroupSend.Safe), isPart,
                 last.How.HasFlag(GroupSend.WithQuorum))
-            : new ActInGroup(group, place, last.Kind, last.To, last.Content, isPart);
+            : new ActInGroup(group, place, last.Kind, last.To, last.Content, isPart, last.About);
     }
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome switch
@@ -143,5 +144,5 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
 
     /// <summary>What is said, or a part of it. It is not done if more of the same message follows.</summary>
     private sealed record Item(
-        Payload Content, TaskCompletionSource? Done, GroupItemKind Kind, ProgramCall To, GroupSend How);
+        Payload Content, TaskCompletionSource? Done, GroupItemKind Kind, ProgramCall To, GroupSend How, ulong About);
 }

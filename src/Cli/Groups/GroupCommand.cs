@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
+using Ocf.Groups;
 
 namespace Ocf.Cli;
 
@@ -12,12 +13,6 @@ internal static class GroupCommand
     {
         var group = new Argument<string>("GROUP") { Description = "Its name" };
         var text = new Argument<string>("TEXT") { Description = "What to say" };
-        var about = new Argument<string>("TEXT")
-        {
-            Description = "What the members are told about this one",
-            Arity = ArgumentArity.ZeroOrOne,
-            DefaultValueFactory = _ => "",
-        };
         return new Command("group", "See, join and talk to groups of programs")
         {
             ClientCommand.Create("list", "Print the groups and how many members they have", [],
@@ -26,10 +21,7 @@ internal static class GroupCommand
                     foreach (var (name, members) in await cluster.ListGroupsAsync(stop))
                         terminal.Output.WriteLine($"{name}: {Words.Count(members, "member")}");
                 }),
-            ClientCommand.CreateEndless("join", "Be a member until the command is stopped, and print what happens",
-                [group, about], async (parsed, cluster, stop) => await PrintAsync(
-                    await cluster.JoinAsync(parsed.GetRequiredValue(group), parsed.GetRequiredValue(about), stop),
-                    terminal, stop)),
+            Join(group, terminal),
             ClientCommand.CreateEndless("cat", "Print what happens in a group, without being a member", [group],
                 async (parsed, cluster, stop) => await PrintAsync(
                     await cluster.ListenAsync(parsed.GetRequiredValue(group), stop), terminal, stop)),
@@ -40,6 +32,37 @@ internal static class GroupCommand
             }),
             GroupBench.Create(terminal),
         };
+    }
+
+    private static Command Join(Argument<string> group, Terminal terminal)
+    {
+        var about = new Argument<string>("TEXT")
+        {
+            Description = "What the members are told about this one",
+            Arity = ArgumentArity.ZeroOrOne,
+            DefaultValueFactory = _ => "",
+        };
+        var onExpel = new Option<string>("--on-expel")
+        {
+            Description = "A shell command that is run if another member expels this one",
+            HelpName = "COMMAND",
+        };
+        return ClientCommand.CreateEndless(
+            "join", "Be a member until the command is stopped, and print what happens", [group, about],
+            async (parsed, cluster, stop) =>
+            {
+                try
+                {
+                    var (name, text) = (parsed.GetRequiredValue(group), parsed.GetRequiredValue(about));
+                    return await PrintAsync(await cluster.JoinAsync(name, text, stop), terminal, stop);
+                }
+                catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled)
+                {
+                    if (parsed.GetValue(onExpel) is { } script)
+                        await HeldProgram.RunAsync(["/bin/sh", "-c", script], 0, stop);
+                    throw;
+                }
+            }).With(onExpel);
     }
 
     private static async Task<int> PrintAsync(Group place, Terminal terminal, CancellationToken stop)

@@ -18,7 +18,7 @@ public sealed class NodeHost
     /// <summary>Sends held behind a stalled disk before the node gives itself up rather than forget one.</summary>
     public const int MaxHeld = 4096;
 
-    private const int MaxCascade = 10_000;
+    private const int MaxCascade = 1_000_000;
 
     private readonly Stack _stack;
     private readonly Routes _routes;

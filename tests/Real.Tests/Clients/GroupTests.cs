@@ -102,6 +102,38 @@ public sealed class GroupTests : IDisposable
         });
     }
 
+    /// <summary>GM8, GS4, GS8, GS11.</summary>
+    [Fact]
+    public async Task A_message_names_its_view_and_only_its_sender_hears_the_reply()
+    {
+        await using var server = await Cluster.JoinAsync("time", new GroupOptions { SkipsOwnMessages = true });
+        var members = await server.ReadAsync().OfType<GroupMembers>().FirstAsync();
+        await server.SendAsync("own");
+        await using var client = await Cluster.ListenAsync("time");
+        await client.SendAsync("when?", GroupSend.Safe);
+        var asked = Assert.IsType<GroupMessage>(await server.ReadAsync().FirstAsync());
+        var view = (await Cluster.GetMembershipAsync()).View;
+        Assert.Equal(("when?", true, view, view), (asked.Text, asked.IsSafe, asked.View, members.View));
+        await server.ReplyAsync(asked, "now"u8.ToArray());
+        var reply = await client.ReadAsync().OfType<GroupReply>().FirstAsync();
+        Assert.Equal((asked.Number, "now"), (reply.Number, reply.Answer.Text));
+        await client.SendAsync("thanks");
+        Assert.IsType<GroupMessage>(await server.ReadAsync().FirstAsync());
+    }
+
+    /// <summary>GM6.</summary>
+    [Fact]
+    public async Task An_expelled_member_runs_its_script()
+    {
+        await using var group = await Cluster.JoinAsync("g");
+        var script = OcfProgram.RunAsync(
+            90, "group", "join", "g", "victim", "--on-expel", "echo deactivated", "--socket", _local.Socket);
+        var joined = group.ReadAsync().OfType<GroupMembers>().SelectMany(members => members.Joined);
+        await group.ExpelAsync(await joined.FirstAsync(member => member.Text == "victim"));
+        using var ended = await script;
+        Assert.EndsWith("deactivated\n", ended.Output);
+    }
+
     [Fact]
     public async Task A_member_learns_that_its_node_has_ended()
     {

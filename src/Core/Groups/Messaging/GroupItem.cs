@@ -47,6 +47,9 @@ public enum GroupItemKind
 
     /// <summary>A node has named all its members to those that did not know them.</summary>
     Announced,
+
+    /// <summary>A member answers a message. Only the sender of that message hears it.</summary>
+    Replied,
 }
 
 /// <summary>One thing that happens in a group.</summary>
@@ -59,6 +62,7 @@ public enum GroupItemKind
 /// <param name="Rules">Those that a program joins with.</param>
 /// <param name="State">Whether a program that joins keeps the state of the group.</param>
 /// <param name="IsRest">An earlier part of the same message has come from the same program.</param>
+/// <param name="About">Of a reply: the number of the item that it answers.</param>
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,
@@ -71,7 +75,8 @@ public sealed partial record GroupItem(
     ProgramCall To = default,
     GroupRules Rules = default,
     MemberState State = default,
-    bool IsRest = false)
+    bool IsRest = false,
+    ulong About = 0)
 {
     /// <summary>The longest name of a group, in bytes.</summary>
     public const int MaxName = 128;

@@ -1,4 +1,3 @@
-using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -33,11 +32,11 @@ internal sealed class GroupPrograms
 
     public int Count => _seats.Count;
 
-    public void Join(JoinGroup join, Effects effects)
+    public void Join(JoinGroup asked, Effects effects)
     {
-        if (join.Group == "")
+        if (GroupRequestRules.Resolve(asked, _configuration) is not { } join)
         {
-            effects.Answer(join.Call, new SaidInGroup(GroupOutcome.Invalid));
+            effects.Answer(asked.Call, new SaidInGroup(GroupOutcome.Invalid));
             return;
         }
 
@@ -77,20 +76,16 @@ internal sealed class GroupPrograms
     public void Act(ActInGroup act, Effects effects)
     {
         var seat = SeatOf(act.Group, act.Member, act.Call);
-        GroupOutcome? refusal =
-            seat is not { IsIn: true, IsMember: true } ? GroupOutcome.NoMember
-            : act.Kind is not (GroupItemKind.Changed or GroupItemKind.Expelled or GroupItemKind.Allowed
-                or GroupItemKind.Refused or GroupItemKind.StateGiven) ? GroupOutcome.Invalid
-            : null;
-        if (seat is null || refusal is not null)
+        if (seat is not { IsIn: true, IsMember: true } || !GroupRequestRules.IsValid(act))
         {
-            effects.Answer(act.Call, new SaidInGroup(refusal ?? GroupOutcome.NoMember));
+            var refusal = GroupRequestRules.IsValid(act) ? GroupOutcome.NoMember : GroupOutcome.Invalid;
+            effects.Answer(act.Call, new SaidInGroup(refusal));
             return;
         }
 
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
         _own.Add(
-            new GroupItem(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To),
+            new GroupItem(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
             new Speech(act.Call, 1));
     }
 
@@ -114,6 +109,7 @@ internal sealed class GroupPrograms
         foreach (var (group, gone) in _table.Keep(together))
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
         foreach (var item in _introductions.Release()) Take(item, effects);
+        TellHeard(effects);
         _changed.Clear();
         _quorum.Begin(_view, effects);
         if (!areStrangers) return;
@@ -145,14 +141,15 @@ internal sealed class GroupPrograms
     /// <summary>Something happens in a group: tells the programs that it is for.</summary>
     private void Take(GroupItem item, Effects effects)
     {
-        if (item.Kind != GroupItemKind.Said) _changed.Add(item.Group);
+        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) _changed.Add(item.Group);
         switch (item.Kind)
         {
-            case GroupItemKind.Said:
+            case GroupItemKind.Said or GroupItemKind.Replied:
                 if (item.IsPart || item.IsRest) _states.OnPart(item);
-                var message = new MessageTold(item.From, item.Content, item.IsPart, item.IsRest);
+                var message = new MessageTold(
+                    item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About);
                 foreach (var seat in _seats.Of(item.Group))
-                    if (seat.Hear(message))
+                    if ((item.Kind == GroupItemKind.Said || seat.Id == item.To) && seat.Hear(message))
                         _hearing.Add(seat);
                 break;
             case GroupItemKind.Joined or GroupItemKind.Admitted or GroupItemKind.Present:
@@ -214,6 +211,11 @@ internal sealed class GroupPrograms
 
             item = item with { Rules = rules };
         }
+        else if (item.Kind != GroupItemKind.Present && !_quorum.HasRoomFor(item.Rules))
+        {
+            if (mine is not null) Refuse(mine, GroupOutcome.Full, effects);
+            return;
+        }
 
         if (item.Kind == GroupItemKind.Present && _states.OnKnown(item, mine)) return;
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
@@ -256,7 +258,9 @@ internal sealed class GroupPrograms
 
     private void TellGone(string group, MemberGone[] gone, Effects effects)
     {
-        foreach (var seat in _seats.Of(group)) seat.Tell(new GroupChanged(_view, [], gone), effects);
+        foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
+        foreach (var seat in _seats.Of(group))
+            seat.Tell(new GroupChanged(_view, [], part), effects);
         _states.Ask(group);
         if (_table.MembersOf(group).Count > 0) return;
         // No member is left that could let a program in.
@@ -283,7 +287,6 @@ internal sealed class GroupPrograms
         return say.NeedsQuorum && _quorum.IsQuorate(say.Group) == false ? GroupOutcome.NoQuorum : null;
     }
 
-    private GroupSeat? SeatOf(string group, ulong member, ClientCall call) => member == 0
-        ? null
-        : _seats.Of(group).FirstOrDefault(seat => seat.Call == call with { Number = member });
+    private GroupSeat? SeatOf(string group, ulong member, ClientCall call) =>
+        _seats.Find(call with { Number = member }) is { } seat && seat.Group == group ? seat : null;
 }

@@ -10,13 +10,15 @@ namespace Ocf.Groups;
 /// <param name="IsMember">False: it only listens, and the members do not see it.</param>
 /// <param name="Rules">What the group must have, or gets from its first member.</param>
 /// <param name="KeepsState">It gets the state of the group when it joins, and gives it to others later.</param>
+/// <param name="Voters">Names of nodes that are added to the voters of the rules, with commas between them.</param>
 [Wire(11, 16), Since(2)]
 public sealed partial record JoinGroup(
     [Max(GroupItem.MaxName)] string Group,
     [Max(GroupItem.MaxName)] string Text,
     bool IsMember,
     GroupRules Rules = default,
-    bool KeepsState = false) : ClientRequest
+    bool KeepsState = false,
+    [Max(NodeSet.Capacity * 256)] string Voters = "") : ClientRequest
 {
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
 }
@@ -102,9 +104,13 @@ public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyLis
 /// <param name="IsRest">
 /// The message began earlier. A program that joined in the meantime does not know its beginning, and passes it over.
 /// </param>
+/// <param name="Number">Tells it from the other messages of its sender. A long one has that of its last part.</param>
+/// <param name="View">The view in which it is heard, as one number.</param>
+/// <param name="About">Of a reply: the number of the message that it answers.</param>
 [Wire]
 public readonly partial record struct MessageTold(
-    ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest);
+    ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
+    bool IsSafe, ulong About);
 
 /// <summary>A program says something in a group. It is answered once this node has it in the common order.</summary>
 /// <param name="Member">The number of the call by which this program joined or hears the group, or zero.</param>
@@ -127,9 +133,10 @@ public sealed partial record SayInGroup(
 
 /// <summary>A member does something else than speak. It is answered as if it had spoken.</summary>
 /// <param name="Kind">
-/// It changes its text, sends another one away, lets a program in or not, or gives the state to another one.
+/// It changes its text, sends another one away, lets a program in or not, gives the state to another one, or replies.
 /// </param>
 /// <param name="To">The other one.</param>
+/// <param name="About">Of a reply: the number of the message that it answers.</param>
 [Wire(11, 23), Since(2)]
 public sealed partial record ActInGroup(
     [Max(GroupItem.MaxName)] string Group,
@@ -137,7 +144,8 @@ public sealed partial record ActInGroup(
     GroupItemKind Kind,
     ProgramCall To,
     [Max(GroupItem.MaxContent)] Payload Content,
-    bool IsPart) : ClientRequest
+    bool IsPart,
+    ulong About = 0) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -154,7 +162,7 @@ public enum GroupOutcome
     /// <summary>Nothing was said: too much is under way. The program can try again.</summary>
     Busy,
 
-    /// <summary>Nothing was said: the name of the group is empty, or there is nothing to say.</summary>
+    /// <summary>Nothing was done: a name is empty or unknown, a text too long, or there is nothing to say.</summary>
     Invalid,
 
     /// <summary>Only members may do that.</summary>
@@ -176,6 +184,9 @@ public enum GroupOutcome
 
     /// <summary>The program is no member any more: another member has sent it away.</summary>
     Expelled,
+
+    /// <summary>The program cannot join: the cluster has as many groups with dynamic voting as it can have.</summary>
+    Full,
 }
 
 /// <summary>Which groups are there?</summary>

@@ -10,9 +10,11 @@ namespace Ocf.Groups;
 /// <param name="AsksMembers">A program joins only when a member lets it in.</param>
 /// <param name="Quorum">When the members in one partition may act for the group.</param>
 /// <param name="Voters">The nodes whose votes count for that; none for all nodes of the cluster.</param>
+/// <param name="NeedsCluster">The nodes of the partition must have quorum too.</param>
 [Wire]
 public readonly partial record struct GroupRules(
-    bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default);
+    bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
+    bool NeedsCluster = false);
 
 /// <summary>When the members of a group in one partition may act for it (paper 4.3.2).</summary>
 public enum GroupQuorumRule

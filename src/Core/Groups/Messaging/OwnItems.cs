@@ -12,9 +12,13 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The most items of programs that wait here. Leaving is always possible.</summary>
     private const int Max = 65_536;
 
+    /// <summary>The most bytes of their contents: less than the link to the sequencer can queue.</summary>
+    private const int MaxBytes = 16 << 20;
+
     private readonly Queue<Item> _given = new();
     private Queue<Item> _new = new();
     private ulong _last;
+    private long _bytes;
 
     /// <summary>Which life of this node it is.</summary>
     public ulong Life { get; set; }
@@ -24,7 +28,7 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The sequencer has not got everything.</summary>
     public bool HasNew => _new.Count > 0;
 
-    public bool IsFull => _given.Count + _new.Count >= Max;
+    public bool IsFull => _given.Count + _new.Count >= Max || _bytes >= MaxBytes;
 
     public bool IsOwn(GroupItem item) => item.From.Node == self && item.From.Life == Life;
 
@@ -39,6 +43,7 @@ internal sealed class OwnItems(NodeId self)
     public void Add(GroupItem item, Speech? speech = null)
     {
         Invariant.That(IsOwn(item));
+        _bytes += item.Content.Bytes.Length;
         _new.Enqueue(new Item(item with { Number = ++_last }, speech));
     }
 
@@ -66,6 +71,7 @@ internal sealed class OwnItems(NodeId self)
             else if (--speech.Left == 0) effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Unknown));
         _given.Clear();
         _new = waiting;
+        _bytes = waiting.Sum(own => (long)own.Content.Content.Bytes.Length);
     }
 
     /// <summary>An item is in the common order.</summary>
@@ -74,6 +80,7 @@ internal sealed class OwnItems(NodeId self)
         if (!IsOwn(item)) return;
         // In its own view an item has its place once, and the items of a node keep their order.
         Invariant.That(_given.TryPeek(out var next) && next.Content.Number == item.Number);
+        _bytes -= item.Content.Bytes.Length;
         if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
             effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Done));
     }

@@ -5,11 +5,20 @@ namespace Ocf.Groups;
 /// <summary>Which groups on this node may act (paper 4.3.2), and which nodes have their members.</summary>
 internal sealed class QuorumRules(GroupTable table)
 {
+    /// <summary>
+    /// The most groups with dynamic voting. Each writes a record and sends two messages in every new view, and a node
+    /// that has thousands of these waiting gives itself up.
+    /// </summary>
+    public const int MaxDynamic = 128;
+
     private readonly SortedDictionary<string, NodeSet> _nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
 
     /// <summary>Null if the group has no such rule.</summary>
     public bool? IsQuorate(string group) => _quorate.TryGetValue(group, out var isQuorate) ? isQuorate : null;
+
+    public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
+        || table.Names.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamic;
 
     public void Decide(GroupQuorumDecided decided) => _quorate[decided.Group] = decided.IsQuorate;
 

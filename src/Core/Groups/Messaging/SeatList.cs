@@ -8,8 +8,9 @@ internal sealed class SeatList
     private static readonly List<GroupSeat> Nobody = [];
 
     private readonly SortedDictionary<string, List<GroupSeat>> _groups = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<(ulong Session, ulong Number), GroupSeat> _calls = [];
 
-    public int Count { get; private set; }
+    public int Count => _calls.Count;
 
     public IEnumerable<GroupSeat> All => _groups.Values.SelectMany(seats => seats);
 
@@ -17,20 +18,20 @@ internal sealed class SeatList
 
     public GroupSeat? Find(string group, ProgramCall id) => Of(group).FirstOrDefault(seat => seat.Id == id);
 
-    public GroupSeat? Find(ClientCall call) => All.FirstOrDefault(seat => seat.Call == call);
+    public GroupSeat? Find(ClientCall call) => _calls.GetValueOrDefault((call.Session, call.Number));
 
     public void Add(GroupSeat seat)
     {
         if (!_groups.TryGetValue(seat.Group, out var seats)) _groups.Add(seat.Group, seats = []);
         seats.Add(seat);
-        Count++;
+        _calls.Add((seat.Call.Session, seat.Call.Number), seat);
     }
 
     public void Remove(GroupSeat seat)
     {
         var seats = _groups[seat.Group];
         Invariant.That(seats.Remove(seat));
-        Count--;
+        _calls.Remove((seat.Call.Session, seat.Call.Number));
         if (seats.Count == 0) _groups.Remove(seat.Group);
     }
 }

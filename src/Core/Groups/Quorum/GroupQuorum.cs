@@ -18,7 +18,9 @@ public sealed class GroupQuorum : IComponent
     private readonly ClusterConfiguration _configuration;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, GroupVote> _votes = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
+
+    // Whether each group has quorum by its own rule, and whether its members may act.
+    private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -44,9 +46,7 @@ public sealed class GroupQuorum : IComponent
                 break;
             case QuorumDecided decided:
                 _isClusterQuorate = decided.Quorate;
-                foreach (var group in _groups.Values.ToArray())
-                    if (group.Rules.Quorum == GroupQuorumRule.Cluster)
-                        Decide(group.Group, decided.Quorate, effects);
+                foreach (var (group, (isOwn, _)) in _quorate.ToArray()) Decide(group, isOwn, effects);
                 break;
             case PrimaryKnown known:
                 OnFormed(known.Group, VoteOf(known.Group)?.Hear(input.From, known, effects), effects);
@@ -77,13 +77,13 @@ public sealed class GroupQuorum : IComponent
         }
 
         // While nobody is lost, no others can form a primary, and this one goes on until the next is formed.
-        var goesOn = _quorate.GetValueOrDefault(changed.Group)
+        var goesOn = _quorate.GetValueOrDefault(changed.Group).IsOwn
             && changed.Nodes.Nodes.Contains(_groups[changed.Group].Nodes.Nodes);
         _groups[changed.Group] = changed;
         switch (changed.Rules.Quorum)
         {
             case GroupQuorumRule.Cluster:
-                Decide(changed.Group, _isClusterQuorate, effects);
+                Decide(changed.Group, true, effects);
                 break;
             case GroupQuorumRule.Majority:
                 Decide(changed.Group, HasMajority(changed), effects);
@@ -107,7 +107,7 @@ public sealed class GroupQuorum : IComponent
     {
         var voters = VotersOf(group.Rules);
         var (has, all) = (0, 0);
-        foreach (var node in voters)
+        foreach (var node in voters & _configuration.AllNodes)
         {
             var votes = _configuration.Nodes[node.Index].Votes;
             all += votes;
@@ -119,11 +119,13 @@ public sealed class GroupQuorum : IComponent
 
     private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.AllNodes : rules.Voters;
 
-    private void Decide(string group, bool isQuorate, Effects effects)
+    private void Decide(string group, bool isOwn, Effects effects)
     {
-        if (_quorate.TryGetValue(group, out var before) && before == isQuorate) return;
-        _quorate[group] = isQuorate;
-        effects.Raise(new GroupQuorumDecided(group, isQuorate));
+        var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
+        var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
+        var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;
+        _quorate[group] = (isOwn, mayAct);
+        if (isNews) effects.Raise(new GroupQuorumDecided(group, mayAct));
     }
 
     /// <summary>Null if this node remembers too many groups.</summary>

@@ -24,7 +24,7 @@ public sealed class GroupMessagingTests
         Assert.Equal("+a +b +c", string.Join(' ', Heard(cluster.Nodes[2], c)[..3]));
     }
 
-    /// <summary>GS2: total order, also of what is said at the same time.</summary>
+    /// <summary>GS1, GS2, GS3: total order at each level, also of what is said at the same time.</summary>
     [Fact]
     public void All_members_hear_the_same_in_the_same_order()
     {
@@ -176,6 +176,31 @@ public sealed class GroupMessagingTests
         cluster.Nodes[1].Crash();
         cluster.RunSeconds(5);
         Assert.Equal(GroupStateStep.Lost, Steps(cluster.Nodes[2], members[2])[^1]);
+    }
+
+    /// <summary>GS6, GS9: while the sequencer is lost, a message is refused or is heard in the next view.</summary>
+    [Fact]
+    public void A_node_takes_only_so_much_and_drops_nothing_in_a_view_change()
+    {
+        var cluster = Formed(2);
+        var (node, text) = (cluster.Nodes[1], new string('x', GroupItem.MaxContent));
+        var member = Join(node, "a", cluster);
+        cluster.Nodes[0].Crash();
+        ClientCall[] said = [.. Enumerable.Range(0, 513).Select(_ => Say(node, text))];
+        Assert.Equal(GroupOutcome.Busy, Outcome(node, said[^1], cluster));
+        cluster.RunSeconds(5);
+        Assert.Equal(512, Heard(node, member).Count(heard => heard == text));
+        Assert.Equal(GroupOutcome.Done, Outcome(node, Say(node, text), cluster));
+    }
+
+    /// <summary>GM11.</summary>
+    [Fact]
+    public void A_group_and_its_rules_go_with_the_last_member()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        node.Raise(new CallEnded(Join(node, "a", cluster, new GroupRules(IsClosed: true, AsksMembers: false))));
+        Assert.Equal(["+b"], Heard(node, Join(node, "b", cluster, new GroupRules(IsClosed: false, AsksMembers: true))));
     }
 
     private static GroupStateStep[] Steps(MiniNode node, ClientCall call) =>

@@ -74,6 +74,24 @@ public sealed class GroupQuorumTests
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
+    /// <summary>GQ1, GQ3: the only voter of the group is cut off from the quorum of the cluster.</summary>
+    [Theory]
+    [InlineData(false, "yes")]
+    [InlineData(true, "yes no yes")]
+    public void A_group_with_voters_of_its_own_may_need_the_quorum_of_the_cluster_too(bool needsCluster, string told)
+    {
+        var cluster = Formed(3);
+        var rules = new GroupRules(false, false, GroupQuorumRule.Majority, NeedsCluster: needsCluster);
+        var member = StatePrograms.Ask(
+            cluster.Nodes[2], call => new JoinGroup("g", "", true, rules, Voters: "n2") { Call = call });
+        cluster.RunSeconds(1);
+        cluster.Isolate(2);
+        cluster.RunSeconds(5);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.Equal(told, Told(cluster.Nodes[2], member));
+    }
+
     private static GroupPrimary PrimaryOf(string text) => new((ulong)(text[0] - '0'), SetOf(text[2..]));
 
     private static NodeSet SetOf(string letters) =>
