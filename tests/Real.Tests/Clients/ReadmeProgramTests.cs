@@ -23,6 +23,8 @@ public sealed partial class ReadmeProgramTests : IDisposable
 
     [Theory]
     [InlineData("README.md", 0, "only")]
+    [InlineData("docs/VOTING.md", 0, "schema 12")]
+    [InlineData("docs/VOTING.md", 1, "passed first")]
     [InlineData("docs/PROGRAMS.md", 0, "only")]
     [InlineData("docs/PROGRAMS.md", 1, "working")]
     [InlineData("docs/PROGRAMS.md", 2, "done")]
