@@ -25,7 +25,6 @@ internal static class ChangeRules
             .. JudgeRemoved(now.Cluster, next.Cluster, status),
             .. JudgeQuorum(now.Cluster, next.Cluster, status),
             .. JudgeFencing(now.Cluster, next.Cluster),
-            .. JudgeKey(now, next),
         ];
     }
 
@@ -114,12 +113,4 @@ internal static class ChangeRules
 
     private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>
         configuration.Fencing.Any(device => device.Targets.Contains(node));
-
-    /// <summary>For a moment some nodes have the new key and others do not.</summary>
-    private static IEnumerable<Objection> JudgeKey(ClusterFile now, ClusterFile next)
-    {
-        if (now.KeyFile != next.KeyFile && now.KeyFile != next.FormerKeyFile)
-            yield return new Objection(
-                $"while the key changes the nodes need both; add 'former-key-file: {now.KeyFile}'");
-    }
 }

@@ -34,7 +34,8 @@ internal static class ConfigCommand
                     if (!(await cluster.ReadHistoryAsync()).TryGetValue(wanted, out var change) || change is null)
                         throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
                     await new ConfigurationApplier(cluster, terminal).ApplyAsync(
-                        _ => change.File, $"change {wanted}", parsed.GetValue(force), isTrial: false);
+                        running => KeyChanges.KeepKeys(running, change.File, terminal), $"change {wanted}",
+                        parsed.GetValue(force), isTrial: false);
                 }),
         };
 

@@ -28,9 +28,11 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         }
 
         foreach (var line in difference.Lines) terminal.Output.WriteLine(line);
+        var keys = (Now: KeyChanges.Describe(now), Next: KeyChanges.Describe(next));
+        if (keys.Now != keys.Next) terminal.Output.WriteLine($"~ key-file: {keys.Now} -> {keys.Next}");
         if (now.Access != next.Access)
             terminal.Output.WriteLine($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
-        else if (difference.Lines.Count == 0)
+        else if (difference.Lines.Count == 0 && keys.Now == keys.Next)
             terminal.Output.WriteLine("no setting differs, only the text");
         var status = await cluster.StatusAsync();
         var packed = RunningCluster.Pack(ChangeTo(file));
@@ -43,7 +45,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             terminal.Output.WriteLine(
                 $"to be started with this file before the change: {string.Join(", ", added)}; " +
                 "otherwise the others wait, and then have to fence what they have never seen");
-        var objections = ChangeRules.Judge(now, next, status);
+        Objection[] objections =
+            [.. ChangeRules.Judge(now, next, status), .. await KeyChanges.JudgeAsync(now, next, status, cluster)];
         foreach (var objection in objections)
             terminal.Output.WriteLine($"{(objection.CanBeForced ? "only with --force" : "refused")}: {objection.Why}");
         if (isTrial)

@@ -25,6 +25,8 @@ internal sealed class PeerSession : IDisposable
         ClusterKey[] keys, int known, byte self, byte peer, ReadOnlySpan<byte> own, ReadOnlySpan<byte> theirs)
     {
         Theirs = theirs.ToArray();
+        HasShown = new bool[keys.Length];
+        HasShown[known] = true;
         _sending = new AesGcm(DirectionKey(keys[known], self, peer, own, theirs), TagLength);
         _receiving = new AesGcm[keys.Length];
         for (var i = 0; i < keys.Length; i++)
@@ -32,6 +34,9 @@ internal sealed class PeerSession : IDisposable
     }
 
     public byte[] Theirs { get; }
+
+    /// <summary>By key: whether this life of the peer has proved that it has the key.</summary>
+    public bool[] HasShown { get; }
 
     public Reassembly Reassembly { get; } = new(SecureChannel.MaxPiece);
 

@@ -58,6 +58,21 @@ internal sealed class SecureChannel : IDisposable
                 Greet(peer);
     }
 
+    /// <summary>Greets the peers that have not proved that they have a key. Greetings use each key in turn.</summary>
+    /// <returns>Those peers.</returns>
+    public NodeSet AskForKey(bool isFormer)
+    {
+        var lacking = NodeSet.Empty;
+        foreach (var peer in _peers)
+        {
+            if (peer is null || peer.Session?.HasShown[isFormer ? ^1 : 0] == true) continue;
+            lacking += peer.Node;
+            Greet(peer);
+        }
+
+        return lacking;
+    }
+
     public void Send(NodeId to, ReadOnlySpan<byte> message)
     {
         if (_peers[to.Index] is not { } peer) return;
@@ -136,6 +151,7 @@ internal sealed class SecureChannel : IDisposable
             return FrameFault.Forged;
         }
 
+        if (peer.Session is { } session && peer.Knows(FrameHeader.Session(frame))) session.HasShown[known] = true;
         if (kind == FrameKind.Answer)
         {
             if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;

@@ -84,6 +84,18 @@ public sealed class UdpNetwork : INetwork, IDisposable
         }
     }
 
+    /// <summary>The nodes that do not prove within three seconds that they have a key of this node.</summary>
+    internal async Task<NodeSet> FindWithoutKeyAsync(bool isFormer)
+    {
+        for (var tries = 30; ; tries--)
+        {
+            NodeSet lacking;
+            lock (_gate) lacking = _channel.AskForKey(isFormer);
+            if (lacking.IsEmpty || tries == 0) return lacking;
+            await Task.Delay(TimeSpan.FromMilliseconds(100)).ConfigureAwait(false);
+        }
+    }
+
     public void Dispose()
     {
         lock (_gate)

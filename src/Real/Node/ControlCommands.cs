@@ -60,6 +60,7 @@ internal sealed class ControlCommands
         "status" => TellStatusAsync(),
         "configuration" => Task.FromResult(
             new ControlAnswer(Configuration: new RunningConfiguration(Change, _file))),
+        "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
         "foresee-ticket" => ForeseeTicketAsync(request.Resource ?? "", request.Command),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
         "tell" => Task.FromResult(Tell(request.Message ?? [])),
@@ -129,6 +130,14 @@ internal sealed class ControlCommands
         };
         if (subject < 0) return Refuse($"there is no {what} '{id}'");
         return isForeseen ? ForeseeAsync(kind, found, subject) : AskAsync(kind.Action, found, subject, request);
+    }
+
+    private async Task<ControlAnswer> FindWithoutKeyAsync(bool isFormer)
+    {
+        var names = new List<string>();
+        foreach (var node in await _node.Network.FindWithoutKeyAsync(isFormer).ConfigureAwait(false))
+            names.Add(_node.Configuration.NameOf(node));
+        return new ControlAnswer(Nodes: names);
     }
 
     private async Task<ControlAnswer> ForeseeAsync(OperatorActionKind kind, NodeId node, int subject)

@@ -183,9 +183,11 @@ public sealed record ControlRequest(
 /// What the cluster would do after a command, as in "stop vip on alice". For <c>reloadable</c>: the resources whose
 /// agents can take up their changed parameters while they run.
 /// </param>
+/// <param name="Nodes">For <c>without-key</c> and <c>without-former-key</c>: those that have not shown the key.</param>
 public sealed record ControlAnswer(
     string? Error = null, NodeStatus? Status = null, OperatorOutcome? Outcome = null, string? Shortfall = null,
-    RunningConfiguration? Configuration = null, IReadOnlyList<string>? Steps = null);
+    RunningConfiguration? Configuration = null, IReadOnlyList<string>? Steps = null,
+    IReadOnlyList<string>? Nodes = null);
 
 /// <summary>What a node runs by. It has passwords in it, so only administrators are told.</summary>
 /// <param name="Change">The last change that the members have agreed on; zero if there has been none.</param>

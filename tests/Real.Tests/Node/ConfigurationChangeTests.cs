@@ -1,3 +1,5 @@
+using Ocf.Real;
+
 namespace Ocf.Tests;
 
 /// <summary>
@@ -70,15 +72,26 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         var text = Text("a b c", "web");
         await StartAsync("a b c", text);
         await UntilStartedAsync("web");
-        (await OcfProgram.RunAsync(20, "node", "keygen", Folder.At("key2"))).Dispose();
-        var next = text.Replace("key-file: ../key\n", "key-file: ../key2\n");
+        ClusterKey.Create(Folder.At("a/key2"));
+        File.Copy(Folder.At("a/key2"), Folder.At("b/key2"));
+        ClusterKey.Create(Folder.At("c/key2")); // A mistake of the administrator.
+        var next = Text("a b c", "web db").Replace("key-file: ../key\n", "key-file: key2\n");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         Assert.Contains("add 'former-key-file: ../key'", await RunAsync("config", "diff", Folder.At("next")));
         await File.WriteAllTextAsync(Folder.At("next"), next + "former-key-file: ../key\n");
         Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         await File.WriteAllTextAsync(Folder.At("next"), next);
+        await UntilMembersAsync("a b c");
+        Assert.Contains("refused: 'c' does not have the key", await RunAsync("config", "diff", Folder.At("next")));
+        await LeaveAsync("c");
+        File.Copy(Folder.At("a/key2"), Folder.At("c/key2"), overwrite: true);
+        await StartNodeAsync("c", next + "former-key-file: ../key\n");
+        await UntilMembersAsync("a b c");
         Assert.EndsWith("change 2 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         File.Delete(Folder.At("key"));
+        await UntilMembersAsync("a b c");
+        Assert.EndsWith("change 3 is in force\n", await RunAsync("config", "rollback", "0"));
+        Assert.Equal(text.Replace("../key", "key2"), await RunAsync("config", "show"));
         await UntilMembersAsync("a b c");
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
         Assert.False(File.Exists(Folder.At("fenced")));
