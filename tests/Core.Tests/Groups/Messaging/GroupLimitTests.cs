@@ -11,6 +11,7 @@ public sealed class GroupLimitTests
     [Fact]
     public void Ten_thousand_idle_groups_add_nothing_to_the_wire()
     {
+        _cluster.RunSeconds(10); // The start of the nodes has its own messages.
         var idle = Traffic();
         var before = GC.GetAllocatedBytesForCurrentThread();
         JoinMany(10_000, i => new JoinGroup($"g{i}", "", true));
