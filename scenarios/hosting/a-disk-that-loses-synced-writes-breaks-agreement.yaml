@@ -30,6 +30,9 @@ expect:
     - state-agreement
     - atomic-transactions
     - lock-exclusion
+    - event-order
+    - vote-agreement
+    - barrier-agreement
     - converges
     - no-needless-fencing
     - operators-answered

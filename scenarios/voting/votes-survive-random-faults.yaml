@@ -3,7 +3,7 @@ ocf: 1
 name: votes-survive-random-faults
 summary: The seed draws a cluster of 2 to 5 nodes and the faults of 40 seconds. Programs propose, vote and die, and all are told the same results.
 tags: [chaos, workload, drawn-cluster]
-seeds: 1..10
+seeds: 1..50
 limit: 20m
 
 cluster: {drawn: {nodes: 2..5}}
@@ -18,6 +18,8 @@ steps:
   - {at: 10s, id: swarm, for: 40s, chaos: {mean-gap: 4s, then: heal-core}}
 
 expect:
+  always:
+    - {id: once, that: "active(g1) <= 1"}
   eventually:
     - {id: over, that: "done(swarm) and active(g1) <= 1", after: swarm, within: 2m, hold: 10s}
   sometimes:

@@ -37,8 +37,8 @@ public sealed class ShippedScenariosTests
         var folders = Repository.Scenarios.Select(path => Path.GetFileName(Path.GetDirectoryName(path))).Distinct();
         Assert.Equal(
             [
-                "attributes", "communication", "fencing", "hosting", "liveness", "locks", "membership", "messaging",
-                "quorum", "resources", "scenarios", "state", "transactions",
+                "attributes", "barriers", "communication", "events", "fencing", "hosting", "liveness", "locks",
+                "membership", "messaging", "quorum", "resources", "scenarios", "state", "transactions", "voting",
             ],
             folders.Order());
     }

@@ -41,16 +41,12 @@ internal static class VoteCommand
             async (parsed, cluster, stop) =>
             {
                 var words = parsed.GetRequiredValue(program);
-                await using var place = await cluster.JoinVotingAsync(
-                    parsed.GetRequiredValue(group), Path.GetFileName(words[0]), parsed.GetValue(weight) ?? 1, stop);
-                await foreach (var happened in place.ReadAsync(stop))
+                while (true)
                 {
-                    if (happened is VoteDecided decided) Print(decided, terminal);
-                    if (happened is VoteAsked asked)
-                        await place.VoteAsync(asked, await AskAsync(words, asked, stop), stop);
+                    await using var place = await cluster.JoinVotingAsync(
+                        parsed.GetRequiredValue(group), Path.GetFileName(words[0]), parsed.GetValue(weight) ?? 1, stop);
+                    await VoteUntilLostAsync(place, words, terminal, stop);
                 }
-
-                return ExitCode.Success;
             });
         return command.With(weight);
     }
@@ -90,6 +86,23 @@ internal static class VoteCommand
     private static async Task UntilVotersAsync(VotingGroup place, int weight, CancellationToken stop) =>
         await place.ReadAsync(stop).Prepend(place.Joined).OfType<VotersTold>()
             .FirstAsync(told => told.Voters.Sum(voter => voter.Weight) >= weight, stop);
+
+    private static async Task VoteUntilLostAsync(
+        VotingGroup place, string[] command, Terminal terminal, CancellationToken stop)
+    {
+        try
+        {
+            await foreach (var told in place.ReadAsync(stop))
+            {
+                if (told is VoteDecided decided) Print(decided, terminal);
+                if (told is VoteAsked asked) await place.VoteAsync(asked, await AskAsync(command, asked, stop), stop);
+            }
+        }
+        catch (OutcomeUnknownException lost)
+        {
+            terminal.Error.WriteLine($"{lost.Message}; results may be missed until this voter has joined again");
+        }
+    }
 
     private static async Task<Vote> AskAsync(string[] command, VoteAsked asked, CancellationToken stop)
     {

@@ -14,7 +14,7 @@ namespace Ocf.Events;
 /// The replicated state keeps the events (<see cref="TopicLog"/>). It knows no time, so the coordinator tells it when a
 /// retention is over.
 /// </remarks>
-public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IComponent
+public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {
     /// <summary>The most topics whose old events are cleared in one second.</summary>
     private const int MaxCleared = 64;
@@ -89,6 +89,8 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         if (_isLeaving) _readers?.Dismiss(effects);
         if (_readers is not null && _led is not null) Coordinate(_led, effects);
     }
+
+    public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
     private static string? Objection(ClientRequest request) => request switch
     {

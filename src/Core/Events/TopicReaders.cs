@@ -76,7 +76,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
         if (isThere)
         {
             var name = configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "";
-            topic.Events.Add(number, new EventTold(number, entry.Value, subject, priority, publisher, name, at));
+            topic.Events[number] = new EventTold(number, entry.Value, subject, priority, publisher, name, at);
             if (until > 0) _retained.Add((until, entry.Created), key);
         }
         else

@@ -85,7 +85,7 @@ internal sealed class GroupPrograms
 
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
         _own.Add(
-            new GroupItem(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
+            new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
             new Speech(act.Call, 1));
     }
 

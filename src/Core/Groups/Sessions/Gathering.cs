@@ -18,7 +18,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected THead Head { get; set; } = (state.Find(key)?.Data ?? default).Unpack<THead>();
 
     /// <summary>In the order in which they joined.</summary>
-    protected List<Session<TMember>> Members { get; } = [.. state.Below(StateTopic.PrefixOf(key)).Select(Read)];
+    protected List<Session<TMember>> Members { get; } = state.Below(StateTopic.PrefixOf(key)).Select(Read).ToList();
 
     /// <summary>The text of the entry of the name. While it is not empty, the entry outlives the members.</summary>
     protected virtual string Value => "";

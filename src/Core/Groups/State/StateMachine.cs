@@ -13,6 +13,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// </summary>
     private const int MaxResults = 1000;
 
+    /// <summary>Sorts behind the rest of any key: the last character, more often than a key has room for it.</summary>
+    private static readonly string Beyond = new(char.MaxValue, StateLimits.Key / 3 + 1);
+
     private readonly SortedSet<StateEntry> _entries =
         new(Comparer<StateEntry>.Create((left, right) => string.CompareOrdinal(left.Key, right.Key)));
 
@@ -51,7 +54,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     public IEnumerable<StateEntry> Select(string key, bool isPrefix)
     {
         if (!isPrefix) return Find(key) is { } entry ? [entry] : [];
-        return _entries.GetViewBetween(Probe(key), Probe(key + char.MaxValue));
+        return _entries.GetViewBetween(Probe(key), Probe(key + Beyond));
     }
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>

@@ -21,7 +21,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     protected override void OnJoin(Payload data)
     {
         var member = Add(data.Unpack<VoterEntry>());
-        TellVoters(member.Data.Weight > 0 ? Members : [member]);
+        TellVoters(member.Data.Weight > 0 ? Members : new[] { member });
     }
 
     protected override void OnAct(VoterSession member, Payload data)
@@ -133,7 +133,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         TellVoters(Members);
     }
 
-    private void TellVoters(List<VoterSession> members)
+    private void TellVoters(IEnumerable<VoterSession> members)
     {
         Voter[] voters = [.. Voters.Select(Told)];
         foreach (var member in members) Tell(member.Call, new VotersTold(member.Id, voters, Head.State, Head.Last));
