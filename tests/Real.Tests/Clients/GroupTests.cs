@@ -56,6 +56,7 @@ public sealed class GroupTests : IDisposable
         var isIn = new TaskCompletionSource();
         var first = SumAsync(() => { });
         await using var speaker = await Cluster.ListenAsync("sum");
+        await speaker.ReadAsync().OfType<GroupMembers>().FirstAsync(told => told.Members.Count == 1);
         for (var i = 1; i <= 50; i++) await speaker.SendAsync($"{i}");
         var second = SumAsync(isIn.SetResult);
         for (var i = 51; i <= 100 || !isIn.Task.IsCompleted; i++) await speaker.SendAsync("1");
