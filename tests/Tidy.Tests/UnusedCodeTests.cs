@@ -18,7 +18,6 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.IPacked<TSelf>"] = "generated encoders call it",
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
-        ["Ocf.Kernel.WireReader.Int32"] = "generated decoders call it for numbers that may be negative",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
         ["Ocf.Resources.ResourceManager.PreferredNode"] = "shows that a move arrived",
