@@ -1,0 +1,102 @@
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A component (paper 4.1) whose work is one <c>async</c> method. The method runs only within the steps of its node, so
+/// a simulated run stays a function of its seed.
+/// </summary>
+/// <remarks>
+/// The method may await the methods of this class, one at a time, and its own methods that do the same. Any other task
+/// would end at a time that the seed does not decide. Waiting for one is an <see cref="InvariantViolation"/>.
+/// </remarks>
+public abstract class AsyncComponent : IComponent
+{
+    [ThreadStatic] private static AsyncComponent? _stepping;
+
+    private Effects? _effects;
+    private Task? _work;
+    private Wait? _wait;
+
+    /// <summary>The time of this step, on the clock of the node.</summary>
+    protected Instant Now { get; private set; }
+
+    /// <summary>Sends, writes and raises. What is sent after a write waits until that write is durable.</summary>
+    /// <exception cref="InvariantViolation">The caller runs outside a step of this component.</exception>
+    protected Effects Effects => _stepping == this && _effects is { } effects ? effects : throw Escaped();
+
+    /// <inheritdoc/>
+    public void Step(in Input input, Effects effects)
+    {
+        // The context of a test framework would go on with the method later, on another thread.
+        var context = SynchronizationContext.Current;
+        SynchronizationContext.SetSynchronizationContext(null);
+        (_stepping, _effects, Now) = (this, effects, input.Now);
+        try
+        {
+            Dispatch(input);
+        }
+        finally
+        {
+            _stepping = null;
+            SynchronizationContext.SetSynchronizationContext(context);
+        }
+
+        if (_work is { IsCompleted: true }) _work.GetAwaiter().GetResult();
+        else if (_work is not null && _wait is null) throw Escaped();
+    }
+
+    /// <summary>The work of one life of the node. A crash ends it at any await, and runs no finally.</summary>
+    /// <param name="started">Has the records that earlier lives have written.</param>
+    protected abstract Task RunAsync(Started started);
+
+    /// <summary>Takes each input for which the work does not wait. No input is kept for a later wait.</summary>
+    protected virtual void OnInput(in Input input)
+    {
+    }
+
+    /// <summary>Waits for the next input that is wanted.</summary>
+    /// <param name="isWanted">Is asked about each input.</param>
+    /// <param name="timeout">On the clock of the node; null for none.</param>
+    /// <returns>Null if the timeout has passed.</returns>
+    /// <exception cref="InvariantViolation">The component waits already.</exception>
+    protected Task<Input?> ReceiveAsync(Func<Input, bool> isWanted, TimeSpan? timeout = null)
+    {
+        var effects = Effects;
+        if (_wait is not null)
+            throw new InvariantViolation($"{GetType().Name} waits twice at once: let one ReceiveAsync take both");
+        _wait = new Wait(isWanted, new WaitOver(), new TaskCompletionSource<Input?>());
+        if (timeout is { } delay) effects.After(delay, _wait.Over);
+        return _wait.Result.Task;
+    }
+
+    /// <summary>Waits for so long on the clock of the node.</summary>
+    /// <exception cref="InvariantViolation">The component waits already.</exception>
+    protected Task DelayAsync(TimeSpan delay) => ReceiveAsync(static _ => false, delay);
+
+    private void Dispatch(in Input input)
+    {
+        var isAlarm = input.Event is WaitOver;
+        if (input.Event is Started started)
+        {
+            _work = RunAsync(started);
+        }
+        else if (_wait is { } wait && (isAlarm ? ReferenceEquals(input.Event, wait.Over) : wait.IsWanted(input)))
+        {
+            _wait = null;
+            wait.Result.SetResult(isAlarm ? null : input);
+        }
+        else if (!isAlarm)
+        {
+            OnInput(input);
+        }
+    }
+
+    private InvariantViolation Escaped() => new(
+        $"{GetType().Name} awaits a task that its node does not drive, such as Task.Delay, Task.Run or I/O: await only "
+        + "ReceiveAsync and DelayAsync");
+
+    private sealed record Wait(Func<Input, bool> IsWanted, WaitOver Over, TaskCompletionSource<Input?> Result);
+
+    private sealed record WaitOver : Alarm;
+}
