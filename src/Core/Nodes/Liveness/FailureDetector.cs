@@ -57,9 +57,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
         var (silent, late) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var peer in Hears)
         {
-            var silence = now - this[peer].LastHeard;
-            if (silence > LimitOf(peer)) silent += peer;
-            else if (2 * silence.Ticks > timing.Token.Ticks) late += peer;
+            if (now - this[peer].LastHeard > LimitOf(peer)) silent += peer;
+            else if (this[peer].IsLate(now, timing.Token)) late += peer;
         }
 
         Suspects = late;

@@ -66,6 +66,9 @@ internal struct PeerState
         return true;
     }
 
+    /// <summary>Whether the peer has been silent for half a token, which is two heartbeats in a row.</summary>
+    public readonly bool IsLate(Instant now, TimeSpan token) => 2 * (now - LastHeard).Ticks > token.Ticks;
+
     /// <summary>Whether the link has held for long enough after it came and went.</summary>
     /// <param name="isNeeded">Where the members are no majority they take each node after a token.</param>
     public readonly bool HasHeld(Instant now, TimeSpan token, bool isNeeded) =>
@@ -86,6 +89,9 @@ internal struct PeerState
 
         if ((now - _heardSince).Ticks > token.Ticks * CalmTokens) _flaps = 0;
         _beats.Pass();
-        return _beats.Missed >= MissedToDoubt ? true : _beats.Missed <= MissedToTrust ? false : null;
+        if (_beats.Missed <= MissedToTrust) return false;
+        // The first heartbeats that a cut takes say nothing of the quality of the link. Else a member would be excluded
+        // as lossy at the start of a partition (a-node-that-reaches-both-partitions-is-not-fenced).
+        return _beats.Missed >= MissedToDoubt && !IsLate(now, token) ? true : null;
     }
 }

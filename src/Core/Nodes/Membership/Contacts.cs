@@ -255,7 +255,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private NodeSet BadLinks(Connectivity picture, NodeSet members, bool isSpent)
     {
-        if (!HaveMostVotes(members)) return NodeSet.Empty;
+        // Where most votes are in a view without this node, its own view is over and the members there judge.
+        if (!HaveMostVotes(members) || !(Members.IsEmpty || Members.Contains(self))) return NodeSet.Empty;
         var bad = NodeSet.Empty;
         foreach (var node in picture.Reachable | members)
         {

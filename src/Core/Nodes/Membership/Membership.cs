@@ -205,7 +205,10 @@ public sealed class Membership : IMembership, IDescribed
         var grace = isLeftOver ? timing.Consensus : TimeSpan.Zero;
         if (_state.IsView(group)) return IsRenewalDue ? grace : timing.Consensus;
         if (group == View?.Nodes || _state.Contacts.HasLostMember) return grace;
-        return grace + (group == _state.Contacts.Nodes ? timing.Join : timing.Patience);
+        if (group == _state.Contacts.Nodes) return grace + timing.Join;
+        // A majority fences a node that has not joined within the patience, so the agreement must begin before that.
+        var mayFence = View is { } view && _state.Contacts.HaveMostVotes(view.Nodes);
+        return grace + (mayFence ? timing.Patience - timing.Token : timing.Patience);
     }
 
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>

@@ -69,11 +69,27 @@ internal sealed class MissingNodes(ManagerView view)
         // A node that was cut off itself has missed all others, and knows nothing of which are gone when it is back.
         if (!_hasLasted || !view.IsQuorate || view.Current is null) return false;
         var lost = view.Configuration.AllNodes - view.Members;
-        var missed = Missed | (_isPatienceOver ? lost : lost - _heard - (_contacts?.Returning ?? NodeSet.Empty));
+        if (Missed.Contains(lost)) return false;
+        var silent = lost - _heard - (_contacts?.Returning ?? NodeSet.Empty);
+        var missed = Missed | (_isPatienceOver && !HasMemberMovedOn() ? lost : silent);
         Invariant.That(!missed.Overlaps(view.Members));
         if (missed == Missed) return false;
         Missed = missed;
         return true;
+    }
+
+    /// <summary>
+    /// A member says that it is in a newer view. A lost node that is heard may be in that view too, and give it quorum
+    /// (a-node-that-reaches-both-partitions-is-not-fenced).
+    /// </summary>
+    private bool HasMemberMovedOn()
+    {
+        Invariant.That(view.Current is not null);
+        if (_contacts is null) return false;
+        foreach (var member in view.Members & _contacts.Hears)
+            if (ViewId.FromPacked(_contacts.Said[member.Index].Beacon).CompareTo(view.Id) > 0)
+                return true;
+        return false;
     }
 
     private bool BePatient(Instant now, NodeSet back, Effects effects)

@@ -20,6 +20,18 @@ public sealed class PatienceTests
         AssertNobodyWasWithout(cluster, NodeSet.FirstNodes(3));
     }
 
+    /// <summary>n3 also hears n4, which the members do not hear. They wait for n4, but not until they fence.</summary>
+    [Fact]
+    public void A_newcomer_that_hears_a_stranger_joins_before_the_patience_ends()
+    {
+        var cluster = new MiniCluster(5) { Cut = (from, to) => (from.Index, to.Index) is (4, < 3) or (< 3, 4) };
+        foreach (var node in (int[])[0, 1, 2, 4]) cluster.Nodes[node].Boot();
+        cluster.RunSeconds(5);
+        cluster.Nodes[3].Boot();
+        cluster.Run(cluster.Configuration.Timing.Patience);
+        Assert.Equal(NodeSet.FirstNodes(4), cluster.Nodes[0].View?.Nodes);
+    }
+
     [Fact]
     public void It_stays_although_another_one_is_silent()
     {
