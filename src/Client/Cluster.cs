@@ -32,6 +32,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Transactions over several databases or other stores.</summary>
     public ClusterTransactions Transactions => field ??= new ClusterTransactions(this);
 
+    /// <summary>Reports and failures of the resources on this node.</summary>
+    public ClusterHealth Health => field ??= new ClusterHealth(this);
+
     /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 

@@ -22,6 +22,11 @@ public static class LabLimits
             refused.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
+        foreach (var resource in scenario.Cluster.Resources)
+            if (resource.Watch.PidFile != "" || resource.Watch.HeartbeatLimit > TimeSpan.Zero)
+                refused.Add(
+                    $"{scenario.FileName}: 'watch' of '{resource.Id}' {NotForReal}: the resources of a lab have no "
+                    + "process that could end or send heartbeats");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
                 foreach (var act in verb.Needs)

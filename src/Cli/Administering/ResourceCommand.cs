@@ -14,6 +14,8 @@ internal static class ResourceCommand
                 command.Add(ChangeCommand.Create(kind, terminal));
         foreach (var each in ConfiguredResource.Commands(terminal)) command.Add(each);
         command.Add(DebugStartCommand.Create(terminal));
+        command.Add(HealthCommands.Report());
+        command.Add(HealthCommands.Trace(terminal));
         command.Subcommands.Single(each => each.Name == "unmove").Aliases.Add("clear"); // As pcs calls it.
         return command;
     }

@@ -32,7 +32,7 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     {
         var index = next.FindGroup(group.Id);
         return index >= 0 && next.Groups[index].Members.Any(other =>
-            other.Id == resource.Id && other.Agent == resource.Agent
+            other.Id == resource.Id && other.Agent == resource.Agent && other.Process.User == resource.Process.User
             && (reloadable.Contains(resource.Id) || AreSame(other, resource)));
     }
 

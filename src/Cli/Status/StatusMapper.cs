@@ -87,6 +87,9 @@ internal static class StatusMapper
         foreach (var section in status.Sections)
             foreach (var warning in section.Warnings)
                 yield return $"{status.Node} {warning}";
+        foreach (var one in status.Resources)
+            if (one.Reason.StartsWith(Ocf.Resources.ResourceStatus.Degraded, StringComparison.Ordinal))
+                yield return $"{one.Id} on {one.Node} is {one.Reason}";
         foreach (var missing in status.Missing) yield return $"{status.Node} cannot run {missing}";
         foreach (var stranger in status.Strangers) yield return $"{status.Node}: {stranger}";
         if (status.View is not null && !status.KnowsAll)

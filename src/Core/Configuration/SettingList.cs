@@ -194,6 +194,22 @@ public sealed class SettingList
         foreach (var (action, response) in resource.OnFail.Special)
             Lesser($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
         foreach (var (name, amount) in resource.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
+        AddWatch($"{path}.watch", resource.Watch);
+    }
+
+    private void AddWatch(string path, WatchOptions watch)
+    {
+        foreach (var (index, (interval, timeout, depth, role)) in watch.Monitors.Index())
+            Lesser(
+                $"{path}.monitors.{Text(index + 1)}",
+                $"interval={Text(interval)} timeout={Text(timeout)} depth={Text(depth)} role={role}");
+        if (watch.Window > 1) Lesser($"{path}.failures", $"{Text(watch.Failures)} out of {Text(watch.Window)}");
+        if (watch.StartGrace > TimeSpan.Zero) Lesser($"{path}.start-grace", Text(watch.StartGrace));
+        if (watch.Jitter > TimeSpan.Zero) Lesser($"{path}.jitter", Text(watch.Jitter));
+        if (watch.TakesReports) Lesser($"{path}.reports", Text(true));
+        if (watch.HeartbeatWarning > TimeSpan.Zero) Lesser($"{path}.heartbeat-warning", Text(watch.HeartbeatWarning));
+        if (watch.HeartbeatTimeout > TimeSpan.Zero) Lesser($"{path}.heartbeat-timeout", Text(watch.HeartbeatTimeout));
+        if (watch.PidFile != "") Lesser($"{path}.pid-file", watch.PidFile);
     }
 
     private string Names(NodeSet nodes)

@@ -117,6 +117,9 @@ public sealed record AgentCall(long Id, int Resource, AgentAction Action, TimeSp
     /// </summary>
     public ulong Token { get; init; }
 
+    /// <summary>Of a monitor: how thorough it is (<c>OCF_CHECK_LEVEL</c>).</summary>
+    public int Depth { get; init; }
+
     /// <summary>Of <see cref="AgentAction.Notify"/>.</summary>
     public PeerNews? News { get; init; }
 
@@ -127,4 +130,8 @@ public sealed record AgentCall(long Id, int Resource, AgentAction Action, TimeSp
 /// <param name="Id">The call that this answers.</param>
 /// <param name="ExitCode">The agent's exit code, when it exited.</param>
 /// <param name="Reason">What the agent said about a failure (<c>ocf-exit-reason</c>), for people.</param>
-public sealed record AgentReply(long Id, AgentOutcome Outcome, int ExitCode, string Reason) : Reply(Id);
+public sealed record AgentReply(long Id, AgentOutcome Outcome, int ExitCode, string Reason) : Reply(Id)
+{
+    /// <summary>The end of what the agent printed.</summary>
+    public string Output { get; init; } = "";
+}

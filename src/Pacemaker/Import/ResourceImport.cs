@@ -96,7 +96,11 @@ internal sealed class ResourceImport(
         var failureTimeout = meta.Time("failure-timeout", _failureTimeout);
         var allowsMigration = isAlone && meta.Flag("allow-migrate", false);
         meta.Refuse("the attribute", remarks);
-        var monitors = definition.Operations.Where(each => each is { Name: "monitor", IntervalMs: > 0, Enabled: true });
+        var monitors = definition.Operations.Where(each => each is { Name: "monitor", IntervalMs: > 0, Enabled: true })
+            .Select(each => MonitorOf(each, definition))
+            .ToLookup(each => each is { Depth: 0, Role: not MonitorRole.Stopped });
+        if (monitors[false].Count() > WatchOptions.MaxMonitors)
+            remarks.Add(definition.Id, $"{definition.Id} keeps {WatchOptions.MaxMonitors} of its further monitors");
         return new Resource(
             _resources++,
             PlainName.Of(definition.Id),
@@ -104,14 +108,15 @@ internal sealed class ResourceImport(
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
             new Attributes(definition.Id, definition.Parameters, remarks).Rest,
-            TimeSpan.FromMilliseconds(monitors.Select(each => each.IntervalMs).DefaultIfEmpty(0).Min()),
+            monitors[true].Select(each => each.Interval).DefaultIfEmpty().Min(),
             Timeout(definition, "start"),
             Timeout(definition, "stop"),
-            Timeout(definition, "monitor"),
+            monitors[true].Select(each => each.Timeout).DefaultIfEmpty(Timeout(definition, "monitor")).Max(),
             threshold >= Score.Infinity ? 0 : threshold,
             failureTimeout)
         {
             CloneOptions = clone,
+            Watch = new WatchOptions { Monitors = [.. monitors[false].Take(WatchOptions.MaxMonitors)] },
             AllowsMigration = allowsMigration,
             MigrateTimeout = Timeout(definition, "migrate_to"),
             OnFail = new FailurePolicy(
@@ -120,6 +125,17 @@ internal sealed class ResourceImport(
                 AfterFailed("stop", definition)),
             Utilization = new Attributes(definition.Id, definition.Utilization, remarks).Amounts,
         };
+    }
+
+    private static RecurringMonitor MonitorOf(OperationDefinition monitor, ResourceDefinition definition)
+    {
+        var depth = monitor.Parameters.SelectMany(block => block.Values)
+            .FirstOrDefault(each => each.Key == "OCF_CHECK_LEVEL").Value;
+        return new RecurringMonitor(
+            TimeSpan.FromMilliseconds(monitor.IntervalMs),
+            Timeout(definition with { Operations = [monitor] }, "monitor"),
+            byte.TryParse(depth, out var level) ? level : 0,
+            Enum.TryParse<MonitorRole>(monitor.Role.ToString(), out var role) ? role : MonitorRole.Started);
     }
 
     /// <summary>Of several monitors the gravest counts.</summary>

@@ -9,7 +9,8 @@ namespace Ocf.Real;
 /// <param name="Root">The installation's directory of agents (OCF_ROOT).</param>
 /// <param name="Node">The name of this node.</param>
 /// <param name="Commands">The folder of the commands that agents call.</param>
-internal sealed record AgentEnvironment(string Root, string Node, string Commands)
+/// <param name="Socket">Where a service reaches its node; empty where no node runs.</param>
+internal sealed record AgentEnvironment(string Root, string Node, string Commands, string Socket = "")
 {
     /// <summary>The version of Pacemaker's features that agents may count on.</summary>
     private const string FeatureSet = "3.16.2";
@@ -34,7 +35,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             $"OCF_RESKEY_crm_feature_set={FeatureSet}",
         ];
         if (call.Token > 0) environment.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_TOKEN={call.Token}"));
-        if (call.Action == "monitor") environment.Add("OCF_CHECK_LEVEL=0");
+        if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={Number(call.Depth)}");
+        if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
         foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");
         return environment;

@@ -11,7 +11,9 @@ namespace Ocf.Real;
 /// <param name="root">The installation's directory of agents (OCF_ROOT).</param>
 /// <param name="node">The name of this node.</param>
 /// <param name="commands">What agents call.</param>
-internal sealed class AgentHost(string root, string node, AgentCommands commands, ChildRunner children)
+/// <param name="socket">The local socket of this node; empty where no node runs.</param>
+internal sealed class AgentHost(
+    string root, string node, AgentCommands commands, ChildRunner children, string socket = "")
 {
     public const string DefaultRoot = "/usr/lib/ocf";
 
@@ -21,7 +23,7 @@ internal sealed class AgentHost(string root, string node, AgentCommands commands
     /// <summary>An agent may describe itself at greater length than others say why they failed.</summary>
     private const int MaxMetaData = 1 << 20;
 
-    private readonly AgentEnvironment _environment = new(root, node, commands.Folder);
+    private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket);
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) => ProgramFile.WhyNotRunnable(PathOf(agent));

@@ -13,6 +13,9 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>Of a recurring monitor; zero for a probe and for every other action.</summary>
     public TimeSpan Interval { get; init; }
 
+    /// <summary>Of a monitor: how thorough it is.</summary>
+    public int Depth { get; init; }
+
     /// <summary>The clone that the resource is an instance of; null if it is none.</summary>
     public CloneOptions? InClone { get; init; }
 

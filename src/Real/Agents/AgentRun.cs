@@ -1,5 +1,6 @@
 using System.Globalization;
 using Ocf.Hosting;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -17,6 +18,12 @@ public sealed record AgentRun(
     internal const string ReasonPrefix = "ocf-exit-reason:";
 
     private const int MaxReason = 400;
+
+    /// <summary>The end of both outputs, as evidence. The errors come last, and so are cut last.</summary>
+    internal string Tail =>
+        $"{Output.TrimEnd()}\n{Error}".Trim() is var both && both.Length > TraceEntry.MaxLength
+            ? both[^TraceEntry.MaxLength..]
+            : both;
 
     public bool HasExited(params ReadOnlySpan<int> codes) =>
         Outcome == AgentOutcome.Exited && codes.Contains(ExitCode);

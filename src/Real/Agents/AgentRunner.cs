@@ -20,6 +20,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// <summary>An agent has shown whether its instance is promoted.</summary>
     public Action<Resource, bool>? SawRole { get; init; }
 
+    public ResourceProcesses? Processes { get; init; }
+
     /// <summary>An agent ended: the resource, the action, the answer, how long it took.</summary>
     public Action<int, AgentAction, AgentReply, TimeSpan>? Ran { get; init; }
 
@@ -97,6 +99,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         {
             Parameters = resource.Parameters,
             Interval = call.Interval,
+            Depth = call.Depth,
             InClone = resource.CloneOptions,
             Token = call.Token,
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
@@ -113,12 +116,13 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
                 return;
             }
 
-            var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason);
+            var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason) { Output = run.Tail };
             Ran?.Invoke(call.Resource, call.Action, reply, run.Took);
             var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
             if (resource.CloneOptions is { IsPromotable: true } && saysRole)
                 SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
             answer(component, reply);
+            Processes?.OnAgentEnded(call, reply);
         }
     }
 

@@ -84,6 +84,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case FenceWanted { Targets.IsEmpty: false } wanted:
                 log.Notice("fence", $"to be fenced: {Names(wanted.Targets)}: {wanted.Reason}");
                 break;
+            case FailureNoticed failure:
+                log.Notice("resource", $"{configuration.Resources[failure.Resource].Id} has failed: {failure.Reason}");
+                break;
             case OperatorAnswer answer:
                 Answered?.Invoke(answer);
                 break;

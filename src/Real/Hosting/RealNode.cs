@@ -14,6 +14,9 @@ internal sealed record RealNodePlace(string DataDirectory, IReadOnlyList<IPEndPo
 {
     public string AgentRoot { get; init; } = AgentHost.DefaultRoot;
 
+    /// <summary>The local socket, as agents are told.</summary>
+    public string Socket { get; init; } = "";
+
     /// <summary>Where fence agents are installed.</summary>
     public string FenceAgentFolder { get; init; } = FenceRunner.DefaultFolder;
 
@@ -74,10 +77,11 @@ internal sealed class RealNode : IDisposable
             Folder = place.FenceAgentFolder,
         };
         _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name, configuration.Names);
-        var agents = new AgentHost(place.AgentRoot, name, _commands, _children);
+        var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
         {
             Ran = events is null ? null : events.OnAgentRan,
+            Processes = new ResourceProcesses(configuration, ended => Pump.PostCommand(ended)),
             SawRole = (resource, isPromoted) => _voice?.TellRole(resource, isPromoted),
         };
         Stack = Composition.Build(configuration, self);
@@ -189,6 +193,7 @@ internal sealed class RealNode : IDisposable
         Pump.Dispose();
         Network.Dispose();
         _children.Dispose();
+        _agents.Processes?.Dispose();
         _voice?.Dispose();
         _power.Dispose();
         _disk.Dispose();

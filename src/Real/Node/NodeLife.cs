@@ -32,6 +32,7 @@ internal sealed class NodeLife(
         var events = new NodeEvents(configuration, log);
         var place = new RealNodePlace(data.Location, EndPoints.Of(configuration), key)
         {
+            Socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock"),
             AgentRoot = options.AgentRoot,
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
@@ -43,8 +44,7 @@ internal sealed class NodeLife(
         if (node.EndedLeftovers > 0)
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
         var commands = new ControlCommands(node, events, file, read);
-        var socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock");
-        using var control = new ControlServer(socket, commands, new PeerAccess(settings.Access));
+        using var control = new ControlServer(place.Socket, commands, new PeerAccess(settings.Access));
         events.Left += () => End(NodeExitCode.Left);
         var again = new NextConfiguration(file, configuration.Agreed);
         events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, again));

@@ -96,7 +96,10 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
         return resource;
     }
 
-    private Resource ReadPrimitive(MappingReader reader, string id, YamlNode? agent, MetaAttributes meta) => new(
+    private Resource ReadPrimitive(MappingReader reader, string id, YamlNode? agent, MetaAttributes meta) =>
+        WatchText.Read(values, reader.Take("watch"), ReadSettings(reader, id, agent, meta));
+
+    private Resource ReadSettings(MappingReader reader, string id, YamlNode? agent, MetaAttributes meta) => new(
         _resources++,
         id,
         ReadAgent(agent),

@@ -32,4 +32,7 @@ public enum ResourceFaultKind
 
     /// <summary>A start or a stop has its effect, and yet the agent exits with the code.</summary>
     Partial,
+
+    /// <summary>The resource runs on and its agent finds nothing, but its program reports a failure, once.</summary>
+    Report,
 }

@@ -1,4 +1,5 @@
 using Ocf.Hosting;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -25,7 +26,7 @@ public sealed record FailResource(
     [
         ("fail", ResourceFaultKind.Fail), ("hang", ResourceFaultKind.Hang), ("lie", ResourceFaultKind.Lie),
         ("die", ResourceFaultKind.Die), ("slow", ResourceFaultKind.Slow), ("never-ends", ResourceFaultKind.NeverEnds),
-        ("partial", ResourceFaultKind.Partial),
+        ("partial", ResourceFaultKind.Partial), ("report", ResourceFaultKind.Report),
     ];
 
     private static readonly (string Word, AgentAction Value)[] Actions =
@@ -49,7 +50,7 @@ public sealed record FailResource(
             $ref: "#/definitions/nodes"
             description: The nodes that are affected. The default is all nodes.
           how:
-            enum: [fail, hang, lie, die, slow, never-ends, partial]
+            enum: [fail, hang, lie, die, slow, never-ends, partial, report]
             default: fail
             description: The kind of the fault.
             enumDescriptions:
@@ -60,10 +61,11 @@ public sealed record FailResource(
               - The action is slow.
               - The action cannot be killed, nor can any later action on that node until the fault ends.
               - A start or stop has its effect, but the agent exits with rc.
+              - The program of the resource reports a failure once. Its watch must allow reports.
           takes: {$ref: "#/definitions/span", description: "For slow: how long the action takes."}
           action:
             enum: [start, stop, monitor, promote, demote, migrate_to, migrate_from, reload]
-            description: The action of the agent. Required for every fault except die.
+            description: The action of the agent. Required for every fault except die and report.
             enumDescriptions:
               - The start action.
               - The stop action.
@@ -101,11 +103,12 @@ public sealed record FailResource(
     public override VerbKind Kind => Word;
 
     public override Lasting Lasts =>
-        Count is null && How != ResourceFaultKind.Die ? Lasting.UntilEnded : Lasting.AtOnce;
+        Count is null && IsOfAgent(How) ? Lasting.UntilEnded : Lasting.AtOnce;
 
     internal override IReadOnlyList<Act> Needs => How switch
     {
         ResourceFaultKind.Die => [Act.EndResource],
+        ResourceFaultKind.Report => [Act.Command],
         ResourceFaultKind.NeverEnds => [Act.BlockAgent],
         _ => [Act.BreakAgent],
     };
@@ -114,7 +117,7 @@ public sealed record FailResource(
         .Add("id", steps.Cluster.Resources[Resource].Id)
         .Add("node", steps.Nodes.Write(Nodes))
         .Add("how", Words.Of(Kinds, How))
-        .AddUnless(How == ResourceFaultKind.Die, "action", Words.Of(Actions, Action))
+        .AddUnless(!IsOfAgent(How), "action", Words.Of(Actions, Action))
         .AddSpan("takes", Takes == SpanDistribution.Zero ? null : Takes)
         .AddUnless(ExitCode == UsualExitCode(How, Action), "rc", $"{ExitCode}")
         .AddUnless(Count is null, "count", $"{Count}")
@@ -128,6 +131,14 @@ public sealed record FailResource(
         if (How == ResourceFaultKind.Die)
         {
             foreach (var node in nodes) stage.Acts.EndResource(node, Resource);
+            return Nothing;
+        }
+
+        if (How == ResourceFaultKind.Report)
+        {
+            var report = new ReportHealth(stage.Cluster.Resources[Resource].Id, 0, ResourceHealth.Failed, "", "");
+            stage.Tell("agent", null, $"{report.Resource} reports a failure");
+            foreach (var node in nodes) stage.Acts.Command(node, report);
             return Nothing;
         }
 
@@ -166,7 +177,9 @@ public sealed record FailResource(
 
     private static AgentAction ReadAction(VerbReading reading, MappingReader fault, ResourceFaultKind how)
     {
-        var node = how == ResourceFaultKind.Die ? fault.Take("action") : fault.Require("action");
+        var node = how == ResourceFaultKind.Die ? fault.Take("action")
+            : IsOfAgent(how) ? fault.Require("action")
+            : null;
         if (how == ResourceFaultKind.Die && node is not null)
             reading.Error(node.Place, Codes.Contradiction, "a resource that dies takes no 'action': no agent is asked");
         var action = reading.Values.Word(node, "'action'", AgentAction.Monitor, Actions);
@@ -177,6 +190,9 @@ public sealed record FailResource(
                 "'how: partial' needs 'action: start' or 'action: stop': a monitor has no effect to leave behind");
         return action;
     }
+
+    private static bool IsOfAgent(ResourceFaultKind how) =>
+        how is not (ResourceFaultKind.Die or ResourceFaultKind.Report);
 
     private static int UsualExitCode(ResourceFaultKind how, AgentAction action) => how switch
     {

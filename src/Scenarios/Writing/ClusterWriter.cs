@@ -191,6 +191,7 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddTime("stop-timeout", resource.StopTimeout, ResourcesReader.UsualTimeout)
             .AddTime("monitor-timeout", resource.MonitorTimeout, ResourcesReader.UsualTimeout)
             .AddTime("migrate-timeout", resource.MigrateTimeout, ResourcesReader.UsualTimeout)
+            .AddUnlessEmpty("watch", WatchText.Write(resource))
             .AddUnlessEmpty("on-fail", OnFailText.Write(resource.OnFail))
             .AddUnlessEmpty("utilization", Amounts(resource.Utilization))
             .AddUnlessEmpty("meta", meta);

@@ -81,10 +81,10 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
-        foreach (var node in nodes) Machine(node).Agents.Add(fault);
+        foreach (var node in nodes) Machine(node).Agents.Faults.Add(fault);
         return () =>
         {
-            foreach (var node in nodes) Machine(node).Agents.Remove(fault);
+            foreach (var node in nodes) Machine(node).Agents.Faults.Remove(fault);
         };
     }
 

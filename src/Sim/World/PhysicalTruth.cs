@@ -245,12 +245,18 @@ internal sealed class PhysicalTruth
         }
     }
 
-    public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
+    /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
+    public void Failed(int resource, NodeId node, int exitCode = 0)
     {
         Changed |= Aspect.Resources;
         var machine = _world.Nodes[node.Index];
-        _resources[call.Resource].Failed(node, machine.Life, machine.Boots, exitCode);
+        _resources[resource].Failed(node, machine.Life, machine.Boots, exitCode);
         Machines[node.Index].HasFailedAction = true;
+    }
+
+    public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
+    {
+        Failed(call.Resource, node, exitCode);
         if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].Life;
         _world.Tell(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }

@@ -34,8 +34,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private readonly SimNode _node;
     private readonly Dice _dice;
     private readonly List<AgentRun> _running = [];
-    private readonly List<AgentFault> _faults = [];
-    private readonly List<AgentFault> _stuck = [];
+    private SimService?[]? _services;
 
     public SimAgents(World world, SimNode node)
     {
@@ -58,25 +57,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         }
     }
 
-    public void Add(AgentFault fault) => _faults.Add(fault);
-
-    public void Remove(AgentFault fault)
-    {
-        _faults.Remove(fault);
-        _stuck.Remove(fault);
-    }
-
-    /// <summary>Will its agent go wrong here, so that nobody can demand that it runs?</summary>
-    public bool IsBroken(int resource)
-    {
-        foreach (var fault in _faults)
-            if (fault.Resource == resource && fault.Remaining != 0)
-                return true;
-        foreach (var fault in _stuck)
-            if (fault.Resource == resource)
-                return true;
-        return false;
-    }
+    public AgentFaultList Faults { get; } = new();
 
     public void Ask(int component, AgentCall call)
     {
@@ -107,7 +88,11 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     }
 
     /// <summary>The resource itself ends, whatever its agent believes.</summary>
-    public void Die(int resource) => _world.Truth.Died(resource, _node.Id);
+    public void Die(int resource)
+    {
+        _world.Truth.Died(resource, _node.Id);
+        _services?[resource]?.Ended();
+    }
 
     /// <summary>
     /// The kernel is out of memory and kills an agent that runs, drawn: as at a timeout, its effect may have come about
@@ -129,6 +114,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             foreach (var run in _running)
                 DrawEffect(run);
         _running.Clear();
+        _services = null;
     }
 
     public void LosePower()
@@ -137,7 +123,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             if (run.Journey is not null)
                 DrawEffect(run);
         _running.Clear();
-        _stuck.Clear();
+        Faults.LosePower();
+        _services = null;
         _world.Truth.LostWithPower(_node.Id);
     }
 
@@ -250,7 +237,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
-        var isPromotable = _world.Configuration.Resources[run.Call.Resource].CloneOptions is { IsPromotable: true };
+        var resource = _world.Configuration.Resources[run.Call.Resource];
+        var isPromotable = resource.CloneOptions is { IsPromotable: true };
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
         var isActive = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);
@@ -260,6 +248,9 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         var reply = new AgentReply(run.Call.Id, outcome, exitCode, reason);
         var digest = (ulong)outcome << 32 | (uint)exitCode;
         _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.Life, run.Component, reply, digest));
+        if (!SimService.IsNeeded(resource)) return;
+        _services ??= new SimService?[_world.Configuration.Resources.Count];
+        (_services[resource.Index] ??= new SimService(_world, _node, resource)).AgentEnded(run.Call, reply);
     }
 
     private AgentModel ModelOf(int resource) =>
@@ -267,17 +258,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private AgentFault? TakeFault(AgentCall call)
     {
-        foreach (var fault in _stuck)
-            if (fault.Resource == call.Resource)
-                return fault;
-        foreach (var fault in _faults)
-        {
-            if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
-            fault.Remaining--;
-            if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
-            return fault;
-        }
-
+        if (Faults.Take(call) is { } fault) return fault;
         var fails = ModelOf(call.Resource).Fails;
         if (fails == Probability.Never || !_dice.Happens(fails)) return null;
         return new AgentFault(call.Resource, call.Action, ResourceFaultKind.Fail, 1) { ExitCode = GeneralError };

@@ -148,6 +148,7 @@ internal sealed class World : IHostObserver
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
+        else if (raised is FailureNoticed failure) Truth.Failed(failure.Resource, node);
         Truth.Beliefs.Raised(node, raised);
     }
 }

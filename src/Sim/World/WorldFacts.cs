@@ -121,7 +121,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public bool? MayRun(int resource, NodeId node)
     {
         foreach (var other in world.Nodes)
-            if (other.Agents.IsBroken(resource))
+            if (other.Agents.Faults.IsBroken(resource))
                 return false;
         var machine = world.Nodes[node.Index];
         var truth = world.Truth.Resource(resource);

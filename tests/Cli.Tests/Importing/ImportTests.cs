@@ -22,7 +22,15 @@ public sealed class ImportTests
                 <resources>
                   <primitive id="nginx" class="upstart" type="nginx"/>
                   <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
-                    <operations><op id="a-m" name="monitor" interval="10s" on-fail="standby"/></operations>
+                    <operations>
+                      <op id="a-m" name="monitor" interval="10s" on-fail="standby"/>
+                      <op id="a-s" name="monitor" interval="11s" role="Stopped"/>
+                      <op id="a-d" name="monitor" interval="60s" timeout="30s">
+                        <instance_attributes id="a-i">
+                          <nvpair id="a-n" name="OCF_CHECK_LEVEL" value="10"/>
+                        </instance_attributes>
+                      </op>
+                    </operations>
                   </primitive>
                   <bundle id="box"><podman image="x"/></bundle>
                 </resources>

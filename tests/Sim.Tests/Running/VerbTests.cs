@@ -40,7 +40,7 @@ public sealed class VerbTests
             Assert.True(node.IsWell || !node.IsRunning, node.Id.ToString());
             Assert.All(run.World.Nodes, other => Assert.True(run.World.Network.IsHealthy(node.Id, other.Id)));
             Assert.True(run.World.Truth.Machines[node.Id.Index].IsDiskHealthy && node.Clock.DriftPpm == 0);
-            Assert.False(node.Agents.IsBroken(0));
+            Assert.False(node.Agents.Faults.IsBroken(0));
         }
 
         Assert.True(run.World.Power[0].IsHealthy);

@@ -44,7 +44,7 @@ public sealed class SimAgentsTests
     {
         var toys = Begin();
         Start(toys);
-        toys.Node(0).Agents.Add(Fault(how, AgentAction.Stop, code));
+        toys.Node(0).Agents.Faults.Add(Fault(how, AgentAction.Stop, code));
         Ask(toys, AgentAction.Stop);
         toys.Run(TimeSpan.FromSeconds(2));
         Assert.True(IsActive(toys));
@@ -58,7 +58,7 @@ public sealed class SimAgentsTests
     public void A_hanging_start_is_killed_at_its_timeout_and_has_done_nothing()
     {
         var toys = Begin();
-        toys.Node(0).Agents.Add(Fault(ResourceFaultKind.Hang, AgentAction.Start));
+        toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.Hang, AgentAction.Start));
         Ask(toys, AgentAction.Start);
         toys.Run(TimeSpan.FromSeconds(4.9));
         Assert.Empty(Replies(toys));
@@ -102,7 +102,7 @@ public sealed class SimAgentsTests
     {
         var toys = Begin();
         if (says == 7) Start(toys);
-        toys.Node(0).Agents.Add(Fault(ResourceFaultKind.Lie, AgentAction.Monitor, code));
+        toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.Lie, AgentAction.Monitor, code));
         Ask(toys, AgentAction.Monitor);
         Ask(toys, AgentAction.Monitor);
         toys.Run(TimeSpan.FromSeconds(1));
@@ -114,7 +114,7 @@ public sealed class SimAgentsTests
     public void A_partial_start_fails_and_leaves_the_resource_running()
     {
         var toys = Begin();
-        toys.Node(0).Agents.Add(Fault(ResourceFaultKind.Partial, AgentAction.Start, 1));
+        toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.Partial, AgentAction.Start, 1));
         Ask(toys, AgentAction.Start);
         toys.Run(TimeSpan.FromSeconds(2));
         Assert.Equal([1], Codes(toys));
@@ -126,7 +126,7 @@ public sealed class SimAgentsTests
     public void A_slow_start_has_its_effect_late_and_perhaps_none_after_its_timeout()
     {
         var toys = Begin();
-        toys.Node(0).Agents.Add(Fault(ResourceFaultKind.Slow, AgentAction.Start, takes: 4));
+        toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.Slow, AgentAction.Start, takes: 4));
         Ask(toys, AgentAction.Start);
         toys.Run(TimeSpan.FromSeconds(3.9));
         Assert.False(IsActive(toys));
@@ -137,7 +137,7 @@ public sealed class SimAgentsTests
         for (ulong seed = 1; seed <= 20; seed++)
         {
             toys = Begin(seed);
-            toys.Node(0).Agents.Add(Fault(ResourceFaultKind.Slow, AgentAction.Start, takes: 60));
+            toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.Slow, AgentAction.Start, takes: 60));
             Ask(toys, AgentAction.Start);
             toys.Run(TimeSpan.FromSeconds(6));
             Assert.Equal(AgentOutcome.TimedOut, Assert.Single(Replies(toys)).Outcome);
@@ -152,7 +152,7 @@ public sealed class SimAgentsTests
     {
         var toys = Begin();
         Start(toys);
-        toys.Node(0).Agents.Add(Fault(ResourceFaultKind.NeverEnds, AgentAction.Stop));
+        toys.Node(0).Agents.Faults.Add(Fault(ResourceFaultKind.NeverEnds, AgentAction.Stop));
         Ask(toys, AgentAction.Stop);
         toys.Run(TimeSpan.FromSeconds(8.9));
         Assert.Single(Replies(toys));
@@ -163,9 +163,9 @@ public sealed class SimAgentsTests
             [AgentOutcome.Exited, AgentOutcome.TimedOut, AgentOutcome.TimedOut],
             Replies(toys).Select(reply => reply.Outcome));
         Assert.True(IsActive(toys));
-        Assert.True(toys.Node(0).Agents.IsBroken(0));
+        Assert.True(toys.Node(0).Agents.Faults.IsBroken(0));
         toys.Node(0).PowerOff("is unplugged");
-        Assert.False(toys.Node(0).Agents.IsBroken(0));
+        Assert.False(toys.Node(0).Agents.Faults.IsBroken(0));
         toys.Node(0).PowerOn(SpanDistribution.Zero);
         toys.Run(TimeSpan.FromSeconds(1));
         Ask(toys, AgentAction.Monitor);

@@ -54,12 +54,9 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.CallId != 0);
     }
 
-    /// <summary>False if the answer is late, or to no question of this life.</summary>
-    public bool OnReply(AgentReply reply, Effects effects)
+    public void OnReply(LocalResource resource, AgentReply reply, Effects effects)
     {
-        if (resources.Count == 0) return false;
-        var resource = resources[(int)(reply.Id % resources.Count)];
-        if (resource.CallId != reply.Id) return false;
+        Invariant.That(resource.CallId == reply.Id);
         resource.CallId = 0;
         switch (resource.CallAction)
         {
@@ -71,6 +68,9 @@ internal sealed class AgentCalls(LocalResources resources)
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.Unknown:
                 OnProbeEnded(resource, reply, effects);
+                break;
+            case AgentAction.Monitor when resource.State == ResourceState.Stopped:
+                OnStoppedChecked(resource, reply, effects);
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChanged(resource, reply, effects);
@@ -84,14 +84,13 @@ internal sealed class AgentCalls(LocalResources resources)
                 LiveMoves.End(resources, resource, reply, effects);
                 break;
             default:
-                OnMonitorEnded(resource, reply, effects);
+                MonitorResults.Take(resources, resource, reply, effects);
                 break;
         }
 
         // A new call may have begun, never the same again.
         Invariant.That(resource.CallId == 0 || resource.CallId > reply.Id);
         Invariant.That(resource.CallId != 0 || !resource.State.IsChanging());
-        return true;
     }
 
     /// <summary>
@@ -109,17 +108,6 @@ internal sealed class AgentCalls(LocalResources resources)
             _ => ResourceState.Started,
         };
         resources.Enter(resource, before, effects);
-    }
-
-    public void OnMonitorDue(MonitorDue due, Effects effects)
-    {
-        var resource = resources[due.Resource];
-        Invariant.That(due.Generation <= resource.Generation);
-        if (due.Generation != resource.Generation || resources.Care.IsUnderMaintenance) return;
-        Invariant.That(resource.State.IsRunning());
-        var definition = resource.Definition;
-        if (resource.CallId != 0) LocalResources.ArmMonitor(resource, effects);
-        else Call(resource, AgentAction.Monitor, definition.Monitor, definition.MonitorTimeout, effects);
     }
 
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
@@ -205,9 +193,9 @@ internal sealed class AgentCalls(LocalResources resources)
         }
         else if (AgentVerdict.IsRunning(reply))
         {
-            resources.Enter(resource, RoleOf(resource, reply), effects);
+            resources.Enter(resource, resource.RoleIn(reply), effects);
         }
-        else if (notInstalled || AgentVerdict.Exited(reply, AgentVerdict.NotRunning))
+        else if (AgentVerdict.IsAbsent(reply))
         {
             if (notInstalled) resource.Blame(AgentAction.Monitor, reply, ResourceBan.Here);
             resources.Enter(resource, resources.StateOfAbsent(resource), effects);
@@ -223,43 +211,13 @@ internal sealed class AgentCalls(LocalResources resources)
         ProbeNext(effects);
     }
 
-    private void OnMonitorEnded(LocalResource resource, AgentReply reply, Effects effects)
+    /// <summary>A resource that may be active where it must not be is probed, as at the start of the node.</summary>
+    private void OnStoppedChecked(LocalResource resource, AgentReply reply, Effects effects)
     {
-        Invariant.That(resource.State.IsRunning());
-        if (AgentVerdict.IsRunning(reply) && RoleOf(resource, reply) != resource.State)
-        {
-            // It has changed its role by itself; the coordinator decides which instance is to have that role.
-            resources.Enter(resource, RoleOf(resource, reply), effects);
-            return;
-        }
-
-        var onFail = resource.Definition.OnFail.Monitor;
-        if (AgentVerdict.IsRunning(reply) || reply.Outcome == AgentOutcome.CouldNotRun || onFail == OnFail.Ignore)
-        {
-            // A node that cannot ask has learnt nothing: that is no reason to stop what runs.
-            if (!AgentVerdict.IsRunning(reply)) resource.Blame(AgentAction.Monitor, reply, ResourceBan.None);
-            LocalResources.ArmMonitor(resource, effects);
-            return;
-        }
-
-        LocalResources.CountFailure(resource, AgentAction.Monitor, reply, AgentVerdict.BanFor(reply), effects);
-        if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted)
-        {
-            // The coordinator first stops what depends on this role.
-            resources.Report(resource, effects);
-            LocalResources.ArmMonitor(resource, effects);
-            return;
-        }
-
-        resources.Enter(resource, ResourceState.Failed, effects);
-    }
-
-    private static ResourceState RoleOf(LocalResource resource, AgentReply reply)
-    {
-        Invariant.That(AgentVerdict.IsRunning(reply));
-        return resource.Definition.CloneOptions is { IsPromotable: true } && AgentVerdict.IsPromoted(reply)
-            ? ResourceState.Promoted
-            : ResourceState.Started;
+        Invariant.That(resource.State == ResourceState.Stopped);
+        if (AgentVerdict.IsAbsent(reply) || reply.Outcome == AgentOutcome.CouldNotRun)
+            resource.Monitors.Repeat(effects);
+        else LookAgain(resource, effects);
     }
 
     private void CallChange(LocalResource resource, Effects effects)
@@ -278,16 +236,18 @@ internal sealed class AgentCalls(LocalResources resources)
 
     public void Call(
         LocalResource resource, AgentAction action, TimeSpan interval, TimeSpan timeout, Effects effects,
-        PeerNews? news = null)
+        PeerNews? news = null, int depth = 0)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
         resource.CallId = ++_calls * resources.Count + resource.Definition.Index;
         Invariant.That(resource.CallId % resources.Count == resource.Definition.Index);
         resource.CallAction = action;
+        if (action != AgentAction.Monitor) resource.LastChange = resource.CallId;
         var call = new AgentCall(resource.CallId, resource.Definition.Index, action, interval, timeout)
         {
             Token = resource.Token,
+            Depth = depth,
             News = news,
             Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? resource.Peer : null,
         };

@@ -27,6 +27,15 @@ public static class AgentVerdict
     public static bool IsRunning(AgentReply reply) =>
         reply is { Outcome: AgentOutcome.Exited, ExitCode: Success or RunningPromoted or Degraded or DegradedPromoted };
 
+    /// <summary>A probe that found nothing of the resource.</summary>
+    public static bool IsAbsent(AgentReply reply) =>
+        reply is { Outcome: AgentOutcome.Exited, ExitCode: NotRunning or NotInstalled };
+
+    /// <summary>After that action the resource runs on this node.</summary>
+    public static bool LeavesRunning(AgentAction action, AgentReply reply) => action == AgentAction.Monitor
+        ? IsRunning(reply)
+        : action is not (AgentAction.Stop or AgentAction.MigrateTo) && Exited(reply, Success);
+
     /// <summary>A monitor that found the resource in the promoted role.</summary>
     public static bool IsPromoted(AgentReply reply) =>
         reply is { Outcome: AgentOutcome.Exited, ExitCode: RunningPromoted or DegradedPromoted };
@@ -66,7 +75,6 @@ public static class AgentVerdict
             _ => "exited with " + reply.ExitCode.ToString(CultureInfo.InvariantCulture),
         };
         var name = action.Word();
-        var text = reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}";
-        return text.Length <= ResourceStatus.MaxReason ? text : text[..ResourceStatus.MaxReason];
+        return ResourceStatus.Shortened(reply.Reason == "" ? $"{name} {how}" : $"{name} {how}: {reply.Reason}");
     }
 }

@@ -20,15 +20,22 @@ public sealed class Executor : IInstantiation, IDescribed
     public static ComponentKind Kind { get; } = new("instantiation", "agents", 6)
     {
         Interface = typeof(IInstantiation),
-        Create = node => new Executor(node.Configuration),
-        Messages = [RunAction.Wire, ForgetFailures.Wire, NodeReportWanted.Wire, RestartWanted.Wire, ReloadWanted.Wire],
+        Create = node => new Executor(node.Configuration, node.Self),
+        Messages =
+        [
+            RunAction.Wire, ForgetFailures.Wire, NodeReportWanted.Wire, RestartWanted.Wire, ReloadWanted.Wire,
+            ReportHealth.Wire, HealthNoted.Wire, TraceResource.Wire, ResourceTraced.Wire,
+        ],
         Records = [ExpectedRecord.Wire],
         Hears =
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(ConfigurationAgreed), typeof(LeaseChanged),
-            typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled),
+            typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
+            typeof(CallEnded),
         ],
         Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged)],
+        Tells = [typeof(FailureNoticed)],
+        Commands = [typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded)],
     };
 
     /// <summary>Probes under way at once when a node starts, so that a thousand agents do not start with it.</summary>
@@ -40,25 +47,27 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly LocalResources _resources;
     private readonly AgentCalls _calls;
     private readonly PeerNotices _notices;
-    private readonly LiveMoves _moves;
+    private readonly OrderIntake _orders;
+    private readonly ResourceWatch _watch;
     private readonly Reloads _reloads;
     private readonly StandAlone _alone;
 
-    public Executor(ClusterConfiguration configuration)
+    public Executor(ClusterConfiguration configuration, NodeId self)
     {
-        _resources = new LocalResources(configuration);
+        _resources = new LocalResources(configuration, self);
         _calls = new AgentCalls(_resources);
         _notices = new PeerNotices(_resources, _calls);
-        _moves = new LiveMoves(_resources, _calls);
         _reloads = new Reloads(_resources, _calls);
         _alone = new StandAlone(_resources, _calls);
+        _orders = new OrderIntake(_resources, _calls, _notices, _alone);
+        _watch = new ResourceWatch(_resources, _calls, _alone);
     }
 
     public ResourceState StateOf(int resource) => _resources[resource].State;
 
     public int FailCountOf(int resource) => _resources[resource].FailCount;
 
-    public string ReasonOf(int resource) => _resources[resource].Reason;
+    public string ReasonOf(int resource) => _resources[resource].Remark;
 
     public void Describe(StateText state)
     {
@@ -77,20 +86,22 @@ public sealed class Executor : IInstantiation, IDescribed
         switch (input.Event)
         {
             case Started started:
+                _watch.Begin(input.Now, started);
                 OnStarted(started, effects);
                 break;
             case QuorumDecided decided:
                 _resources.Take(decided, effects);
                 _alone.OnQuorumDecided(effects);
                 break;
-            case AgentReply reply:
-                if (!_calls.OnReply(reply, effects)) break;
-                _alone.OnCallEnded(effects);
-                _notices.OnCallEnded(reply.Id, effects);
-                _reloads.OnCallEnded(reply, effects);
+            case AgentReply reply when _resources.Awaiting(reply) is { } resource:
+                OnReply(input.Now, resource, reply, effects);
+                break;
+            case WatchAlarm or ResourceProcessEnded or ClientRequest or CallEnded:
+                _watch.Step(input, effects);
                 break;
             case HeldTooLong { Held: AgentCall call }:
                 _calls.OnHeld(call, effects);
+                _watch.GoOn(_resources[call.Resource], effects);
                 break;
             case NodeLeaving leaving:
                 _alone.OnNodeLeaving(leaving, effects);
@@ -125,7 +136,7 @@ public sealed class Executor : IInstantiation, IDescribed
         switch (input.Event)
         {
             case RunAction action:
-                OnRunAction(input.From, action, effects);
+                _orders.Take(input.From, action, effects);
                 break;
             case NodeReportWanted wanted when _resources.IsFromMember(input.From, wanted.View):
                 _resources.ReportAll(input.From, effects);
@@ -146,9 +157,6 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         switch (input.Event)
         {
-            case MonitorDue due:
-                _calls.OnMonitorDue(due, effects);
-                break;
             case ProbeAgainDue due:
                 _calls.OnProbeAgainDue(due, effects);
                 break;
@@ -176,56 +184,16 @@ public sealed class Executor : IInstantiation, IDescribed
         effects.After(_alone.Patience, new AloneTooLong());
     }
 
-    private void OnRunAction(NodeId from, RunAction action, Effects effects)
+    private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
-        // The order of a coordinator that this node has outlived, or of a node that is not the coordinator.
-        if (!_resources.IsFromCoordinator(from, action.View)) return;
-        if (_resources.Find(action.Resource) is not { } resource) return;
-        if (resource.ActionView == action.View && action.ActionId <= resource.ActionId)
-        {
-            _resources.Report(resource, effects);
-            return;
-        }
-
-        if (action.Action == AgentAction.Notify)
-        {
-            _notices.Take(resource, action, effects);
-            return;
-        }
-
-        Invariant.That(resource.ActionView.CompareTo(action.View) <= 0);
-        Invariant.That(action.Token > resource.Token); // Or storage would refuse what is started now.
-        resource.ActionView = action.View;
-        resource.ActionId = action.ActionId;
-        switch (action.Action)
-        {
-            case AgentAction.Start when _resources.MayStart(resource):
-                Invariant.That(!_alone.StopsEverything);
-                resource.Token = action.Token;
-                _calls.BeginStart(resource, effects);
-                break;
-            case AgentAction.Stop when LocalResources.MayStop(resource):
-                _calls.Change(resource, ResourceState.Stopping, effects);
-                break;
-            case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
-                _resources.Report(resource, effects);
-                break;
-            case AgentAction.Promote when _resources.MayPromote(resource):
-                resource.Token = action.Token;
-                _calls.Change(resource, ResourceState.Promoting, effects);
-                break;
-            case AgentAction.Demote when resource.State == ResourceState.Promoted:
-                _calls.Change(resource, ResourceState.Demoting, effects);
-                break;
-            case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
-                when _moves.TryObey(resource, action, effects):
-                break;
-            default:
-                _resources.Report(resource, effects, refused: true);
-                break;
-        }
-
-        Invariant.That(resource.CallId != 0 || !resource.State.IsChanging());
+        _watch.Trace(now, resource, reply, effects);
+        _calls.OnReply(resource, reply, effects);
+        _alone.OnCallEnded(effects);
+        _reloads.OnCallEnded(reply, effects); // It judges the answer, so it comes before what begins the next call.
+        _notices.OnCallEnded(reply.Id, effects);
+        _orders.OnCallEnded(resource, effects);
+        _watch.GoOn(resource, effects);
+        Invariant.That(resource.CallId != reply.Id);
     }
 
     /// <summary>
@@ -256,9 +224,9 @@ public sealed class Executor : IInstantiation, IDescribed
         if (!_resources.IsFromCoordinator(from, forget.View)) return;
         if (_resources.Find(forget.Resource) is not { } resource) return;
         resource.Forgive();
-        var isWell = resource is { CallId: 0, State: ResourceState.Started or ResourceState.Promoted };
-        if (resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed
-            || (forget.LooksAlways && isWell))
+        _watch.ForgetEvidence(resource);
+        var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
+        if (resource.CallId == 0 && (isDown || (forget.LooksAlways && resource.State.IsRunning())))
         {
             // The operator may have put it right by hand, or not: only the agent can say.
             _calls.LookAgain(resource, effects);

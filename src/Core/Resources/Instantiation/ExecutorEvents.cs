@@ -3,9 +3,6 @@ using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>Time to check the health of a resource; stale once its state has changed.</summary>
-public sealed record MonitorDue(int Resource, long Generation) : Alarm;
-
 /// <summary>
 /// The last failure of a resource has grown old (<c>failure-timeout</c>); stale once it failed again.
 /// </summary>

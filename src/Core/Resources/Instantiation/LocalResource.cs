@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// What the executor remembers about one resource on its own node. At most one agent call is ever under way.
 /// </summary>
-internal sealed class LocalResource(Resource definition)
+internal sealed class LocalResource(Resource definition, NodeId self)
 {
     public Resource Definition { get; } = definition;
 
@@ -62,20 +62,75 @@ internal sealed class LocalResource(Resource definition)
     /// <summary>See <see cref="AgentCall.Token"/>.</summary>
     public ulong Token { get; set; }
 
+    /// <summary>The token with which the instance was started: a smaller one is of an earlier instance.</summary>
+    public ulong StartToken { get; private set; }
+
+    /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
+    public long LastChange { get; set; }
+
+    /// <summary>An order that waits for the end of a monitor of the stopped resource.</summary>
+    public (NodeId From, RunAction Order)? Waiting { get; set; }
+
+    public MonitorSchedule Monitors { get; } = new(definition, self);
+
+    /// <summary>Null unless an instance runs, or is being started, promoted or demoted.</summary>
+    public InstanceHealth? Health { get; private set; }
+
+    /// <summary>The <see cref="InstanceHealth.Concern"/> of the last report.</summary>
+    public string? ToldConcern { get; set; }
+
+    /// <summary>What is wrong now, or else what went wrong last.</summary>
+    public string Remark =>
+        Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
+
+    /// <summary>Takes another state, and is watched as that state asks.</summary>
+    public void Become(ResourceState state, Effects effects)
+    {
+        var before = State;
+        State = state;
+        Generation++;
+        MonitorRole? role = state switch
+        {
+            ResourceState.Started => MonitorRole.Unpromoted,
+            ResourceState.Promoted => MonitorRole.Promoted,
+            ResourceState.Stopped => MonitorRole.Stopped,
+            _ => null,
+        };
+        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown, effects);
+        Invariant.That(state != ResourceState.Starting || Health is null);
+        if (state == ResourceState.Starting) StartToken = Token;
+        var lives = state.IsRunning()
+            || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
+        Health = lives ? Health ?? new InstanceHealth(Definition) : null;
+        if (state.IsRunning()) Health?.Begin(Generation, before == ResourceState.Starting, effects);
+    }
+
+    /// <summary>The state in which a monitor has found it running.</summary>
+    public ResourceState RoleIn(AgentReply reply)
+    {
+        Invariant.That(AgentVerdict.IsRunning(reply));
+        return Definition.CloneOptions is { IsPromotable: true } && AgentVerdict.IsPromoted(reply)
+            ? ResourceState.Promoted
+            : ResourceState.Started;
+    }
+
     /// <summary>Says what went wrong, which need not count as a failure.</summary>
-    public void Blame(AgentAction action, AgentReply reply, ResourceBan ban)
+    public void Blame(AgentAction action, AgentReply reply, ResourceBan ban) =>
+        Blame(AgentVerdict.Describe(action, reply), ban);
+
+    public void Blame(string reason, ResourceBan ban)
     {
         Invariant.That(CallId == 0);
         Failure++;
-        Reason = AgentVerdict.Describe(action, reply);
+        Reason = reason;
         Invariant.That(Reason != ""); // That stands for no failure.
         if (ban > Ban) Ban = ban;
     }
 
-    public void Fail(AgentAction action, AgentReply reply, ResourceBan ban)
+    public void Fail(AgentAction action, string reason, ResourceBan ban)
     {
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
-        Blame(action, reply, ban);
+        Blame(reason, ban);
         var onFail = AgentVerdict.After(action, Definition.OnFail);
         // Every failure asks for a restart: to say so would hide what else is asked.
         if (Demands == OnFail.Restart) Demands = OnFail.Ignore;
@@ -117,7 +172,7 @@ internal sealed class LocalResource(Resource definition)
     }
 
     public ResourceStatus StatusIn(ViewId view) =>
-        new(State, FailCount, Ban, LastActionIn(view), Reason, Demands);
+        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands);
 
     /// <summary>Zero if that view's coordinator has given none.</summary>
     public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;

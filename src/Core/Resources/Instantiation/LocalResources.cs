@@ -14,10 +14,10 @@ internal sealed class LocalResources
     private readonly LocalResource[] _resources;
     private readonly int[] _groupOf;
 
-    public LocalResources(ClusterConfiguration configuration)
+    public LocalResources(ClusterConfiguration configuration, NodeId self)
     {
         Configuration = configuration;
-        _resources = [.. configuration.Resources.Select(resource => new LocalResource(resource))];
+        _resources = [.. configuration.Resources.Select(resource => new LocalResource(resource, self))];
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group.Index))];
         var isLeftAlone = configuration.Properties.MaintenanceMode;
         Care = new CareChanged([.. configuration.Groups.Select(group => group.IsManaged)], isLeftAlone);
@@ -57,6 +57,10 @@ internal sealed class LocalResources
     /// <summary>Null if this node's configuration has no such resource.</summary>
     public LocalResource? Find(string id) =>
         Configuration.FindResource(id) is >= 0 and var index ? _resources[index] : null;
+
+    /// <summary>Null if the answer is late, or to no call of this life.</summary>
+    public LocalResource? Awaiting(AgentReply reply) =>
+        Count > 0 && _resources[reply.Id % Count] is var resource && resource.CallId == reply.Id ? resource : null;
 
     public ResourceGroup GroupOf(int resource) => Configuration.Groups[_groupOf[resource]];
 
@@ -182,10 +186,8 @@ internal sealed class LocalResources
         // Without a record the next life knows that it may have forgotten something.
         var isNews = resource.State == ResourceState.Expected
             || (state == ResourceState.Expected && !resource.MayBeForgotten);
-        resource.State = state;
-        resource.Generation++;
+        resource.Become(state, effects);
         if (isNews) effects.Write(Expected());
-        if (state.IsRunning()) ArmMonitor(resource, effects);
         Report(resource, effects);
         Invariant.That(Stopping >= 0);
     }
@@ -196,14 +198,6 @@ internal sealed class LocalResources
            where resource.State == ResourceState.Expected || resource.MayBeForgotten
            select resource.Definition.Id,
     ]);
-
-    public static void ArmMonitor(LocalResource resource, Effects effects)
-    {
-        Invariant.That(resource.State.IsRunning());
-        var interval = resource.Definition.Monitor;
-        if (interval > TimeSpan.Zero)
-            effects.After(interval, new MonitorDue(resource.Definition.Index, resource.Generation));
-    }
 
     public void Recall(FailuresRecalled recalled, Effects effects)
     {
@@ -217,6 +211,7 @@ internal sealed class LocalResources
     public void Report(LocalResource resource, Effects effects, bool refused = false)
     {
         if (resource.KeptFailure != resource.Failure) effects.Raise(resource.Keep());
+        resource.ToldConcern = resource.Health?.Concern;
         if (View is null) return;
         Invariant.That(!refused || resource.ActionView == View.Id); // The coordinator knows a refusal by its action.
         var status = StatusOf(resource, View.Id);
@@ -246,11 +241,11 @@ internal sealed class LocalResources
     {
         Invariant.That(resource.CallId == 0);
         Invariant.That(resource.State != ResourceState.Unknown); // What a probe finds is no failure of this life.
-        resource.Fail(action, reply, ban);
+        resource.Fail(action, AgentVerdict.Describe(action, reply), ban);
         ArmExpiry(resource, effects);
     }
 
-    private static void ArmExpiry(LocalResource resource, Effects effects)
+    public static void ArmExpiry(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.Failure > 0);
         var timeout = resource.Definition.FailureTimeout;

@@ -16,6 +16,7 @@ internal sealed class Reloads(LocalResources resources, AgentCalls calls)
         resource.IsToReload = resource.State.IsRunning()
             || resource.State is ResourceState.Promoting or ResourceState.Demoting;
         if (resource.CallId == 0) GoOn(resource, effects);
+        else if (resource.State == ResourceState.Stopped) resources.Report(resource, effects);
     }
 
     /// <summary>A call of an agent has ended: the reload, or one that had to end first.</summary>

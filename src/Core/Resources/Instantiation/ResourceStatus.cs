@@ -77,10 +77,17 @@ public readonly partial record struct ResourceStatus(
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;
 
+    /// <summary>Begins the reason of a resource that runs, but not as it should.</summary>
+    public const string Degraded = "degraded: ";
+
     public static ResourceStatus Unknown => new(ResourceState.Unknown, 0, ResourceBan.None, 0, "");
 
     /// <summary>Nothing is under way: the state stays until an order comes or the resource fails.</summary>
     public bool IsAtRest => State != ResourceState.Unknown && !State.IsChanging();
+
+    internal static string Shortened(string reason) => reason.Length <= MaxReason
+        ? reason
+        : reason[..(char.IsLowSurrogate(reason[MaxReason]) ? MaxReason - 1 : MaxReason)];
 }
 
 /// <summary>The status of the resource with that id.</summary>

@@ -35,6 +35,8 @@ public sealed record Resource(
 
     public FailurePolicy OnFail { get; init; } = FailurePolicy.Default;
 
+    public WatchOptions Watch { get; init; } = WatchOptions.None;
+
     /// <summary>Null if it is unique in the cluster.</summary>
     public CloneOptions? CloneOptions { get; init; }
 

@@ -19,7 +19,7 @@ internal sealed class ExecutorBench
 
     public ExecutorBench(ClusterConfiguration configuration)
     {
-        Executor = new Executor(configuration);
+        Executor = new Executor(configuration, Self);
         _bench = new ComponentBench(Executor, Self);
     }
 

@@ -1,0 +1,72 @@
+using System.CommandLine;
+using System.Globalization;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf resource report</c> and <c>trace</c>: the health of a resource on this node (paper 4.4.2).</summary>
+internal static class HealthCommands
+{
+    public static Command Report()
+    {
+        var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        var health = new Argument<string>("HEALTH")
+        {
+            Description = "ok, degraded, failed, or failed-here to have it recovered on another node",
+            HelpName = "HEALTH",
+        };
+        health.AcceptOnlyFromAmong("ok", "degraded", "failed", "failed-here");
+        var reason = new Argument<string?>("REASON") { Description = "One line", Arity = ArgumentArity.ZeroOrOne };
+        var evidence = new Option<string?>("--evidence")
+        {
+            Description = "What helps to find the cause of a failure",
+            HelpName = "TEXT",
+        };
+        var command = ClientCommand.Create(
+            "report", "Tell this node how a resource is; each report is a heartbeat", [id, health, reason],
+            async (parsed, cluster, stop) =>
+            {
+                var name = parsed.GetRequiredValue(id);
+                var how = Enum.Parse<ResourceHealth>(parsed.GetRequiredValue(health).Replace("-", ""), true);
+                var (why, proof) = (parsed.GetValue(reason) ?? "", parsed.GetValue(evidence) ?? "");
+                if (await cluster.Health.Of(name).ReportAsync(how, why, proof, stop)) return;
+                throw new CommandFailure(
+                    ExitCode.Unsatisfied,
+                    $"ignored: this instance of '{name}' does not run on this node, or the node is under maintenance");
+            });
+        command.Add(evidence);
+        return command;
+    }
+
+    public static Command Trace(Terminal terminal)
+    {
+        var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        var follow = new Option<bool>("--follow", "-f") { Description = "Go on with every action of its agent" };
+        var command = ClientCommand.CreateEndless(
+            "trace", "Print the failures of a resource on this node, with what its agent printed", [id],
+            async (parsed, cluster, stop) =>
+            {
+                var (name, isEmpty) = (parsed.GetRequiredValue(id), true);
+                await foreach (var entry in cluster.Health.TraceAsync(name, parsed.GetValue(follow), stop))
+                {
+                    Print(entry, terminal.Output);
+                    isEmpty = false;
+                }
+
+                if (isEmpty) terminal.Error.WriteLine($"this node remembers no failure of '{name}'");
+                return ExitCode.Success;
+            });
+        command.Add(follow);
+        return command;
+    }
+
+    private static void Print(TraceEntry entry, TextWriter output)
+    {
+        var at = DateTimeOffset.FromUnixTimeMilliseconds(entry.At).ToString("u", CultureInfo.InvariantCulture);
+        output.WriteLine($"{at} {(entry.IsFailure ? "FAILED" : "ok    ")} {entry.Text}");
+        // What a service has printed must not steer the terminal of the administrator.
+        foreach (var line in entry.Evidence.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+            output.WriteLine($"    {string.Concat(line.Select(each => char.IsControl(each) ? ' ' : each))}");
+        output.Flush();
+    }
+}

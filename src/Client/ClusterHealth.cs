@@ -1,0 +1,56 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using Ocf.Resources;
+
+namespace Ocf.Client;
+
+/// <summary>The health of the resources on this machine's node (paper 4.4.2).</summary>
+public sealed class ClusterHealth
+{
+    private readonly Cluster _cluster;
+
+    internal ClusterHealth(Cluster cluster) => _cluster = cluster;
+
+    /// <summary>Reports about a resource. Its <c>watch</c> in the cluster file must allow reports.</summary>
+    /// <param name="resource">Its id; null for the resource whose agent has started this program.</param>
+    /// <remarks>
+    /// A program that the agent of the resource has started speaks of its own instance, so that its late report cannot
+    /// harm the next instance. Every other program speaks of the instance that runs.
+    /// </remarks>
+    /// <exception cref="InvalidOperationException">No resource is named, and no agent has started this program.
+    /// </exception>
+    public HealthReporter Of(string? resource = null)
+    {
+        var own = Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE");
+        resource ??= own ?? throw new InvalidOperationException("name the resource: no agent has started this program");
+        var given = resource == own ? Environment.GetEnvironmentVariable("OCF_TOKEN") : null;
+        return Of(resource, ulong.TryParse(given, CultureInfo.InvariantCulture, out var token) ? token : 0);
+    }
+
+    /// <summary>Reports about the instance of a resource that was started with that fencing token.</summary>
+    public HealthReporter Of(string resource, ulong token) => new(_cluster, resource, token);
+
+    /// <summary>
+    /// The first failure of a resource since its cleanup or the start of the node, and the latest failures, with their
+    /// evidence. For administrators.
+    /// </summary>
+    /// <param name="resource">Its id.</param>
+    /// <param name="follow">Goes on with every action of the agent and every failure, until it is cancelled.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <exception cref="RequestRefusedException">There is no such resource.</exception>
+    /// <exception cref="NodeUnavailableException">The node has ended.</exception>
+    public async IAsyncEnumerable<TraceEntry> TraceAsync(
+        string resource, bool follow = false, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        await connection.AskAsync(new TraceResource(resource, follow), cancellation).ConfigureAwait(false);
+        do
+        {
+            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: ResourceTraced traced })
+                throw new NodeUnavailableException("the node has ended");
+            if (!traced.Exists) throw new RequestRefusedException($"there is no resource '{resource}'");
+            foreach (var entry in traced.Entries) yield return entry;
+        }
+        while (follow);
+    }
+}

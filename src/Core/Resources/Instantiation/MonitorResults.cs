@@ -1,0 +1,56 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What follows from the health check of a running resource (paper 4.4.2): it is well, degraded, or has failed.
+/// </summary>
+internal static class MonitorResults
+{
+    public static void Take(LocalResources resources, LocalResource resource, AgentReply reply, Effects effects)
+    {
+        Invariant.That(resource.State.IsRunning() && resource.Health is not null);
+        var (health, generation) = (resource.Health, resource.Generation);
+        var isRunning = AgentVerdict.IsRunning(reply);
+        if (isRunning && resource.RoleIn(reply) != resource.State)
+        {
+            // It has changed its role by itself; the coordinator decides which instance is to have that role.
+            resources.Enter(resource, resource.RoleIn(reply), effects);
+            return;
+        }
+
+        var concern = isRunning && reply.ExitCode is not (AgentVerdict.Degraded or AgentVerdict.DegradedPromoted)
+            ? null
+            : AgentVerdict.Describe(AgentAction.Monitor, reply);
+        // A node that cannot ask has learnt nothing: that is no reason to stop what runs.
+        var isBad = !isRunning && reply.Outcome != AgentOutcome.CouldNotRun;
+        var isTooOften = health.NoteResult(resource.Monitors.Current, isBad, concern);
+        var ban = AgentVerdict.BanFor(reply);
+        // To ask again does not cure these.
+        var isCertain = ban != ResourceBan.None
+            || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
+        if (concern is not null && (isTooOften || isCertain)) Fail(resources, resource, concern, ban, effects);
+        if (resource.Generation == generation) resource.Monitors.Repeat(effects);
+    }
+
+    /// <summary>Does what <c>on-fail</c> says of a failed monitor.</summary>
+    public static void Fail(
+        LocalResources resources, LocalResource resource, string reason, ResourceBan ban, Effects effects)
+    {
+        Invariant.That(resource.State.IsRunning());
+        var onFail = resource.Definition.OnFail.Monitor;
+        if (onFail == OnFail.Ignore)
+        {
+            resource.Blame(reason, ResourceBan.None);
+            return;
+        }
+
+        resource.Fail(AgentAction.Monitor, reason, ban);
+        LocalResources.ArmExpiry(resource, effects);
+        // The coordinator first stops what depends on the promoted role.
+        if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.Report(resource, effects);
+        else resources.Enter(resource, ResourceState.Failed, effects);
+        Invariant.That(resource.FailCount > 0);
+    }
+}

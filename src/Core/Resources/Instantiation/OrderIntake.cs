@@ -1,0 +1,83 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Carries out each order of the coordinator once, if this node may (paper 4.4.1).</summary>
+internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, PeerNotices notices, StandAlone alone)
+{
+    private readonly LiveMoves _moves = new(resources, calls);
+
+    public void Take(NodeId from, RunAction action, Effects effects)
+    {
+        // The order of a coordinator that this node has outlived, or of a node that is not the coordinator.
+        if (!resources.IsFromCoordinator(from, action.View)) return;
+        if (resources.Find(action.Resource) is not { } resource) return;
+        Invariant.That(resource.Waiting is null || resource.CallId != 0);
+        if (resource.ActionView == action.View && action.ActionId <= resource.ActionId)
+        {
+            resources.Report(resource, effects);
+            return;
+        }
+
+        if (resource is { State: ResourceState.Stopped, CallId: not 0 })
+        {
+            resource.Waiting = (from, action);
+            return;
+        }
+
+        if (action.Action == AgentAction.Notify)
+        {
+            notices.Take(resource, action, effects);
+            return;
+        }
+
+        Obey(resource, action, effects);
+    }
+
+    /// <summary>An order that has waited is judged anew, because its view may be over.</summary>
+    public void OnCallEnded(LocalResource resource, Effects effects)
+    {
+        if (resource.Waiting is not var (from, order)) return;
+        resource.Waiting = null;
+        Take(from, order, effects);
+        Invariant.That(resource.Waiting is null);
+    }
+
+    private void Obey(LocalResource resource, RunAction action, Effects effects)
+    {
+        Invariant.That(resource.ActionView.CompareTo(action.View) <= 0);
+        Invariant.That(action.Token > resource.Token); // Or storage would refuse what is started now.
+        resource.ActionView = action.View;
+        resource.ActionId = action.ActionId;
+        switch (action.Action)
+        {
+            case AgentAction.Start when resources.MayStart(resource):
+                Invariant.That(!alone.StopsEverything);
+                resource.Token = action.Token;
+                calls.BeginStart(resource, effects);
+                break;
+            case AgentAction.Stop when LocalResources.MayStop(resource):
+                calls.Change(resource, ResourceState.Stopping, effects);
+                break;
+            case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
+                resources.Report(resource, effects);
+                break;
+            case AgentAction.Promote when resources.MayPromote(resource):
+                resource.Token = action.Token;
+                calls.Change(resource, ResourceState.Promoting, effects);
+                break;
+            case AgentAction.Demote when resource.State == ResourceState.Promoted:
+                calls.Change(resource, ResourceState.Demoting, effects);
+                break;
+            case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
+                when _moves.TryObey(resource, action, effects):
+                break;
+            default:
+                resources.Report(resource, effects, refused: true);
+                break;
+        }
+
+        Invariant.That(resource.CallId != 0 || !resource.State.IsChanging());
+    }
+}

@@ -1,0 +1,157 @@
+using System.Globalization;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Watches the resources of this node (paper 4.4.2): by monitors, by what their programs report, and by the end of
+/// their processes. It is part of the executor, because a resource has one call of its agent at a time.
+/// </summary>
+internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, StandAlone alone)
+{
+    private ResourceTraces? _traces;
+    private (Instant Now, long Date) _started;
+
+    private ResourceTraces Traces => _traces ??= new ResourceTraces(resources.Count);
+
+    public void Begin(Instant now, Started started) => _started = (now, started.Date);
+
+    public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Definition.Index);
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case WatchAlarm alarm:
+                OnAlarm(input.Now, resources[alarm.Resource], alarm, effects);
+                break;
+            case ResourceProcessEnded ended:
+                OnProcessEnded(input.Now, resources[ended.Resource], ended.Call, effects);
+                break;
+            case ReportHealth report:
+                effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects)));
+                break;
+            case TraceResource trace when resources.Find(trace.Resource) is { } resource:
+                Traces.Tell(resource.Definition.Index, trace, effects);
+                break;
+            case TraceResource trace:
+                effects.Answer(trace.Call, new ResourceTraced(false, []));
+                break;
+            case CallEnded ended when _traces is { IsFollowed: true }:
+                _traces.End(ended.Call);
+                break;
+        }
+    }
+
+    /// <summary>Keeps what an agent has answered, before the answer changes the state.</summary>
+    public void Trace(Instant now, LocalResource resource, AgentReply reply, Effects effects)
+    {
+        Invariant.That(resource.CallId == reply.Id);
+        var isMonitor = resource.CallAction == AgentAction.Monitor;
+        var mayBeAbsent = !resource.State.IsRunning() && AgentVerdict.IsAbsent(reply);
+        var hasSucceeded = AgentVerdict.Exited(reply, AgentVerdict.Success);
+        var isWell = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || mayBeAbsent));
+        if (isWell && _traces is not { IsFollowed: true }) return;
+        var text = hasSucceeded
+            ? $"{resource.CallAction.Word()} succeeded"
+            : AgentVerdict.Describe(resource.CallAction, reply);
+        var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.Current].Depth : 0;
+        if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
+        Traces.Add(resource.Definition.Index, new TraceEntry(DateOf(now), !isWell, text, reply.Output), effects);
+    }
+
+    /// <summary>Tells what has changed, and does what had to wait for the agent.</summary>
+    public void GoOn(LocalResource resource, Effects effects)
+    {
+        Invariant.That(resource.Health is not null || !resource.State.IsRunning());
+        if (resource.Health?.Concern != resource.ToldConcern) resources.Report(resource, effects);
+        if (resources.Care.IsUnderMaintenance) return;
+        if (resource is { CallId: 0, Health: { Failure: { } failure } health })
+        {
+            health.Failure = null;
+            effects.Raise(failure);
+            var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
+            MonitorResults.Fail(resources, resource, failure.Reason, ban, effects);
+            alone.OnCallEnded(effects);
+        }
+
+        while (resource is { CallId: 0, Monitors.IsAnyDue: true }) RunMonitor(resource, effects);
+    }
+
+    private void RunMonitor(LocalResource resource, Effects effects)
+    {
+        var (interval, timeout, depth, role) = resource.Monitors.TakeNext();
+        var isStopped = role == MonitorRole.Stopped;
+        Invariant.That(isStopped ? resource.State == ResourceState.Stopped : resource.State.IsRunning());
+        // These rely on a stopped resource to be at rest.
+        if (isStopped && (resource.MayBeForgotten || resources.IsLeaving || resources.Storage == StorageAccess.Cut))
+        {
+            resource.Monitors.Repeat(effects);
+            return;
+        }
+
+        // Agents take a monitor without an interval for a probe, and only then is an absent resource no error to them.
+        calls.Call(resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
+        Invariant.That(resource.CallId > resource.LastChange);
+    }
+
+    private void OnAlarm(Instant now, LocalResource resource, WatchAlarm alarm, Effects effects)
+    {
+        switch (alarm)
+        {
+            case MonitorDue due:
+                resource.Monitors.Take(due);
+                break;
+            case StartGraceOver over:
+                resource.Health?.Take(over);
+                break;
+            case NoReportDue due when due.Generation == resource.Generation:
+                Invariant.That(resource.Health is not null);
+                if (resource.Health.NoteSilence(due, resources.Care.IsUnderMaintenance, effects))
+                    Notice(now, new FailureNoticed(due.Resource, "its heartbeat has stopped"), effects);
+                break;
+        }
+
+        GoOn(resource, effects);
+    }
+
+    /// <summary>An agent may end the process on purpose when it stops, demotes or reloads the resource.</summary>
+    private void OnProcessEnded(Instant now, LocalResource resource, long call, Effects effects)
+    {
+        Invariant.That(resource.Definition.Watch.PidFile != "");
+        if (call < resource.LastChange || !resource.State.IsRunning() || resources.Care.IsUnderMaintenance) return;
+        Notice(now, new FailureNoticed(resource.Definition.Index, "its process has ended"), effects);
+        GoOn(resource, effects);
+    }
+
+    private HealthOutcome OnReport(Instant now, ReportHealth report, Effects effects)
+    {
+        if (resources.Find(report.Resource) is not { } resource) return HealthOutcome.NoSuchResource;
+        if (!resource.Definition.Watch.TakesReports) return HealthOutcome.NotAllowed;
+        if (resources.Care.IsUnderMaintenance) return HealthOutcome.NotWatched;
+        Invariant.That(resource.StartToken <= resource.Token);
+        var isReplaced = report.Token != 0 && report.Token < resource.StartToken;
+        if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
+        var line = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
+        var reason = ResourceStatus.Shortened(line == "" ? "reported by its program" : $"reported: {line}");
+        health.NoteHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);
+        var leaves = report.Health == ResourceHealth.FailedHere;
+        if (report.Health > ResourceHealth.Degraded)
+            Notice(now, new FailureNoticed(resource.Definition.Index, reason, report.Evidence, leaves), effects);
+        GoOn(resource, effects);
+        return HealthOutcome.Accepted;
+    }
+
+    private void Notice(Instant now, FailureNoticed failure, Effects effects)
+    {
+        var health = resources[failure.Resource].Health;
+        Invariant.That(health is not null);
+        Invariant.That(!resources.Care.IsUnderMaintenance);
+        health.Failure ??= failure;
+        Traces.Add(failure.Resource, new TraceEntry(DateOf(now), true, failure.Reason, failure.Evidence), effects);
+    }
+
+    private long DateOf(Instant now) =>
+        _started.Date * 1000 + (now - _started.Now).Ticks / TimeSpan.TicksPerMillisecond;
+}

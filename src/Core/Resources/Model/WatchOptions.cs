@@ -1,0 +1,56 @@
+namespace Ocf.Resources;
+
+/// <summary>In which state of a resource a monitor runs, named as in Pacemaker.</summary>
+public enum MonitorRole
+{
+    /// <summary>Where the resource runs, in any role.</summary>
+    Started,
+    Promoted,
+    Unpromoted,
+
+    /// <summary>Where the resource must not run.</summary>
+    Stopped,
+}
+
+/// <summary>A recurring health check by the agent of a resource.</summary>
+/// <param name="Depth">How thorough it is (<c>OCF_CHECK_LEVEL</c>): agents know 0, and some 10 and 20.</param>
+public readonly record struct RecurringMonitor(
+    TimeSpan Interval, TimeSpan Timeout, int Depth = 0, MonitorRole Role = MonitorRole.Started);
+
+/// <summary>How the health of a resource is watched, beyond its one plain monitor (paper 4.4.2).</summary>
+public sealed record WatchOptions
+{
+    public const int MaxMonitors = 8;
+    public const int MaxWindow = 32;
+
+    public static WatchOptions None { get; } = new();
+
+    /// <summary>Further monitors.</summary>
+    public IReadOnlyList<RecurringMonitor> Monitors { get; init; } = [];
+
+    /// <summary>How many of the last <see cref="Window"/> results of a monitor must be bad for a failure.</summary>
+    public int Failures { get; init; } = 1;
+
+    public int Window { get; init; } = 1;
+
+    /// <summary>For this long after a start, failed monitors and missing heartbeats do not count.</summary>
+    public TimeSpan StartGrace { get; init; }
+
+    /// <summary>A monitor comes up to this much earlier than its interval says.</summary>
+    public TimeSpan Jitter { get; init; }
+
+    /// <summary>Programs on the node may report the health of the resource.</summary>
+    public bool TakesReports { get; init; }
+
+    /// <summary>After this time without a report the resource is degraded; zero for never.</summary>
+    public TimeSpan HeartbeatWarning { get; init; }
+
+    /// <summary>After this time without a report the resource has failed; zero for never.</summary>
+    public TimeSpan HeartbeatTimeout { get; init; }
+
+    /// <summary>Names the process whose end is a failure of the resource; empty for none.</summary>
+    public string PidFile { get; init; } = "";
+
+    /// <summary>The longest silence that has no consequence; zero if no heartbeat is expected.</summary>
+    public TimeSpan HeartbeatLimit => HeartbeatWarning > TimeSpan.Zero ? HeartbeatWarning : HeartbeatTimeout;
+}

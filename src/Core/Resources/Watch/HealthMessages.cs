@@ -1,0 +1,53 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>How a program judges its own resource, and which recovery it recommends.</summary>
+public enum ResourceHealth
+{
+    Ok,
+
+    /// <summary>It works, but not as it should. The status says so, and nothing is recovered.</summary>
+    Degraded,
+
+    /// <summary>It is to be recovered as after a failed monitor.</summary>
+    Failed,
+
+    /// <summary>It is to be recovered on another node, because this node is the cause.</summary>
+    FailedHere,
+}
+
+/// <summary>What became of a <see cref="ReportHealth"/>.</summary>
+public enum HealthOutcome
+{
+    Accepted,
+
+    /// <summary>The instance does not run on this node: it is being stopped, or was replaced.</summary>
+    NotRunning,
+
+    /// <summary>The node is under maintenance, and watches nothing.</summary>
+    NotWatched,
+    NoSuchResource,
+
+    /// <summary>The configuration allows no reports about the resource.</summary>
+    NotAllowed,
+}
+
+/// <summary>A program tells its node how a resource is (paper 4.4.2). Each report is a heartbeat too.</summary>
+/// <param name="Token">The <c>OCF_TOKEN</c> of the instance that is meant; zero for the instance that runs.</param>
+/// <param name="Reason">One line for the status.</param>
+/// <param name="Evidence">Of a failure: what helps to find its cause.</param>
+[Wire(6, 16), Since(2)]
+public sealed partial record ReportHealth(
+    [Max(WireBounds.Id)] string Resource,
+    ulong Token,
+    ResourceHealth Health,
+    [Max(TraceEntry.MaxBytes)] string Reason,
+    [Max(TraceEntry.MaxBytes)] string Evidence) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>The answer to a <see cref="ReportHealth"/>.</summary>
+[Wire(6, 17), Since(2)]
+public sealed partial record HealthNoted(HealthOutcome Outcome) : ClientAnswer;

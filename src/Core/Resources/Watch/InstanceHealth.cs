@@ -1,0 +1,79 @@
+using System.Numerics;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What speaks against one running instance of a resource, short of a failure (paper 4.4.2): bad results of monitors,
+/// reports of its program, and its silence. The next instance begins without any of that.
+/// </summary>
+internal sealed class InstanceHealth(Resource resource)
+{
+    private const int LooksInLimit = 4;
+
+    private readonly (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
+    private string? _reported;
+    private long _grace;
+    private int _silentLooks;
+
+    public bool IsInGrace => _grace != 0;
+
+    /// <summary>A failure that waits for the end of the agent's call.</summary>
+    public FailureNoticed? Failure { get; set; }
+
+    /// <summary>Why the instance is degraded; null if it is well.</summary>
+    public string? Concern => IsSilentFor(resource.Watch.HeartbeatWarning)
+        ? "its heartbeat is late"
+        : _reported ?? Array.Find(_monitors, static each => each.Concern is not null).Concern;
+
+    private TimeSpan LookInterval => new(resource.Watch.HeartbeatLimit.Ticks / LooksInLimit);
+
+    /// <summary>The instance runs in a new role.</summary>
+    public void Begin(long generation, bool hasStarted, Effects effects)
+    {
+        Invariant.That(generation > _grace);
+        Array.Clear(_monitors);
+        _silentLooks = 0;
+        if (LookInterval > TimeSpan.Zero) effects.After(LookInterval, new NoReportDue(resource.Index, generation));
+        if (!hasStarted || resource.Watch.StartGrace == TimeSpan.Zero) return;
+        _grace = generation;
+        effects.After(resource.Watch.StartGrace, new StartGraceOver(resource.Index, generation));
+    }
+
+    public void Take(StartGraceOver over)
+    {
+        Invariant.That(over.Generation > 0);
+        if (over.Generation == _grace) _grace = 0;
+    }
+
+    /// <summary>True if the monitor has now failed as often as makes a failure of the resource.</summary>
+    public bool NoteResult(int monitor, bool isBad, string? concern)
+    {
+        Invariant.That(!isBad || concern is not null);
+        Invariant.That(resource.Watch.Window is > 0 and <= WatchOptions.MaxWindow);
+        var counts = isBad && !IsInGrace;
+        var window = uint.MaxValue >> (WatchOptions.MaxWindow - resource.Watch.Window);
+        var bad = (_monitors[monitor].Bad << 1 | (counts ? 1u : 0)) & window;
+        _monitors[monitor] = (bad, concern);
+        return counts && BitOperations.PopCount(bad) >= resource.Watch.Failures;
+    }
+
+    public void NoteHeartbeat(string? concern) => (_silentLooks, _reported) = (0, concern);
+
+    /// <summary>
+    /// True once, when the silence has become a failure. Looks are counted and not time, because a node that stood
+    /// still has yet to read the heartbeats of that time.
+    /// </summary>
+    public bool NoteSilence(NoReportDue due, bool isExcused, Effects effects)
+    {
+        Invariant.That(resource.Watch.TakesReports);
+        effects.After(LookInterval, due);
+        if (IsSilentFor(resource.Watch.HeartbeatTimeout)) return false;
+        _silentLooks = isExcused || IsInGrace ? 0 : _silentLooks + 1;
+        return IsSilentFor(resource.Watch.HeartbeatTimeout);
+    }
+
+    // The first look may have come right after a heartbeat.
+    private bool IsSilentFor(TimeSpan span) =>
+        span > TimeSpan.Zero && (_silentLooks - 1) * LookInterval.Ticks >= span.Ticks;
+}

@@ -1,0 +1,73 @@
+using System.Numerics;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// When the monitors of one resource run (paper 4.4.2). An interval counts from the end of the last run, so a monitor
+/// never overlaps itself. Monitors that come due while the agent is busy wait, and take turns.
+/// </summary>
+/// <param name="self">Makes the jitter of the nodes differ.</param>
+internal sealed class MonitorSchedule(Resource resource, NodeId self)
+{
+    /// <summary>Its multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
+    private const uint GoldenRatio = 2654435769;
+
+    private long _generation;
+    private uint _due;
+    private uint _draws;
+
+    /// <summary>The monitor that runs, or ran last.</summary>
+    public int Current { get; private set; }
+
+    public bool IsAnyDue => _due != 0;
+
+    public RecurringMonitor this[int monitor] =>
+        monitor == 0 ? new(resource.Monitor, resource.MonitorTimeout) : resource.Watch.Monitors[monitor - 1];
+
+    /// <summary>The resource has another state.</summary>
+    /// <param name="role">Null in a state that no monitor checks.</param>
+    /// <param name="staggers">A node that starts finds all resources at once, and must not check them all at once.
+    /// </param>
+    public void Begin(MonitorRole? role, long generation, bool staggers, Effects effects)
+    {
+        Invariant.That(generation > _generation);
+        Invariant.That(role != MonitorRole.Started); // The state says in which role it runs.
+        (_generation, _due) = (generation, 0);
+        if (role is null) return;
+        for (var i = 0; i <= resource.Watch.Monitors.Count; i++)
+        {
+            var monitor = this[i];
+            var applies = monitor.Role == role || (monitor.Role == MonitorRole.Started && role != MonitorRole.Stopped);
+            if (!applies || monitor.Interval == TimeSpan.Zero) continue;
+            Arm(i, staggers ? monitor.Interval : resource.Watch.Jitter, effects);
+        }
+    }
+
+    public void Take(MonitorDue due)
+    {
+        Invariant.That(due.Generation <= _generation);
+        if (due.Generation == _generation) _due |= 1u << due.Monitor;
+    }
+
+    public RecurringMonitor TakeNext()
+    {
+        Invariant.That(IsAnyDue);
+        var later = _due & (~1u << Current);
+        Current = BitOperations.TrailingZeroCount(later != 0 ? later : _due);
+        _due &= ~(1u << Current);
+        return this[Current];
+    }
+
+    /// <summary>The current monitor has ended, and the state is as before.</summary>
+    public void Repeat(Effects effects) => Arm(Current, resource.Watch.Jitter, effects);
+
+    /// <summary>A monitor comes early and never late, so its interval stays a bound for detection.</summary>
+    private void Arm(int monitor, TimeSpan spread, Effects effects)
+    {
+        Invariant.That(spread <= this[monitor].Interval);
+        var draw = unchecked(((uint)resource.Index + ++_draws * (uint)(self.Index + 1)) * GoldenRatio);
+        var early = new TimeSpan(spread.Ticks / 1024 * (draw >> 22));
+        effects.After(this[monitor].Interval - early, new MonitorDue(resource.Index, _generation, monitor));
+    }
+}

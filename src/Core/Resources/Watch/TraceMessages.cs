@@ -1,0 +1,35 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>What has gone wrong with a resource on this node? The output of agents may contain secrets.</summary>
+/// <param name="Follows">Every later action and failure is told too, until the program ends the call.</param>
+[Wire(6, 18), Since(2)]
+public sealed partial record TraceResource([Max(WireBounds.Id)] string Resource, bool Follows) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>An answer to <see cref="TraceResource"/>.</summary>
+/// <param name="Exists">False if the configuration has no such resource.</param>
+/// <param name="Entries">Oldest first.</param>
+[Wire(6, 19), Since(2)]
+public sealed partial record ResourceTraced(
+    bool Exists, [Max(ResourceTraced.MaxEntries)] IReadOnlyList<TraceEntry> Entries) : ClientAnswer
+{
+    public const int MaxEntries = 8;
+}
+
+/// <summary>One action of an agent, or one failure that was noticed in another way.</summary>
+/// <param name="At">Milliseconds since 1970, by the clock that the machine had when its node started.</param>
+/// <param name="Text">What happened, in one line.</param>
+/// <param name="Evidence">The end of what the agent printed, or what a program reported.</param>
+[Wire]
+public readonly partial record struct TraceEntry(
+    long At, bool IsFailure, [Max(TraceEntry.MaxBytes)] string Text, [Max(TraceEntry.MaxBytes)] string Evidence)
+{
+    /// <summary>So many characters fit into <see cref="MaxBytes"/>, whichever they are.</summary>
+    public const int MaxLength = 2000;
+
+    public const int MaxBytes = 3 * MaxLength;
+}

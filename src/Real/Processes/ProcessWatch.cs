@@ -1,0 +1,62 @@
+using System.Globalization;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Waits for the end of the process that a pid file names (paper 4.4.2). The kernel tells of it at once, through a
+/// descriptor that no later process with the same id shares.
+/// </summary>
+internal sealed class ProcessWatch : IDisposable
+{
+    private const int PauseMilliseconds = 200;
+    private const int StackBytes = 256 << 10;
+
+    private readonly string _pidFile;
+    private volatile bool _isOver;
+
+    /// <param name="ended">Called at most once, on a thread of the watch.</param>
+    public ProcessWatch(string pidFile, Action ended)
+    {
+        _pidFile = pidFile;
+        new Thread(() => Run(ended), StackBytes) { Name = "pid-file", IsBackground = true }.Start();
+    }
+
+    public bool IsOver => _isOver;
+
+    public void Dispose() => _isOver = true;
+
+    private void Run(Action ended)
+    {
+        int process;
+        // A daemon may write its file a moment after its agent has ended.
+        while ((process = Open()) < 0 && !_isOver) Thread.Sleep(PauseMilliseconds);
+        while (process >= 0)
+        {
+            if (!_isOver && !HasEnded(process, PauseMilliseconds)) continue;
+            _ = Libc.Close(process);
+            // A daemon that hands over to its successor has not failed.
+            process = _isOver ? -1 : Open();
+        }
+
+        if (!Interlocked.Exchange(ref _isOver, true)) ended();
+    }
+
+    /// <summary>The descriptor of the process; negative if the file names no live one.</summary>
+    private int Open()
+    {
+        // The service owns the file, so the file may be anything: endless, or a pipe without a writer.
+        var file = Libc.Open(_pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.CloseOnExec);
+        if (file < 0) return -1;
+        Span<byte> text = stackalloc byte[32];
+        text = text[..(int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length))];
+        _ = Libc.Close(file);
+        if (text.IndexOf((byte)'\n') is >= 0 and var end) text = text[..end];
+        var process = int.TryParse(text, CultureInfo.InvariantCulture, out var id) ? Libc.OpenProcess(id, 0) : -1;
+        if (process < 0 || !HasEnded(process, 0)) return process;
+        _ = Libc.Close(process);
+        return -1;
+    }
+
+    private static bool HasEnded(int process, int milliseconds) =>
+        Libc.Poll([new Libc.PollEntry { Descriptor = process, Wanted = Libc.Readable }], 1, milliseconds) > 0;
+}

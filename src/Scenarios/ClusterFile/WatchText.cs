@@ -1,0 +1,94 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes <c>watch</c> of a resource.</summary>
+internal static class WatchText
+{
+    private const int MaxDepth = 100;
+
+    private static readonly TimeSpan ShortestHeartbeat = TimeSpan.FromMilliseconds(100);
+
+    private static readonly (string, MonitorRole)[] Roles =
+        [.. Enum.GetValues<MonitorRole>().Select(role => (role.ToString(), role))];
+
+    /// <returns>The resource with what the node says.</returns>
+    public static Resource Read(ValueReader values, YamlNode? node, Resource resource)
+    {
+        if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } text) return resource;
+        var failures = values.Number(text.Take("failures"), "'failures'", 1, 1, WatchOptions.MaxWindow);
+        var timeout = Time("heartbeat-timeout");
+        var watch = new WatchOptions
+        {
+            Monitors = [.. ReadMonitors(values, text.Take("monitors"), resource.MonitorTimeout)],
+            Failures = failures,
+            Window = values.Number(text.Take("out-of"), "'out-of'", failures, failures, WatchOptions.MaxWindow),
+            StartGrace = Time("start-grace"),
+            Jitter = Time("jitter"),
+            TakesReports = values.Flag(text.Take("reports"), "'reports'", timeout > TimeSpan.Zero),
+            HeartbeatWarning = Time("heartbeat-warning"),
+            HeartbeatTimeout = timeout,
+            PidFile = values.Scalar(text.Take("pid-file"), "'pid-file'")?.Value ?? "",
+        };
+        text.Finish();
+        foreach (var (key, fault) in FaultsOf(watch, resource.Monitor))
+            values.Diagnostics.Error(
+                (text.Mapping.Find(key) ?? text.Mapping).Place, Codes.Contradiction, $"'{key}' {fault}");
+        return resource with { Watch = watch };
+
+        TimeSpan Time(string key) => values.Time(text.Take(key), $"'{key}'", TimeSpan.Zero, zeroAllowed: true);
+    }
+
+    public static MappingBuilder Write(Resource resource)
+    {
+        var watch = resource.Watch;
+        var monitors = watch.Monitors.Select(monitor => new MappingBuilder()
+            .AddTime("interval", monitor.Interval)
+            .AddTime("timeout", monitor.Timeout, resource.MonitorTimeout)
+            .AddUnless(monitor.Depth == 0, "depth", $"{monitor.Depth}")
+            .AddUnless(monitor.Role == MonitorRole.Started, "role", $"{monitor.Role}")
+            .Mapping);
+        return new MappingBuilder()
+            .Add("monitors", watch.Monitors.Count == 0 ? null : new YamlSequence(default, [.. monitors]))
+            .AddUnless(watch.Failures == 1, "failures", $"{watch.Failures}")
+            .AddUnless(watch.Window == watch.Failures, "out-of", $"{watch.Window}")
+            .AddTime("start-grace", watch.StartGrace)
+            .AddTime("jitter", watch.Jitter)
+            .AddFlag("reports", watch.TakesReports, watch.HeartbeatTimeout > TimeSpan.Zero)
+            .AddTime("heartbeat-warning", watch.HeartbeatWarning)
+            .AddTime("heartbeat-timeout", watch.HeartbeatTimeout)
+            .AddUnless(watch.PidFile == "", "pid-file", watch.PidFile);
+    }
+
+    private static IEnumerable<RecurringMonitor> ReadMonitors(ValueReader values, YamlNode? node, TimeSpan timeout)
+    {
+        foreach (var item in values.List(node, "'monitors'"))
+        {
+            if (values.Mapping(item, "a monitor") is not { } monitor) continue;
+            yield return new RecurringMonitor(
+                values.Time(monitor.Require("interval"), "'interval'", TimeSpan.Zero),
+                values.Time(monitor.Take("timeout"), "'timeout'", timeout),
+                values.Number(monitor.Take("depth"), "'depth'", 0, 0, MaxDepth),
+                values.Word(monitor.Take("role"), "'role'", MonitorRole.Started, Roles));
+            monitor.Finish();
+        }
+    }
+
+    private static IEnumerable<(string Key, string Fault)> FaultsOf(WatchOptions watch, TimeSpan plain)
+    {
+        if (watch.Monitors.Count > WatchOptions.MaxMonitors)
+            yield return ("monitors", $"has more than {WatchOptions.MaxMonitors} entries");
+        var intervals = watch.Monitors.Select(monitor => monitor.Interval).Append(plain);
+        if (intervals.Any(interval => interval > TimeSpan.Zero && interval <= watch.Jitter))
+            yield return ("jitter", "must be shorter than the interval of every monitor");
+        var warns = watch.HeartbeatWarning > TimeSpan.Zero;
+        if (warns && watch.HeartbeatWarning >= watch.HeartbeatTimeout)
+            yield return ("heartbeat-warning", "needs a longer 'heartbeat-timeout'");
+        if (watch.HeartbeatLimit > TimeSpan.Zero && watch.HeartbeatLimit < ShortestHeartbeat)
+            yield return (
+                warns ? "heartbeat-warning" : "heartbeat-timeout", $"is at least {TimeText.Write(ShortestHeartbeat)}");
+        if (watch.HeartbeatTimeout > TimeSpan.Zero && !watch.TakesReports)
+            yield return ("reports", "cannot be false beside 'heartbeat-timeout': a heartbeat is a report");
+        if (watch.PidFile is not ("" or ['/', ..])) yield return ("pid-file", "must be a path that begins with '/'");
+    }
+}

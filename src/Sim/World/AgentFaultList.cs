@@ -1,0 +1,51 @@
+using Ocf.Hosting;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>The faults that a scenario has given the agents of one node.</summary>
+internal sealed class AgentFaultList
+{
+    private readonly List<AgentFault> _faults = [];
+    private readonly List<AgentFault> _stuck = [];
+
+    public void Add(AgentFault fault) => _faults.Add(fault);
+
+    public void Remove(AgentFault fault)
+    {
+        _faults.Remove(fault);
+        _stuck.Remove(fault);
+    }
+
+    /// <summary>Will its agent go wrong here, so that nobody can demand that it runs?</summary>
+    public bool IsBroken(int resource)
+    {
+        foreach (var fault in _faults)
+            if (fault.Resource == resource && fault.Remaining != 0)
+                return true;
+        foreach (var fault in _stuck)
+            if (fault.Resource == resource)
+                return true;
+        return false;
+    }
+
+    /// <summary>Agents that nothing could kill end with the power.</summary>
+    public void LosePower() => _stuck.Clear();
+
+    /// <summary>What goes wrong with that call; null if nothing does.</summary>
+    public AgentFault? Take(AgentCall call)
+    {
+        foreach (var fault in _stuck)
+            if (fault.Resource == call.Resource)
+                return fault;
+        foreach (var fault in _faults)
+        {
+            if (fault.Resource != call.Resource || fault.Action != call.Action || fault.Remaining == 0) continue;
+            fault.Remaining--;
+            if (fault.How == ResourceFaultKind.NeverEnds) _stuck.Add(fault);
+            return fault;
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,49 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The process of a resource that one life of a node watches without its agent. MODEL: the process sends two heartbeats
+/// in the time that it may be silent, and the kernel tells of its end at once.
+/// </summary>
+internal sealed class SimService(World world, SimNode node, Resource resource) : IWorldPart
+{
+    private readonly int _life = node.Life;
+    private long _call;
+    private bool _beats;
+
+    public NodeId? Owner => node.Id;
+
+    public static bool IsNeeded(Resource resource) =>
+        resource.Watch.PidFile != "" || resource.Watch.HeartbeatLimit > TimeSpan.Zero;
+
+    public void AgentEnded(AgentCall call, AgentReply reply)
+    {
+        if (!world.Truth.IsActive(resource.Index, node.Id))
+        {
+            Ended();
+            return;
+        }
+
+        if (AgentVerdict.LeavesRunning(call.Action, reply)) _call = call.Id;
+        if (!_beats && resource.Watch.HeartbeatLimit > TimeSpan.Zero) Happen(default);
+    }
+
+    /// <summary>The kernel tells of an end also if a stop was its cause.</summary>
+    public void Ended()
+    {
+        if (_call != 0 && resource.Watch.PidFile != "")
+            node.Schedule(0, NodeInput.Command, 0, new ResourceProcessEnded(resource.Index, _call));
+        _call = 0;
+    }
+
+    public void Happen(in Occurrence occurrence)
+    {
+        _beats = _life == node.Life && world.Truth.IsActive(resource.Index, node.Id);
+        if (!_beats) return;
+        node.Schedule(0, NodeInput.Command, 0, new ReportHealth(resource.Id, 0, ResourceHealth.Ok, "", ""));
+        world.Simulation.Schedule(resource.Watch.HeartbeatLimit.Ticks / 2, new Occurrence(this, 0, _life, 0, null));
+    }
+}

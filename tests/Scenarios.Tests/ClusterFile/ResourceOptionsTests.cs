@@ -1,0 +1,19 @@
+namespace Ocf.Tests;
+
+/// <summary>How a resource is watched and run, as a cluster file says it.</summary>
+public sealed class ResourceOptionsTests
+{
+    [Theory]
+    [InlineData("watch: {jitter: 10s}", "'jitter' must be shorter than the interval of every monitor")]
+    [InlineData("watch: {jitter: 2s, monitors: [{interval: 1s}]}", "'jitter' must be shorter")]
+    [InlineData("watch: {heartbeat-warning: 2s}", "'heartbeat-warning' needs a longer 'heartbeat-timeout'")]
+    [InlineData("watch: {heartbeat-timeout: 1ms}", "'heartbeat-timeout' is at least 100ms")]
+    [InlineData("watch: {heartbeat-timeout: 1s, reports: false}", "a heartbeat is a report")]
+    [InlineData("watch: {pid-file: app.pid}", "'pid-file' must be a path that begins with '/'")]
+    [InlineData("watch: {failures: 3, out-of: 2}", "'out-of'")]
+    [InlineData("watch: {monitors: [{depth: 10}]}", "'interval'")]
+    public void What_cannot_work_is_an_error(string option, string error) => Assert.Contains(
+        error,
+        Sample.ErrorOf(Sample.Text().Replace(
+            "resources:", $"resources:\n    - {{id: app, agent: \"ocf:heartbeat:Dummy\", {option}}}")));
+}
