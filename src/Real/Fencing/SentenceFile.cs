@@ -67,7 +67,8 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
     /// <returns>The life that the node has written itself, and the last one that some node wants to end.</returns>
     private (ulong Present, ulong Sentence) Read(SafeFileHandle file, NodeId node)
     {
-        var content = Aligned(Blocks).Span;
+        using var buffer = new AlignedBlocks(Blocks);
+        var content = buffer.Bytes;
         // A file system in use has something else in its first block, though its later ones may be empty.
         LifeIn(content[..RandomAccess.Read(file, content[..BlockLength], 0)]);
         var length = RandomAccess.Read(file, content, PlaceOf(node, 0));
@@ -92,7 +93,9 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
 
     private void Write(SafeFileHandle file, NodeId node, int block, ulong life)
     {
-        var content = Aligned(1).Span;
+        using var buffer = new AlignedBlocks(1);
+        var content = buffer.Bytes;
+        content.Clear();
         var end = NameAt + _name.Length;
         BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
         BinaryPrimitives.WriteUInt64LittleEndian(content[8..], life);
@@ -104,11 +107,16 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
 
     private static long PlaceOf(NodeId node, int block) => (long)(node.Index * Blocks + block) * BlockLength;
 
-    /// <summary>Past the memory of the machine only such a buffer can be read into.</summary>
-    private static Memory<byte> Aligned(int blocks)
+    /// <summary>
+    /// Past the memory of the machine only such a buffer can be read into. Each request has its own, because an earlier
+    /// request may still wait for the disk.
+    /// </summary>
+    private readonly unsafe ref struct AlignedBlocks(int count)
     {
-        var buffer = GC.AllocateArray<byte>((blocks + 1) * BlockLength, pinned: true);
-        var start = (int)(Marshal.UnsafeAddrOfPinnedArrayElement(buffer, 0) & (BlockLength - 1));
-        return buffer.AsMemory((BlockLength - start) % BlockLength, blocks * BlockLength);
+        private readonly void* _start = NativeMemory.AlignedAlloc((nuint)(count * BlockLength), BlockLength);
+
+        public Span<byte> Bytes => new(_start, count * BlockLength);
+
+        public void Dispose() => NativeMemory.AlignedFree(_start);
     }
 }

@@ -32,6 +32,16 @@ public sealed class SentenceFileTests : IDisposable
         Assert.Equal(0UL, one.ReadSentence(Bob, 7));
     }
 
+    [Fact]
+    public void A_read_leaves_next_to_nothing_for_the_garbage_collector()
+    {
+        var disk = new SentenceFile(_path, "demo", Alice);
+        disk.ReadSentence(Alice, 7);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        disk.ReadSentence(Alice, 7);
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1000);
+    }
+
     /// <summary>Both have read the disk before one of them writes: the later life must still end.</summary>
     [Fact]
     public void Of_two_that_condemn_at_once_neither_undoes_the_other()
