@@ -34,17 +34,22 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     /// The coordinator first, then the others in turn: one may reach a switch that it cannot. Each round of the levels
     /// begins with the next member, so that in time every member has tried every level.
     /// </summary>
-    public NodeId? ExecutorAmong(View view, NodeId coordinator, int levels)
+    /// <param name="doubters">Their last check of a device of this level failed, so they come last.</param>
+    public NodeId? ExecutorAmong(View view, NodeId coordinator, int levels, NodeSet doubters)
     {
         Invariant.That(view.Contains(coordinator));
         Invariant.That(levels >= 0);
         var able = view.Nodes - Target;
         if (able.IsEmpty) return null;
-        var turn = levels == 0 ? 0 : (Turn / levels + Turn % levels) % able.Count;
-        if (able.Contains(coordinator) && turn-- == 0) return coordinator;
-        foreach (var node in able - coordinator)
-            if (turn-- == 0)
-                return node;
+        var turn = levels == 0 ? 0 : (Turn / levels + (able.Overlaps(doubters) ? 0 : Turn % levels)) % able.Count;
+        foreach (var members in (ReadOnlySpan<NodeSet>)[able - doubters, able & doubters])
+        {
+            if (members.Contains(coordinator) && turn-- == 0) return coordinator;
+            foreach (var node in members - coordinator)
+                if (turn-- == 0)
+                    return node;
+        }
+
         return null;
     }
 

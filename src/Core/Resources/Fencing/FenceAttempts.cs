@@ -19,6 +19,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private readonly FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
     private readonly FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
+    private readonly NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
 
@@ -47,6 +48,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(incarnation <= ulong.MaxValue >> IdBits); // Else two lives would use the same ids.
         _incarnation = incarnation;
     }
+
+    public void Take(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
 
     public void OnWanted(Instant now, FenceWanted wanted, Effects effects)
     {
@@ -181,7 +184,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         attempt.Number++;
         attempt.Id = NextId();
         var levels = configuration.LevelsOf(attempt.Target);
-        if (attempt.ExecutorAmong(view, off.Self, levels.Count) is not { } executor)
+        var doubters = NodeSet.Empty;
+        foreach (var device in attempt.LevelAmong(levels)?.Devices ?? []) doubters |= _doubters[device.Index];
+        if (attempt.ExecutorAmong(view, off.Self, levels.Count, doubters) is not { } executor)
         {
             End(now, attempt, FenceOutcome.Failed, "no other member is left to do it", effects);
             return;

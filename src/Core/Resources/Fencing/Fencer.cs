@@ -29,6 +29,7 @@ public sealed class Fencer : IFencing, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
+            typeof(DeviceDoubted),
         ],
         Raises = [typeof(FencingChanged), typeof(NodesKnownOff), typeof(ComponentCommand), typeof(DeclaredOff)],
         Tells = [typeof(FenceBegun), typeof(FenceEnded)],
@@ -84,6 +85,9 @@ public sealed class Fencer : IFencing, IDescribed
                 break;
             case PowerReply reply:
                 Report(_execution.OnReply(input.Now, reply, _off.View, effects), effects);
+                break;
+            case DeviceDoubted doubted:
+                _attempts.Take(doubted);
                 break;
             case NodeLeaving:
                 _off.IsLeaving = true;

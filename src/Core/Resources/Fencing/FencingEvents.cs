@@ -86,3 +86,6 @@ public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, i
 
 /// <summary>Raised on every member when an attempt has ended.</summary>
 public sealed record FenceEnded(FenceEntry Entry) : Event;
+
+/// <summary>Told by the watch over the fence devices: the members whose last check of that device failed.</summary>
+public sealed record DeviceDoubted(int Device, NodeSet By) : Event;

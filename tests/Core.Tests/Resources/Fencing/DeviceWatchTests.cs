@@ -38,6 +38,26 @@ public sealed class DeviceWatchTests
         Assert.Empty(WatchOf(cluster.Nodes[0]).Warnings);
     }
 
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public void FE7_A_member_whose_check_of_the_device_failed_is_asked_last(int doubter, int other)
+    {
+        var cluster = new MiniCluster(TestResources.Cluster(3, 1));
+        var asked = new List<int>();
+        foreach (var node in cluster.Nodes)
+            node.Switch = call =>
+            {
+                if (call.Action == PowerAction.Off) asked.Add(node.Id.Index);
+                var works = call.Action == PowerAction.Check && node.Id.Index != doubter;
+                return works ? PowerOutcome.On : PowerOutcome.Failed;
+            };
+        cluster.BootAll().RunSeconds(30);
+        cluster.Nodes[2].PowerOff();
+        cluster.RunSeconds(10);
+        Assert.Equal([other, doubter, other], asked.Take(3));
+    }
+
     [Fact]
     public void A_device_that_calls_a_member_off_is_found_before_it_cuts_the_wrong_node()
     {

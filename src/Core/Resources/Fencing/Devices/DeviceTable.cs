@@ -14,13 +14,15 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
             device, _answered[device.Index], string.Join("; ", ProblemsOf(device))))];
 
     /// <param name="problem">Empty if it works.</param>
-    public void Note(Instant now, NodeId by, string id, string problem)
+    public void Note(Instant now, NodeId by, string id, string problem, Effects effects)
     {
         Invariant.That(configuration.AllNodes.Contains(by));
         foreach (var device in configuration.Fencing)
         {
             if (device.Id != id) continue;
+            var before = DoubtersOf(device);
             _problems[device.Index, by.Index] = problem;
+            if (DoubtersOf(device) != before) effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device)));
             if (problem == "") _answered[device.Index] = now;
         }
     }
@@ -31,6 +33,16 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
         let problem = _problems[device.Index, node.Index]
         where problem is not (null or "")
         select $"cannot rely on the fence device {device.Id}: {problem}";
+
+    private NodeSet DoubtersOf(FencingDevice device)
+    {
+        Invariant.That(device.Index < _answered.Length);
+        var nodes = NodeSet.Empty;
+        foreach (var node in configuration.AllNodes)
+            if (_problems[device.Index, node.Index] is { Length: > 0 })
+                nodes += node;
+        return nodes;
+    }
 
     private IEnumerable<string> ProblemsOf(FencingDevice device)
     {

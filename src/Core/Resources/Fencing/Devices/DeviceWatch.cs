@@ -33,6 +33,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         Create = node => new DeviceWatch(node.Self, node.Configuration),
         Messages = [DeviceSeen.Wire, TestDevices.Wire, DeviceTested.Wire],
         Hears = [typeof(ViewInstalled)],
+        Raises = [typeof(DeviceDoubted)],
         Commands = [typeof(TestDevices)],
     };
 
@@ -57,7 +58,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 OnReply(input.Now, question, reply, effects);
                 break;
             case DeviceSeen seen:
-                _table.Note(input.Now, input.From, seen.Device, seen.Problem);
+                _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
                 break;
             case TestDevices test:
                 OnTest(test, effects);
@@ -112,7 +113,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             PowerOutcome.Off => $"it says that {name} is off, which is a member, so it may cut another node instead",
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
-        _table.Note(now, self, device.Id, problem);
+        _table.Note(now, self, device.Id, problem, effects);
         if (_view?.Level >= DeviceSeen.Level) effects.Send(_view.Nodes - self, new DeviceSeen(device.Id, problem));
         if (call is { } asked)
             effects.Answer(asked, new DeviceTested(device.Id, name, problem), isLast: !_open.Values.Any(IsOf(asked)));
