@@ -1,4 +1,3 @@
-using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
@@ -139,9 +138,9 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     private bool CutSupply(NodeId target, int device, string why)
     {
         _cutByIt[device] += target;
-        if (CutsStorage(device))
+        if (LeavesPower(device))
         {
-            lab.Truth.StorageChanged(target, has: false);
+            TellPaths(target);
             return true;
         }
 
@@ -158,25 +157,26 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
     {
         if (!lab.Truth.HasPower(node) || !AreSuppliesCut(node)) return;
         for (var i = 0; i < _cutByIt.Length; i++)
-            if (!CutsStorage(i))
+            if (!LeavesPower(i))
                 _cutByIt[i] -= node;
     }
 
     private int On((NodeId Node, int Device) target)
     {
-        if (!CutsStorage(target.Device))
+        if (!LeavesPower(target.Device))
         {
             lab.PowerOn(target.Node);
             return Done;
         }
 
         _cutByIt[target.Device] -= target.Node;
-        var isCut = _cutByIt.Index().Any(each => CutsStorage(each.Index) && each.Item.Contains(target.Node));
-        if (!isCut) lab.Truth.StorageChanged(target.Node, has: true);
+        TellPaths(target.Node);
         return Done;
     }
 
-    private bool CutsStorage(int device) => scenario.Cluster.Fencing[device].Cuts == FencingScope.Storage;
+    private bool LeavesPower(int device) => scenario.Cluster.Fencing[device].LeavesPower;
+
+    private void TellPaths(NodeId node) => lab.Truth.StorageChanged(node, each => _cutByIt[each.Index].Contains(node));
 
     private async Task<int> StatusAsync(SwitchOrder order, (NodeId Node, int Device) target, CancellationToken gone)
     {
@@ -214,7 +214,7 @@ internal sealed class LabSwitches(LabCluster lab, Scenario scenario)
         if (lies && lab.Cluster.FindNode(order.By) is { } by)
             lab.Tell(by, new FenceAnswered(target.Node, PowerOutcome.Off));
         Refresh(seen);
-        var isDark = !CutsStorage(target.Device) && !lab.Truth.HasPower(seen);
+        var isDark = !LeavesPower(target.Device) && !lab.Truth.HasPower(seen);
         return lies || isDark || _cutByIt[target.Device].Contains(seen) ? IsOff : Done;
     }
 }

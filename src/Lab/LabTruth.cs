@@ -67,12 +67,13 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool HasStorage(NodeId node) => !_withoutStorage.Contains(node);
 
     /// <summary>A fence device has taken the shared storage from a node, or has given it back.</summary>
-    public void StorageChanged(NodeId node, bool has)
+    public void StorageChanged(NodeId node, Predicate<FencingDevice> hasCut)
     {
+        var has = !lab.Cluster.Fencing.Any(device => device.LeavesPower && hasCut(device));
         _withoutStorage = has ? _withoutStorage - node : _withoutStorage + node;
-        foreach (var resource in lab.Cluster.Resources.Where(each => each.RequiresUnfencing))
+        foreach (var resource in lab.Cluster.Resources)
         foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[resource.Index], _promotions[resource.Index]])
-            if (has) truth.GotStorage(node, Now);
+            if (!PowerSupplies.IsPathCut(lab.Cluster, resource, hasCut)) truth.GotStorage(node, Now);
             else truth.LostStorage(node, Now);
     }
 

@@ -259,36 +259,3 @@ public enum NoQuorumPolicy
     /// <summary>Demote what is promoted, and stop what has no roles.</summary>
     Demote,
 }
-
-/// <summary>A power switch, or another device that can cut nodes off, and these nodes.</summary>
-/// <param name="Delays">By node index: how long that node waits before it shoots, so that one side wins a race.</param>
-public sealed record FencingDevice(
-    int Index,
-    string Id,
-    string Agent,
-    NodeSet Targets,
-    IReadOnlyList<KeyValuePair<string, string>> Parameters,
-    TimeSpan Timeout,
-    IReadOnlyList<TimeSpan> Delays)
-{
-    /// <summary>The agent that stands for the watchdogs of the nodes, as in Pacemaker.</summary>
-    public const string WatchdogAgent = "fence_watchdog";
-
-    /// <summary>The agent that stands for a disk on which the nodes tell each other to reset themselves.</summary>
-    public const string PoisonPillAgent = "fence_poison_pill";
-
-    /// <summary>
-    /// No node can use it against another: each node resets itself when it is cut off from most others.
-    /// </summary>
-    public bool IsWatchdog => Agent == WatchdogAgent || IsPoisonPill;
-
-    /// <summary>
-    /// A node that is cut off from the others goes on for as long as it reads on a shared disk that it may.
-    /// </summary>
-    public bool IsPoisonPill => Agent == PoisonPillAgent;
-
-    /// <summary>It can be asked whether it works.</summary>
-    public bool IsShared => !IsWatchdog || IsPoisonPill;
-
-    public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
-}

@@ -6,6 +6,9 @@ public enum FencingScope
     /// <summary>Nothing runs there any more.</summary>
     Power,
 
+    /// <summary>The node runs on, but reaches neither its clients nor its storage. It must be let in again.</summary>
+    Network,
+
     /// <summary>
     /// The node runs on, but reads and writes no storage that it shares with others. It must be let in again.
     /// </summary>
@@ -19,5 +22,7 @@ public static class FencingScopes
 
     /// <summary>What the devices of an agent take, as far as that is known; else the power.</summary>
     public static FencingScope Of(string agent) =>
-        StorageAgents.Contains(agent) ? FencingScope.Storage : FencingScope.Power;
+        StorageAgents.Contains(agent) ? FencingScope.Storage
+        : agent is "sim:network" or "fence_ifmib" ? FencingScope.Network
+        : FencingScope.Power;
 }

@@ -130,6 +130,7 @@ public sealed class SettingList
         Vital($"{path}.targets", Names(device.Targets));
         if (device.Cuts != FencingScope.Power)
             Vital($"{path}.cuts", device.Cuts.ToString().ToLowerInvariant());
+        foreach (var id in device.Resources.Distinct()) Vital($"{path}.resources.{id}", Text(true));
         Lesser($"{path}.agent", device.Agent);
         Lesser($"{path}.timeout", Text(device.Timeout));
         foreach (var (name, value) in device.Parameters) Lesser($"{path}.params.{name}", value);
@@ -190,7 +191,8 @@ public sealed class SettingList
             Lesser($"{path}.migrate-timeout", Text(resource.MigrateTimeout));
         }
 
-        if (!resource.RequiresUnfencing) Vital($"{path}.requires", "fencing");
+        if (resource.Requires != Requirement.Unfencing)
+            Vital($"{path}.requires", resource.Requires.ToString().ToLowerInvariant());
         foreach (var (action, response) in resource.OnFail.Special)
             Lesser($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
         foreach (var (name, amount) in resource.Utilization) Vital($"{path}.utilization.{name}", Text(amount));

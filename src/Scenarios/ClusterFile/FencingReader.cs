@@ -50,7 +50,8 @@ internal sealed class FencingReader(
         var targets = ReadTargets(device.Take("targets"));
         var cuts = values.Word(
             device.Take("cuts"), "'cuts'", FencingScopes.Of(agent),
-            ("power", FencingScope.Power), ("storage", FencingScope.Storage));
+            ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
+        var resources = ReadResources(device.Take("resources"), cuts);
         var parameters = ParameterText.Read(values, device.Take("params"));
         var offTakes = values.Span(device.Take("off-takes"), "'off-takes'");
         var timeout = values.Time(device.Take("timeout"), "'timeout'", properties.FencingTimeout);
@@ -61,8 +62,23 @@ internal sealed class FencingReader(
         device.Finish();
         var model = offTakes is null ? UsualModel : new DeviceModel(offTakes);
         var index = _devices.Count;
-        var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays) { Cuts = cuts };
+        var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
+        {
+            Cuts = cuts,
+            Resources = resources,
+        };
         _devices.Add(new DeviceEntry(read, model));
+    }
+
+    private string[] ReadResources(YamlNode? node, FencingScope cuts)
+    {
+        if (node is not null && cuts == FencingScope.Power)
+            values.Diagnostics.Error(
+                node.Place, Codes.Contradiction,
+                "a power switch ends all resources; remove 'resources', or write 'cuts: storage' or 'cuts: network'");
+        if (node is YamlSequence && values.List(node, "'resources'").Count == 0)
+            values.Diagnostics.Error(node.Place, Codes.BadCluster, "'resources' is empty; leave it out to mean all");
+        return [.. values.List(node, "'resources'").Select(item => values.Scalar(item, "a resource")?.Value ?? "")];
     }
 
     private void CheckWatchdog(Place place, string agent, TimeSpan timeout)
@@ -93,7 +109,7 @@ internal sealed class FencingReader(
     {
         if (values.Scalar(node, "'agent'") is not { } agent) return "";
         if (values.IsLater(node, "a fencing agent", "sim:watchdog")) return "";
-        var known = agent.Value is "sim:power-switch" or "sim:storage"
+        var known = agent.Value is "sim:power-switch" or "sim:network" or "sim:storage"
             || (agent.Value.StartsWith("fence_", StringComparison.Ordinal) && Names.Check(agent.Value, "") is null);
         if (!known)
             values.Diagnostics.Error(

@@ -20,7 +20,7 @@ internal sealed record MetaAttributes(int MigrationThreshold, TimeSpan FailureTi
 
     public bool AllowsMigration { get; init; }
 
-    public bool RequiresUnfencing { get; init; } = true;
+    public Requirement Requires { get; init; }
 
     public static MetaAttributes Usual(ClusterProperties properties) => new(
         0, TimeSpan.Zero, properties.Stickiness, true);
@@ -38,7 +38,7 @@ internal static class MetaReader
             MigrationThreshold = ReadThreshold(values, meta.Take("migration-threshold"), usual.MigrationThreshold),
             FailureTimeout = values.Time(
                 meta.Take("failure-timeout"), "'failure-timeout'", usual.FailureTimeout, zeroAllowed: true),
-            RequiresUnfencing = ReadRequires(values, meta.Take("requires"), usual.RequiresUnfencing),
+            Requires = ReadRequires(values, meta.Take("requires"), usual.Requires),
         };
         if (scope == MetaScope.Member) RefuseOfMember(values, meta);
         else
@@ -72,10 +72,12 @@ internal static class MetaReader
         return values.Word(node, "'target-role'", otherwise, ("Started", true), ("Stopped", false));
     }
 
-    private static bool ReadRequires(ValueReader values, YamlNode? node, bool otherwise)
+    private static Requirement ReadRequires(ValueReader values, YamlNode? node, Requirement otherwise)
     {
         if (values.IsLater(node, "'requires'", "nothing", "quorum")) return otherwise;
-        return values.Word(node, "'requires'", otherwise, ("unfencing", true), ("fencing", false));
+        return values.Word(
+            node, "'requires'", otherwise,
+            ("unfencing", Requirement.Unfencing), ("network", Requirement.Network), ("fencing", Requirement.Fencing));
     }
 
     private static void RefuseOfMember(ValueReader values, MappingReader meta)

@@ -112,7 +112,7 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
         meta.FailureTimeout)
     {
         AllowsMigration = meta.AllowsMigration,
-        RequiresUnfencing = meta.RequiresUnfencing,
+        Requires = meta.Requires,
         MigrateTimeout = values.Time(reader.Take("migrate-timeout"), "'migrate-timeout'", UsualTimeout),
         OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
         Utilization = UtilizationText.Read(values, reader.Take("utilization")),

@@ -11,20 +11,31 @@ internal static class ScopeCheck
 {
     public static void Check(ClusterConfiguration cluster, YamlMapping file, Diagnostics diagnostics)
     {
-        if (file.Find("fencing") is not { } fencing || cluster.Resources.FirstOrDefault(IsMissed) is not { } resource)
-            return;
-        foreach (var node in cluster.AllNodes)
-        {
-            if (cluster.LevelsOf(node).FirstOrDefault(level => level.Cuts == FencingScope.Storage) is not { } level)
-                continue;
-            diagnostics.Error(
-                fencing.Place,
-                Codes.BadCluster,
-                $"'{level.Id}' takes only its storage from {cluster.NameOf(node)}, where '{resource.Id}' would run on "
-                + "('requires: fencing'): that needs a power switch, in 'fencing-topology' if there are both");
-            return;
-        }
-
-        bool IsMissed(Resource each) => !each.RequiresUnfencing && each.MaxActive < cluster.AllNodes.Count;
+        if (file.Find("fencing") is { } fencing && FaultsOf(cluster).FirstOrDefault() is { } fault)
+            diagnostics.Error(fencing.Place, Codes.BadCluster, fault);
     }
+
+    private static IEnumerable<string> FaultsOf(ClusterConfiguration cluster)
+    {
+        foreach (var device in cluster.Fencing)
+        foreach (var id in device.Resources.Where(id => cluster.FindResource(id) < 0))
+            yield return $"'resources' of '{device.Id}' names '{id}', which is no resource with an agent."
+                + Suggestion.For(id, [.. cluster.Resources.Select(each => each.Id)]);
+        foreach (var node in cluster.AllNodes)
+        foreach (var level in cluster.LevelsOf(node))
+        foreach (var resource in cluster.Resources)
+        {
+            var isLimited = resource.MaxActive < cluster.AllNodes.Count || resource.CloneOptions?.IsPromotable == true;
+            if (isLimited && !level.Devices.Any(device => device.Covers(resource)))
+                yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
+                    + $"run on: each level of 'fencing-topology' needs {NeedOf(resource)}";
+        }
+    }
+
+    private static string NeedOf(Resource resource) => resource.Requires switch
+    {
+        Requirement.Fencing => "a power switch ('requires: fencing')",
+        Requirement.Network => "a device that cuts the network of that resource ('requires: network')",
+        _ => "a device that has that resource among its 'resources'",
+    };
 }

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -10,4 +11,8 @@ public static class PowerSupplies
     public static bool AreCut(ClusterConfiguration cluster, NodeId node, Predicate<FencingDevice> hasCut) =>
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power
             && level.Devices.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
+
+    /// <summary>A resource does no harm on a machine with power when a device has cut its path.</summary>
+    public static bool IsPathCut(ClusterConfiguration cluster, Resource resource, Predicate<FencingDevice> hasCut) =>
+        cluster.Fencing.Any(device => device.LeavesPower && hasCut(device) && device.Covers(resource));
 }

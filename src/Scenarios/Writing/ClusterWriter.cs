@@ -123,6 +123,7 @@ internal sealed class ClusterWriter(Scenario scenario)
         return text
             .AddUnless(
                 device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
+            .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
             .AddUnlessEmpty("params", Parameters(device.Parameters))
             .AddSpan("off-takes", model == FencingReader.UsualModel ? null : model.OffTakes)
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
@@ -183,7 +184,8 @@ internal sealed class ClusterWriter(Scenario scenario)
         meta.AddUnless(resource.MigrationThreshold == 0, "migration-threshold", $"{resource.MigrationThreshold}")
             .AddTime("failure-timeout", resource.FailureTimeout)
             .AddFlag("allow-migrate", resource.AllowsMigration)
-            .AddUnless(resource.RequiresUnfencing, "requires", "fencing");
+            .AddUnless(
+                resource.Requires == Requirement.Unfencing, "requires", $"{resource.Requires}".ToLowerInvariant());
         text.Add("agent", resource.Agent)
             .AddUnlessEmpty("params", Parameters(resource.Parameters))
             .AddTime("monitor", resource.Monitor, ResourcesReader.UsualMonitor)

@@ -217,19 +217,21 @@ internal sealed class PhysicalTruth
     }
 
     /// <summary>A fence device has taken the shared storage from a node, or has given it back.</summary>
-    public void StorageChanged(NodeId node, bool has)
+    public void StorageChanged(NodeId node, int device, bool has)
     {
         Changed |= Aspect.Resources;
         foreach (var resource in _world.Configuration.Resources)
         {
-            if (!resource.RequiresUnfencing) continue;
+            var isCut = PowerSupplies.IsPathCut(
+                _world.Configuration, resource, each => _world.Power[each.Index].HasCut(node));
             var index = resource.Index;
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
-                if (has) truth.GotStorage(node, _world.Simulation.Now);
+                if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
                 else truth.LostStorage(node, _world.Simulation.Now);
         }
 
-        _world.Tell(node, new Told("storage", has ? "has its storage again" : "is cut off from its storage"));
+        var by = _world.Configuration.Fencing[device].Id;
+        _world.Tell(node, new Told("storage", has ? $"is let in again by {by}" : $"is cut off by {by}, and runs on"));
     }
 
     public void LostWithPower(NodeId node)

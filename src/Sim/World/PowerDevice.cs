@@ -1,4 +1,3 @@
-using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
@@ -39,7 +38,7 @@ internal sealed class PowerDevice : IWorldPart
     /// <summary>
     /// It leaves nodes their power. As on a disk with reservations, a node that it has cut off can cut off no other.
     /// </summary>
-    public bool CutsStorage => _world.Configuration.Fencing[_index].Cuts == FencingScope.Storage;
+    public bool LeavesPower => _world.Configuration.Fencing[_index].LeavesPower;
 
     public bool IsHealthy => _faults.Count == 0;
 
@@ -96,7 +95,7 @@ internal sealed class PowerDevice : IWorldPart
     /// <summary>A node has power again, so whatever this device did to it is undone.</summary>
     public void GotPower(NodeId node)
     {
-        if (CutsStorage) return;
+        if (LeavesPower) return;
         _cutByIt -= node;
         _saidToBeCut -= node;
     }
@@ -157,7 +156,7 @@ internal sealed class PowerDevice : IWorldPart
     {
         var asked = session.Call.Target;
         var target = _world.Nodes[session.Fault == DeviceFaultKind.WrongOutlet ? Neighbour(asked).Index : asked.Index];
-        if (CutsStorage && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
+        if (LeavesPower && session.Call.Action == PowerAction.Off && HasCut(session.Requester.Id))
             session.Fault = DeviceFaultKind.Error;
         if (session.Fault is not (DeviceFaultKind.Error or DeviceFaultKind.Lie)) CarryOut(session, target);
 
@@ -175,7 +174,7 @@ internal sealed class PowerDevice : IWorldPart
 
     private void CarryOut(PowerSession session, SimNode target)
     {
-        if (CutsStorage)
+        if (LeavesPower)
         {
             ChangeStorage(session, target.Id);
             return;
@@ -199,18 +198,18 @@ internal sealed class PowerDevice : IWorldPart
 
     private void ChangeStorage(PowerSession session, NodeId target)
     {
-        var had = _world.Power.HasStorage(target);
+        var had = !HasCut(target);
         if (session.Call.Action == PowerAction.Off) _cutByIt += target;
         if (session.Call.Action == PowerAction.On) _cutByIt -= target;
-        if (_world.Power.HasStorage(target) == had) return;
-        _world.Truth.StorageChanged(target, !had);
+        if (HasCut(target) != had) return;
+        _world.Truth.StorageChanged(target, _index, !had);
         var kind = !had ? FencingKind.Restored
             : target == session.Call.Target ? FencingKind.Cut
             : FencingKind.CutInstead;
         Note(session, kind, target, had ? PowerOutcome.Off : PowerOutcome.On);
     }
 
-    private bool IsFed(SimNode node) => (node.HasPower || CutsStorage) && !_cutByIt.Contains(node.Id);
+    private bool IsFed(SimNode node) => (node.HasPower || LeavesPower) && !_cutByIt.Contains(node.Id);
 
     // The same one each time, as a cable stays where it was plugged in.
     private NodeId Neighbour(NodeId asked)
@@ -252,7 +251,7 @@ internal sealed class PowerDevice : IWorldPart
             {
                 // One power supply of two is no answer yet.
                 _saidToBeCut += session.Call.Target;
-                if (!CutsStorage && !_world.Power.AreSuppliesSaidToBeCut(session.Call.Target)) return;
+                if (!LeavesPower && !_world.Power.AreSuppliesSaidToBeCut(session.Call.Target)) return;
             }
 
             _world.Truth.FenceAnswered(session.Requester.Id, session.Call.Target, outcome);

@@ -40,7 +40,7 @@ internal sealed class SimPower
         PowerSupplies.AreCut(_world.Configuration, node, device => _devices[device.Index].HasSaidCut(node));
 
     /// <summary>Does no device keep it from the shared storage?</summary>
-    public bool HasStorage(NodeId node) => !Array.Exists(_devices, device => device.CutsStorage && device.HasCut(node));
+    public bool HasStorage(NodeId node) => !Array.Exists(_devices, device => device.LeavesPower && device.HasCut(node));
 
     public void RequesterLostPower(NodeId node)
     {

@@ -1,4 +1,5 @@
 using Ocf.Hosting;
+using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
@@ -26,6 +27,23 @@ public sealed class UnfencingBugTests
     [Fact]
     public void Storage_that_is_given_back_too_early_is_caught() => PlantedBugTests.AssertCaught(
         CutOff, Planting.In("unfencing", site => new Hasty(site)), "S1");
+
+    /// <summary>FE1: the device of the database fails, so the node loses only the path of another resource.</summary>
+    [Fact]
+    public void A_resource_that_counts_as_stopped_although_its_path_is_open_is_caught() => PlantedBugTests.AssertCaught(
+        CutOff.Replace("resources: [", """resources: [{id: other, agent: "ocf:heartbeat:Dummy"}, """)
+            .Replace("steps:", "steps:\n  - {at: 15s, fail-device: {device: lun, how: error}}")
+            .Replace(
+                "storage\"}]",
+                """
+                storage", resources: [other]}, {id: lun, agent: "sim:storage", resources: [db]}]
+                  fencing-topology: {all: [[san, lun]]}
+                """),
+        Planting.Hears<StorageChanged>("instantiation", changed => changed with
+        {
+            CutBy = [.. changed.CutBy.Select(device => device with { Resources = [] })],
+        }),
+        "S1", "S2");
 
     /// <summary>Takes the storage back as soon as it is missed.</summary>
     private sealed class Hasty(Site site) : Kernel.IComponent

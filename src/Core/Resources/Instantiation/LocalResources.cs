@@ -13,6 +13,7 @@ internal sealed class LocalResources
 {
     private readonly LocalResource[] _resources;
     private readonly int[] _groupOf;
+    private IReadOnlyList<FencingDevice> _cutBy = [];
 
     public LocalResources(ClusterConfiguration configuration, NodeId self)
     {
@@ -115,8 +116,8 @@ internal sealed class LocalResources
 
     public void Take(StorageChanged changed, Effects effects)
     {
-        Invariant.That(Storage != changed.Access && Storage != StorageAccess.Cut);
-        Storage = changed.Access;
+        Invariant.That(Storage != StorageAccess.Cut || changed.CutBy.Count > _cutBy.Count);
+        (Storage, _cutBy) = changed;
         if (View is not null) ReportAll(View.Coordinator, effects);
     }
 
@@ -218,6 +219,8 @@ internal sealed class LocalResources
         effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused));
     }
 
+    private bool IsCutOff(Resource resource) => _cutBy.Any(device => device.Covers(resource));
+
     private bool HasStorage(LocalResource resource) =>
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;
 
@@ -230,7 +233,7 @@ internal sealed class LocalResources
         var status = resource.StatusIn(view);
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
-        if (Storage == StorageAccess.Unclear && status.State != ResourceState.Stopped) return status;
+        if (status.State != ResourceState.Stopped && !IsCutOff(resource.Definition)) return status;
         Invariant.That(Storage != StorageAccess.Open);
         const string why = "has no access to its storage";
         return new ResourceStatus(ResourceState.Stopped, 0, ResourceBan.Here, status.ActionId, why);

@@ -84,7 +84,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>What has lost its storage is of no use, and keeps this node from getting it back.</summary>
     public void OnStorageChanged(Effects effects)
     {
-        Invariant.That(!_toldUnused);
+        Invariant.That(!_toldUnused || IsCutOff);
         if (!IsCutOff) return;
         StopAll(again: true, effects);
         TellUnused(effects);

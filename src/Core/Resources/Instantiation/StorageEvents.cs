@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -19,7 +20,8 @@ public enum StorageAccess
 }
 
 /// <summary>Told to the component that runs resources here.</summary>
-public sealed record StorageChanged(StorageAccess Access) : Event;
+/// <param name="CutBy">The devices that say that they have cut this node off.</param>
+public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingDevice> CutBy) : Event;
 
 /// <summary>Told while access is cut: nothing that uses the storage is left here, so it may be given back.</summary>
 public sealed record StorageUnused : Event;

@@ -28,10 +28,10 @@ public sealed record Resource(
     /// <summary>How long each half of such a migration may take.</summary>
     public TimeSpan MigrateTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>
-    /// It uses the storage from which fence devices can cut a node off, so it neither runs nor does harm without that.
-    /// </summary>
-    public bool RequiresUnfencing { get; init; } = true;
+    public Requirement Requires { get; init; }
+
+    /// <summary>It does not run on a node that a fence device has cut off from its storage or network.</summary>
+    public bool RequiresUnfencing => Requires != Requirement.Fencing;
 
     public FailurePolicy OnFail { get; init; } = FailurePolicy.Default;
 

@@ -13,6 +13,7 @@ namespace Ocf.Resources;
 /// The others count a life as over when they have cut it off, so a life that has lost the storage never uses it again.
 /// Each device: Asked -> Open; or Asked -> Cut -> nothing is left here -> turned on -> next life. The node asks again
 /// in each view, because it may have been cut off while it was away, and now and then, because a device may be late.
+/// A network, or the path of a single resource, is given back in the same way.
 /// </remarks>
 public sealed class Unfencing : IComponent, IDescribed, IReported
 {
@@ -26,6 +27,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private readonly NodeId _self;
     private readonly List<Gate> _gates = [];
     private StorageAccess _told = StorageAccess.Open;
+    private int _toldCuts;
     private bool _isUnused;
     private long _lastCall;
 
@@ -34,7 +36,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         _self = self;
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
-            if (device.Cuts == FencingScope.Storage && device.Targets.Contains(self))
+            if (device.LeavesPower && device.Targets.Contains(self))
                 _gates.Add(new Gate(device));
     }
 
@@ -140,10 +142,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         foreach (var gate in _gates)
             if (gate.Access > access)
                 access = gate.Access;
-        if (access == _told) return;
-        Invariant.That(_told != StorageAccess.Cut);
-        _told = access;
-        effects.Raise(new StorageChanged(access));
+        FencingDevice[] cutBy = access == StorageAccess.Cut
+            ? [.. from gate in _gates where gate.Access == StorageAccess.Cut select gate.Device]
+            : [];
+        if (access == _told && cutBy.Length == _toldCuts) return;
+        Invariant.That(cutBy.Length >= _toldCuts);
+        (_told, _toldCuts) = (access, cutBy.Length);
+        effects.Raise(new StorageChanged(access, cutBy));
     }
 
     /// <summary>One device, and the last thing that it was asked.</summary>

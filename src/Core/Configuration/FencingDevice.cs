@@ -1,0 +1,51 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Configuration;
+
+/// <summary>A power switch, or another device that can cut nodes off, and these nodes.</summary>
+/// <param name="Delays">By node index: how long that node waits before it shoots, so that one side wins a race.</param>
+public sealed record FencingDevice(
+    int Index,
+    string Id,
+    string Agent,
+    NodeSet Targets,
+    IReadOnlyList<KeyValuePair<string, string>> Parameters,
+    TimeSpan Timeout,
+    IReadOnlyList<TimeSpan> Delays)
+{
+    /// <summary>The agent that stands for the watchdogs of the nodes, as in Pacemaker.</summary>
+    public const string WatchdogAgent = "fence_watchdog";
+
+    /// <summary>The agent that stands for a disk on which the nodes tell each other to reset themselves.</summary>
+    public const string PoisonPillAgent = "fence_poison_pill";
+
+    /// <summary>
+    /// No node can use it against another: each node resets itself when it is cut off from most others.
+    /// </summary>
+    public bool IsWatchdog => Agent == WatchdogAgent || IsPoisonPill;
+
+    /// <summary>
+    /// A node that is cut off from the others goes on for as long as it reads on a shared disk that it may.
+    /// </summary>
+    public bool IsPoisonPill => Agent == PoisonPillAgent;
+
+    /// <summary>It can be asked whether it works.</summary>
+    public bool IsShared => !IsWatchdog || IsPoisonPill;
+
+    public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
+
+    /// <summary>The ids of the resources whose path it cuts, such as one export; empty for all resources.</summary>
+    public IReadOnlyList<string> Resources { get; init; } = [];
+
+    /// <summary>A node that it has cut off runs on, and must be let in again.</summary>
+    public bool LeavesPower => Cuts != FencingScope.Power;
+
+    /// <summary>Whether the resource does no harm on a node that this device has cut off.</summary>
+    public bool Covers(Resource resource) => (Resources.Count == 0 || Resources.Contains(resource.Id)) && Cuts switch
+    {
+        FencingScope.Network => resource.Requires != Requirement.Fencing,
+        FencingScope.Storage => resource.Requires == Requirement.Unfencing,
+        _ => true,
+    };
+}

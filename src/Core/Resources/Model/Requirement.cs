@@ -1,0 +1,14 @@
+namespace Ocf.Resources;
+
+/// <summary>What a lost node must have lost at least, before a resource is recovered from it (paper 4.4.3).</summary>
+public enum Requirement
+{
+    /// <summary>Its shared storage.</summary>
+    Unfencing,
+
+    /// <summary>Its network.</summary>
+    Network,
+
+    /// <summary>Its power.</summary>
+    Fencing,
+}
