@@ -24,6 +24,7 @@ internal static class FenceCommand
             });
         command.Add(Confirm(terminal));
         command.Add(History(terminal));
+        command.Add(StorageCommand.Create(terminal));
         command.Add(new Command("device", "Show and test the fence devices") { List(terminal), Test(terminal) });
         return command;
     }

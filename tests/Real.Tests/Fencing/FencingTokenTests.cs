@@ -3,13 +3,16 @@ using System.Diagnostics;
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE13: three real nodes, and a resource that writes to a storage with its fencing token. The storage keeps the
-/// greatest token that it has seen, and refuses smaller ones.
+/// FE13: three real nodes, and a resource that writes to the reference storage with its fencing token.
+/// <c>OCF_FREEZE=60</c> keeps the first node frozen for so many seconds.
 /// </summary>
 [Collection(typeof(AloneCollection))]
 public sealed class FencingTokenTests : IDisposable
 {
     private static readonly string[] Names = ["a", "b", "c"];
+
+    private static readonly TimeSpan Freeze =
+        TimeSpan.FromSeconds(int.Parse(Environment.GetEnvironmentVariable("OCF_FREEZE") ?? "0"));
 
     private readonly TemporaryFolder _folder = new();
     private readonly List<OcfProgram> _nodes = [];
@@ -30,21 +33,24 @@ public sealed class FencingTokenTests : IDisposable
     {
         await StartAsync();
         await Patience.UntilAsync(
-            () => Tokens("accepted").Length > 0
+            () => Accepted().Length > 0
                 && new FileInfo(_folder.At("a.writer")) is { Exists: true, Length: > 0 },
             "the resource writes", 60);
-        var old = Tokens("accepted")[^1];
+        var old = Accepted()[^1];
         var writer = File.ReadAllText(_folder.At("a.writer")).Trim();
-        // Under the lock of the storage, which a frozen writer would keep for ever.
-        using (var freeze = Process.Start("flock", [_folder.At("lock"), "/bin/kill", "-STOP", "--", $"-{writer}"]))
-            freeze.WaitForExit();
+        Signal("STOP", $"-{writer}");
+        var frozen = Task.Delay(Freeze, TestContext.Current.CancellationToken);
         Signal("STOP", $"{_nodes[0].Id}");
-        await Patience.UntilAsync(() => Tokens("accepted")[^1] > old, "another node writes", 60);
+        await Patience.UntilAsync(() => Accepted()[^1] > old, "another node writes", 60);
+        await frozen;
         Signal("CONT", $"-{writer}");
-        await Patience.UntilAsync(() => Tokens("refused").Length > 0, "the old writer is refused");
+        await Patience.UntilAsync(() => Lines("refused").Length > 0, "the old writer is refused");
         Signal("CONT", $"{_nodes[0].Id}");
-        Assert.All(Tokens("refused"), token => Assert.Equal(old, token));
-        var accepted = Tokens("accepted");
+        Assert.All(Lines("refused"), token => Assert.Equal($"{old}", token));
+        using var late = await OcfProgram.RunAsync(
+            60, "fence", "storage", "ask", _folder.At("storage"), "deny", "writer", $"{old}", "b");
+        Assert.Contains($"refused: token {old} is older", late.Error);
+        var accepted = Accepted();
         Assert.Equal(accepted.Order(), accepted);
         await Patience.UntilAsync(
             () => _nodes[0].Error.Contains("it begins a new life"), "the node hears that it counts as off");
@@ -58,8 +64,10 @@ public sealed class FencingTokenTests : IDisposable
            select Path.GetFileName(process),
     ];
 
-    private ulong[] Tokens(string file) =>
-        File.Exists(_folder.At(file)) ? [.. File.ReadAllLines(_folder.At(file)).Select(ulong.Parse)] : [];
+    private ulong[] Accepted() => [.. Lines("storage").Select(line => ulong.Parse(line.Split(' ')[2]))];
+
+    private string[] Lines(string file) =>
+        File.Exists(_folder.At(file)) ? File.ReadAllText(_folder.At(file)).Split('\n')[..^1] : [];
 
     private static void Signal(string signal, string process)
     {
@@ -92,12 +100,15 @@ public sealed class FencingTokenTests : IDisposable
             """);
         _folder.Script("store", $$"""
             cd {{_folder.Path}}
-            exec 9> lock
-            flock 9
-            last=$(cat generation 2> /dev/null || echo 0)
-            if [ "$1" -lt "$last" ]; then echo "$1" >> refused; exit 1; fi
-            echo "$1" > generation
-            echo "$1" >> accepted
+            exec perl -MIO::Socket::UNIX -e '
+                $token = $ENV{OCF_TOKEN};
+                select undef, undef, undef, 0.05 until $storage = IO::Socket::UNIX->new("storage.sock");
+                print $storage "set-group writer $token\n";
+                while (<$storage>) {
+                    system "echo $token >> refused" unless /^ok/;
+                    select undef, undef, undef, 0.05;
+                    print $storage "write writer $token $ENV{OCF_RESKEY_CRM_meta_on_node} data\n";
+                }'
             """);
         _folder.Script("ocf/resource.d/test/writer", $$"""
             cd {{_folder.Path}}
@@ -105,7 +116,7 @@ public sealed class FencingTokenTests : IDisposable
             case $1 in
                 monitor) [ -e $writer ] && kill -0 $(cat $writer) 2> /dev/null || exit 7 ;;
                 start)
-                    setsid sh -c 'while :; do ./store $OCF_TOKEN; sleep 0.05; done' < /dev/null > /dev/null 2>&1 &
+                    setsid ./store < /dev/null > /dev/null 2>&1 &
                     echo $! > $writer
                     ;;
                 stop) [ ! -e $writer ] || { kill -9 -- -$(cat $writer); rm $writer; } ;;
@@ -116,5 +127,6 @@ public sealed class FencingTokenTests : IDisposable
                 new DirectoryInfo(_folder.Path), "node", "run", "--config", "cluster.yaml", "--node", name,
                 "--data", $"data-{name}", "--socket", _folder.At($"{name}.sock"), "--fence-agents", "fence",
                 "--agents", "ocf"));
+        _nodes.Add(new OcfProgram("fence", "storage", "serve", _folder.At("storage")));
     }
 }

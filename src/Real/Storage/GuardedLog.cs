@@ -1,0 +1,54 @@
+using System.Text;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// A text file with every request that a <see cref="StorageGuard"/> has obeyed. Data and generation are one line, so no
+/// crash can keep a write and forget its token.
+/// </summary>
+internal sealed class GuardedLog(string path) : IDisposable
+{
+    public const int MaxLine = 64 << 10;
+
+    private readonly FileStream _file = new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read, 0);
+    private StorageGuard _guard = StorageGuard.Unowned;
+    private bool _isBroken;
+
+    /// <exception cref="IOException">Another process serves the file, or it has other content.</exception>
+    public async Task RecoverAsync()
+    {
+        if (OperatingSystem.IsLinux()) _file.Lock(0, 0);
+        var (lines, length) = (new LineReader(_file, MaxLine), 0L);
+        while (await lines.ReadAsync(default).ConfigureAwait(false) is { } line)
+        {
+            if (_guard.Judge(Encoding.UTF8.GetString(line), out _guard) is { } why)
+                throw new IOException($"{path} is damaged or no storage, at byte {length}: {why}");
+            length += line.Length + 1;
+        }
+
+        if (length == 0 && _file.Length > 0) throw new IOException($"{path} has other data; name a new file");
+        // A line that a crash has torn was never acknowledged.
+        _file.SetLength(length);
+        Libc.SyncDirectory(Path.GetDirectoryName(_file.Name) ?? "/");
+    }
+
+    /// <returns><c>ok</c> and the state, once the request is durable; or <c>refused:</c> and the reason.</returns>
+    /// <exception cref="IOException">It is not known whether the request was carried out.</exception>
+    public string Ask(byte[] line)
+    {
+        lock (_file)
+        {
+            if (_isBroken) return "refused: a write to the disk has failed; start the storage again";
+            var request = Encoding.UTF8.GetString(line);
+            if (request == "query") return $"ok {_guard}";
+            if (_guard.Judge(request, out var next) is { } why) return $"refused: {why}";
+            _isBroken = true;
+            _file.Write([.. line, (byte)'\n']);
+            _file.Flush(flushToDisk: true);
+            (_guard, _isBroken) = (next, false);
+            return $"ok {_guard}";
+        }
+    }
+
+    public void Dispose() => _file.Dispose();
+}

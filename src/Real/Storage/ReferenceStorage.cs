@@ -1,0 +1,64 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Storage that checks fencing tokens (paper 4.4.3), as a model for others and to test agents with. It answers each
+/// line on a local socket with one line. It is a server, because a frozen user would keep the lock of a file for ever.
+/// </summary>
+public static class ReferenceStorage
+{
+    private const int MaxUsers = 64;
+
+    /// <summary>Serves until it is cancelled.</summary>
+    /// <exception cref="IOException">The file cannot be used.</exception>
+    /// <exception cref="SocketException">The socket cannot be made.</exception>
+    public static async Task ServeAsync(string file, CancellationToken stop)
+    {
+        using var log = new GuardedLog(file);
+        await log.RecoverAsync().ConfigureAwait(false);
+        // This process has the lock of the file, so a socket beside it is that of a dead server.
+        File.Delete(SocketOf(file));
+        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(new UnixDomainSocketEndPoint(SocketOf(file)));
+        listener.Listen();
+        await Task.WhenAll(Enumerable.Range(0, MaxUsers).Select(async _ =>
+        {
+            while (true)
+                await AnswerAsync(await listener.AcceptAsync(stop).ConfigureAwait(false), log, stop)
+                    .ConfigureAwait(false);
+        })).ConfigureAwait(false);
+    }
+
+    /// <returns>The answer; null if the server ended first, so that the outcome is not known.</returns>
+    /// <exception cref="SocketException">No server has that file.</exception>
+    public static async Task<string?> AskAsync(string file, string request, CancellationToken stop)
+    {
+        using var server = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await server.ConnectAsync(new UnixDomainSocketEndPoint(SocketOf(file)), stop).ConfigureAwait(false);
+        using var answers = new StreamReader(new NetworkStream(server));
+        await SayAsync(answers.BaseStream, request.ReplaceLineEndings(" "), stop).ConfigureAwait(false);
+        return await answers.ReadLineAsync(stop).ConfigureAwait(false);
+    }
+
+    private static string SocketOf(string file) => $"{file}.sock";
+
+    private static ValueTask SayAsync(Stream stream, string line, CancellationToken stop) =>
+        stream.WriteAsync(Encoding.UTF8.GetBytes($"{line}\n"), stop);
+
+    private static async Task AnswerAsync(Socket user, GuardedLog log, CancellationToken stop)
+    {
+        using var stream = new NetworkStream(user, ownsSocket: true);
+        var lines = new LineReader(stream, GuardedLog.MaxLine);
+        try
+        {
+            while (await lines.ReadAsync(stop).ConfigureAwait(false) is { } line)
+                await SayAsync(stream, log.Ask(line), stop).ConfigureAwait(false);
+        }
+        catch (IOException)
+        {
+            // The end of the connection tells the user that the outcome is not known.
+        }
+    }
+}

@@ -1,0 +1,47 @@
+using System.Globalization;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The rules by which storage fences its own users (paper 4.4.3, after Brower's GRITS): it belongs to one group, and
+/// obeys no token that is older than the newest one that it has obeyed. Only a coordinator with quorum gives tokens.
+/// </summary>
+/// <param name="Group">Empty until the first <c>set-group</c>.</param>
+internal sealed record StorageGuard(string Group, ulong Generation, IReadOnlyList<string> Denied)
+{
+    private const int MaxDenied = 1024;
+
+    public static StorageGuard Unowned { get; } = new("", 0, []);
+
+    /// <summary>Judges a request of the form <c>VERB GROUP TOKEN ARGUMENTS</c>.</summary>
+    /// <param name="next">The state after the request, if it is obeyed.</param>
+    /// <returns>Why the request is refused; null if it is to be obeyed.</returns>
+    public string? Judge(string request, out StorageGuard next)
+    {
+        next = this;
+        var words = request.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        if (words is not [var verb, var group, var text, .. var rest]
+            || !ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var token))
+            return "a request is 'query', or VERB GROUP TOKEN and the arguments of the verb";
+        if (Group == "" && verb != "set-group") return "the storage has no group yet: begin with set-group";
+        if (Group != "" && Group != group) return $"the storage belongs to {Group}";
+        // As serial numbers (RFC 1982), so that the token after the greatest one is newer too.
+        if (Group != "" && unchecked((long)(token - Generation)) < 0)
+            return string.Create(CultureInfo.InvariantCulture, $"token {token} is older than generation {Generation}");
+        var denied = (verb, rest.Length) switch
+        {
+            ("set-group" or "set-generation", 0) or ("write", > 1) => Denied,
+            ("allow", > 0) => [.. Denied.Except(rest)],
+            ("deny", > 0) => [.. Denied.Union(rest)],
+            _ => null,
+        };
+        if (denied is null) return "the verbs are set-group, set-generation, allow NODES, deny NODES, write NODE TEXT";
+        if (denied.Count > MaxDenied) return $"at most {MaxDenied} nodes can be denied";
+        if (verb == "write" && denied.Contains(rest[0])) return $"{rest[0]} is denied";
+        next = new StorageGuard(group, token, denied);
+        return null;
+    }
+
+    public override string ToString() => string.Create(
+        CultureInfo.InvariantCulture, $"group={Group} generation={Generation} denied={string.Join(',', Denied)}");
+}
