@@ -31,6 +31,7 @@ internal static class LabClusterFile
     private static Resource Real(Resource resource) => resource with
     {
         Agent = LabAgents.RealOf(resource),
+        Process = ProcessOptions.None,
         Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(resource))],
     };
 }

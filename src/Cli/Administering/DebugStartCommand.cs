@@ -35,6 +35,7 @@ internal static class DebugStartCommand
             var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {
                 Parameters = resource.Parameters,
+                Process = resource.Process with { HasCgroup = false }, // The node could not find that group.
                 InClone = resource.CloneOptions,
             });
             terminal.Output.Write(run.Output);

@@ -196,6 +196,9 @@ public sealed class SettingList
         foreach (var (action, response) in resource.OnFail.Special)
             Lesser($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
         foreach (var (name, amount) in resource.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
+        if (resource.Process.User != "") Vital($"{path}.process.user", resource.Process.User);
+        foreach (var (name, limit) in resource.Process.Limits) Lesser($"{path}.process.limits.{name}", limit);
+        if (resource.Process.HasCgroup) Lesser($"{path}.process.cgroup", Text(true));
         AddWatch($"{path}.watch", resource.Watch);
     }
 

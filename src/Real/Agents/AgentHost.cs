@@ -28,10 +28,12 @@ internal sealed class AgentHost(
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) => ProgramFile.WhyNotRunnable(PathOf(agent));
 
+    public bool CanMakeCgroups() => ActionCgroup.TryCreate(commands.Home, "")?.OfResource.TryRemove() == true;
+
     private string PathOf(AgentName agent) =>
         agent.IsService ? Path.Combine(commands.Folder, AgentCommands.ServiceAgent) : agent.PathUnder(root);
 
-    /// <param name="done">Called once: at once if the agent is not there, else on the thread of the children.</param>
+    /// <param name="done">Called once: at once if the agent is not there, else on another thread.</param>
     public void Run(AgentInvocation call, Action<AgentRun> done)
     {
         var path = PathOf(call.Agent);
@@ -51,10 +53,12 @@ internal sealed class AgentHost(
             path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, IsUrgent: false);
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
         var asked = Stopwatch.GetTimestamp();
-        children.Run(spec, result =>
+        var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
+        children.Run(Confinement.Of(spec, call.Process, group?.OfAction), result =>
         {
-            var took = Stopwatch.GetElapsedTime(asked);
-            done(AgentRun.Of(call, result, took));
+            var run = AgentRun.Of(call, result, Stopwatch.GetElapsedTime(asked));
+            if (group is null) done(run);
+            else _ = group.EndAsync(call.Action, run, done);
         });
     }
 

@@ -13,6 +13,8 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>Of a recurring monitor; zero for a probe and for every other action.</summary>
     public TimeSpan Interval { get; init; }
 
+    public ProcessOptions Process { get; init; } = ProcessOptions.None;
+
     /// <summary>Of a monitor: how thorough it is.</summary>
     public int Depth { get; init; }
 

@@ -30,6 +30,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// </summary>
     public IEnumerable<string> Missing()
     {
+        if (configuration.Resources.Any(resource => resource.Process.HasCgroup) && !host.CanMakeCgroups())
+            yield return "agents in control groups, and runs them without: it needs Linux 5.14 and a writable cgroup2";
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
         {
             if (AgentName.TryParse(resources.Key) is not { } name) continue;
@@ -99,6 +101,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         {
             Parameters = resource.Parameters,
             Interval = call.Interval,
+            Process = resource.Process,
             Depth = call.Depth,
             InClone = resource.CloneOptions,
             Token = call.Token,

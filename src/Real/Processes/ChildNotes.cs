@@ -14,7 +14,7 @@ namespace Ocf.Real;
 internal sealed class ChildNotes
 {
     /// <summary>The name under which the shell speaks, which no program has.</summary>
-    private const string Shell = "ocf-runner";
+    public const string Shell = "ocf-runner";
 
     private const int SessionField = 5;
     private const int StartField = 21;

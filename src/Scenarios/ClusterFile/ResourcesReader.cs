@@ -115,6 +115,7 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
         Requires = meta.Requires,
         MigrateTimeout = values.Time(reader.Take("migrate-timeout"), "'migrate-timeout'", UsualTimeout),
         OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
+        Process = ProcessText.Read(values, reader.Take("process")),
         Utilization = UtilizationText.Read(values, reader.Take("utilization")),
     };
 

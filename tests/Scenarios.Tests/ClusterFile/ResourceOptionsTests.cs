@@ -12,6 +12,8 @@ public sealed class ResourceOptionsTests
     [InlineData("watch: {pid-file: app.pid}", "'pid-file' must be a path that begins with '/'")]
     [InlineData("watch: {failures: 3, out-of: 2}", "'out-of'")]
     [InlineData("watch: {monitors: [{depth: 10}]}", "'interval'")]
+    [InlineData("process: {limits: {nofile: many}}", "'nofile' is a whole number, or unlimited")]
+    [InlineData("process: {limits: {nofiles: 5}}", "Did you mean 'nofile'?")]
     public void What_cannot_work_is_an_error(string option, string error) => Assert.Contains(
         error,
         Sample.ErrorOf(Sample.Text().Replace(

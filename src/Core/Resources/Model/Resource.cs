@@ -35,6 +35,8 @@ public sealed record Resource(
 
     public FailurePolicy OnFail { get; init; } = FailurePolicy.Default;
 
+    public ProcessOptions Process { get; init; } = ProcessOptions.None;
+
     public WatchOptions Watch { get; init; } = WatchOptions.None;
 
     /// <summary>Null if it is unique in the cluster.</summary>

@@ -1,0 +1,53 @@
+namespace Ocf.Real;
+
+/// <summary>A control group of version 2. A process that leaves its session is still in its control group.</summary>
+internal sealed record Cgroup(string Folder)
+{
+    /// <summary>The group of this process; null if the machine has none.</summary>
+    public static Cgroup? Own { get; } = FindOwn();
+
+    public Cgroup Below(string name) => new(Path.Combine(Folder, name));
+
+    /// <summary>False if this process may not, or the kernel cannot kill a group (before Linux 5.14).</summary>
+    public bool TryCreate() => Try(() => Directory.CreateDirectory(Folder)) && File.Exists($"{Folder}/cgroup.kill");
+
+    /// <summary>Removes this group and those below it, as far as they are empty. True if nothing is left.</summary>
+    public bool TryRemove() => !Directory.Exists(Folder) || Try(() =>
+    {
+        foreach (var below in Directory.GetDirectories(Folder)) new Cgroup(below).TryRemove();
+        Directory.Delete(Folder);
+    });
+
+    /// <summary>Kills all processes in this group and below. False if one is still there after a grace.</summary>
+    public async Task<bool> KillAsync()
+    {
+        Try(() => File.AppendAllText($"{Folder}/cgroup.kill", "1"));
+        var until = Environment.TickCount64 + RunningChild.Grace.TotalMilliseconds;
+        while (!TryRemove() && Environment.TickCount64 < until) await Task.Delay(1).ConfigureAwait(false);
+        return TryRemove();
+    }
+
+    private static Cgroup? FindOwn()
+    {
+        const string groups = "/proc/self/cgroup";
+        var mount = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
+            .FirstOrDefault(fields => fields is [_, _, "cgroup2", ..]);
+        if (mount is null) return null;
+        var own = File.ReadLines(groups).FirstOrDefault(line => line.StartsWith("0::", StringComparison.Ordinal));
+        var folder = mount[1] + own?[3..];
+        return File.Exists($"{folder}/cgroup.procs") ? new Cgroup(folder) : null;
+    }
+
+    private static bool Try(Action change)
+    {
+        try
+        {
+            change();
+            return true;
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>Gives a child its control group, limits and user, none of which <c>posix_spawn</c> can do.</summary>
+internal static class Confinement
+{
+    // Each step is tried before the program runs, so that its failure is not taken for an answer of the program.
+    private const string Script = """
+        group=$1 limits=$2 user=$3; shift 3
+        try() { said=$("$@" 2>&1) || { echo "$0: $said" >&2; exit 1; }; }
+        [ -z "$group" ] || echo $$ > "$group/cgroup.procs" || exit 1
+        [ -z "$limits" ] || try prlimit --pid $$ $limits
+        [ -n "$user" ] || exec "$@"
+        try id -g -- "$user"
+        gid=$said
+        try setpriv --reuid "$user" --regid "$gid" --init-groups true
+        HOME=$(getent passwd -- "$user" | cut -d : -f 6)
+        exec setpriv --reuid "$user" --regid "$gid" --init-groups /bin/sh -c 'exec "$@"' "$0" "$@"
+        """;
+
+    /// <param name="group">Null to stay in the control group of the node.</param>
+    public static ChildSpec Of(ChildSpec spec, ProcessOptions options, Cgroup? group)
+    {
+        if (group is null && options is { User: "", Limits: [] }) return spec;
+        var limits = string.Join(' ', options.Limits.Select(each => $"--{each.Key}={each.Value}"));
+        string[] settings = [group?.Folder ?? "", limits, options.User];
+        return spec with
+        {
+            Path = "/bin/sh",
+            Arguments = ["-c", Script, ChildNotes.Shell, .. settings, spec.Path, .. spec.Arguments],
+        };
+    }
+}

@@ -1,0 +1,40 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes <c>process</c> of a resource.</summary>
+internal static class ProcessText
+{
+    private static readonly string[] Limits = ["as", "core", "cpu", "fsize", "memlock", "nofile", "nproc", "stack"];
+
+    public static ProcessOptions Read(ValueReader values, YamlNode? node)
+    {
+        if (values.Mapping(node, "'process'") is not { } text) return ProcessOptions.None;
+        var options = new ProcessOptions(
+            values.Scalar(text.Take("user"), "'user'")?.Value ?? "",
+            [.. ReadLimits(values, text.Take("limits"))],
+            values.Flag(text.Take("cgroup"), "'cgroup'", false));
+        text.Finish();
+        return options;
+    }
+
+    public static MappingBuilder Write(ProcessOptions options) => new MappingBuilder()
+        .AddUnless(options.User == "", "user", options.User)
+        .AddUnlessEmpty(
+            "limits", options.Limits.Aggregate(new MappingBuilder(), (text, each) => text.Add(each.Key, each.Value)))
+        .AddFlag("cgroup", options.HasCgroup);
+
+    private static IEnumerable<KeyValuePair<string, string>> ReadLimits(ValueReader values, YamlNode? node)
+    {
+        if (values.Mapping(node, "'limits'") is not { } limits) yield break;
+        foreach (var name in Limits)
+        {
+            if (values.Scalar(limits.Take(name), $"'{name}'") is not { Value: var value } limit) continue;
+            if (value != "unlimited" && !(value.All(char.IsAsciiDigit) && ulong.TryParse(value, out _)))
+                values.Diagnostics.Error(limit.Place, Codes.OutOfBounds, $"'{name}' is a whole number, or unlimited");
+            yield return KeyValuePair.Create(name, value);
+        }
+
+        limits.Finish();
+    }
+}

@@ -1,0 +1,64 @@
+using Ocf.Hosting;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.Tests;
+
+/// <summary>RI1, RI5: agents with a user, limits and control groups. Needs root.</summary>
+public sealed class ConfinedAgentTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+    private readonly AgentBench _bench;
+
+    public ConfinedAgentTests() => _bench = new AgentBench(_folder.Path);
+
+    public void Dispose()
+    {
+        _bench.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public async Task An_agent_runs_as_its_user_within_its_limits()
+    {
+        var agent = _folder.Script("resource.d/test/agent", "echo $1 $(id -un) $(id -Gn) $(ulimit -Hn) $HOME; exit 7");
+        foreach (var path in (string[])[_folder.Path, agent])
+            File.SetUnixFileMode(path, File.GetUnixFileMode(path) | UnixFileMode.OtherRead | UnixFileMode.OtherExecute);
+        var run = await RunAsync("monitor", new("nobody", [KeyValuePair.Create("nofile", "77")], false));
+        Assert.Equal((7, "monitor nobody nogroup 77 /nonexistent\n"), (run.ExitCode, run.Output));
+    }
+
+    [Theory]
+    [InlineData("$(exit 0)", "77", "no such user")]
+    [InlineData("nobody", "77", "Permission denied")]
+    [InlineData("", "unlimited", "NOFILE")]
+    public async Task What_cannot_be_set_up_is_no_answer_of_the_agent(string user, string files, string reason)
+    {
+        _folder.Script("resource.d/test/agent", "exit 0");
+        var run = await RunAsync("stop", new(user, [KeyValuePair.Create("nofile", files)], false));
+        Assert.Equal(AgentOutcome.CouldNotRun, run.Outcome);
+        Assert.Contains(reason, run.Reason);
+    }
+
+    [Fact]
+    public async Task A_timeout_ends_the_daemons_of_its_action_and_a_stop_those_of_the_resource()
+    {
+        var canMake = ActionCgroup.TryCreate(_folder.Path, "")?.OfResource.TryRemove() == true;
+        Assert.SkipUnless(canMake, "this machine gives the test no control groups");
+        _folder.Script("resource.d/test/agent", "setsid sleep 100 & printf $!; [ $1 != monitor ] || sleep 100");
+        var options = new ProcessOptions("", [], HasCgroup: true);
+        var service = (await RunAsync("start", options)).Output;
+        var group = File.ReadLines($"/proc/{service}/cgroup").Last().Split('/')[^2];
+        Assert.True(Directory.Exists(Cgroup.Own?.Below(group).Folder));
+        var hung = await RunAsync("monitor", options, seconds: 3);
+        Assert.Equal(AgentOutcome.TimedOut, hung.Outcome);
+        await Patience.UntilGoneAsync(hung.Output);
+        Assert.False(Patience.IsGone(service));
+        Assert.True((await RunAsync("stop", options)).HasExited(0));
+        Assert.False(Directory.Exists(Cgroup.Own?.Below(group).Folder));
+        await Patience.UntilGoneAsync(service);
+    }
+
+    private Task<AgentRun> RunAsync(string action, ProcessOptions options, int seconds = 60) => _bench.RunAsync(
+        new AgentInvocation(new("test", "agent"), "r", action, TimeSpan.FromSeconds(seconds)) { Process = options });
+}
