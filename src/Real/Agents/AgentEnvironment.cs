@@ -36,6 +36,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         ];
         if (call.Token > 0) environment.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_TOKEN={call.Token}"));
         if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={Number(call.Depth)}");
+        // A managed agent finds the runtime where the node has found it.
+        if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } runtime) environment.Add($"DOTNET_ROOT={runtime}");
         if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
         foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");

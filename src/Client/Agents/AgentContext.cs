@@ -1,0 +1,41 @@
+using System.Globalization;
+
+namespace Ocf.Client;
+
+/// <summary>A parameter of a <see cref="ResourceAgent"/>.</summary>
+/// <param name="Name">As in <c>params</c> of the resource.</param>
+/// <param name="Description">One line.</param>
+/// <param name="Default">Null if the parameter is required.</param>
+/// <param name="IsUnique">No two resources of the agent may have the same value.</param>
+/// <param name="IsReloadable">An <see cref="IReloadableAgent"/> can change it while the resource runs.</param>
+public sealed record ResourceParameter(
+    string Name, string Description, string? Default = null, bool IsUnique = false, bool IsReloadable = false);
+
+/// <summary>What the node tells an agent about one action (RA API 1.1, "The Environment").</summary>
+public sealed class AgentContext
+{
+    internal AgentContext(CancellationToken timedOut) => TimedOut = timedOut;
+
+    /// <summary>Cancelled when the time of the action is over. The node kills the agent two seconds later.</summary>
+    public CancellationToken TimedOut { get; }
+
+    /// <summary>The id of the resource.</summary>
+    public string Resource { get; } = Find("OCF_RESOURCE_INSTANCE") ?? "";
+
+    /// <summary>The fencing token of the instance; zero if this process of the node has not started it.</summary>
+    public ulong Token { get; } = NumberOf("OCF_TOKEN");
+
+    /// <summary>How thorough a monitor is to be: 0, or by custom 10 or 20.</summary>
+    public int Depth { get; } = int.CreateSaturating(NumberOf("OCF_CHECK_LEVEL"));
+
+    /// <summary>The value of a parameter, or its default.</summary>
+    /// <exception cref="AgentException">The parameter is required, and not set.</exception>
+    public string this[ResourceParameter parameter] => Find($"OCF_RESKEY_{parameter.Name}") ?? parameter.Default
+        ?? throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' is required");
+
+    private static string? Find(string name) =>
+        Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+
+    private static ulong NumberOf(string name) =>
+        ulong.TryParse(Find(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
+}

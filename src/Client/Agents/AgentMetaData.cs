@@ -1,0 +1,36 @@
+using System.Xml.Linq;
+
+namespace Ocf.Client;
+
+/// <summary>Writes what an agent says of itself (RA API 1.1, "Resource Agent Meta-Data").</summary>
+internal static class AgentMetaData
+{
+    public static XElement Of(
+        string description, IEnumerable<ResourceParameter> parameters, IEnumerable<string> actions, TimeSpan timeout) =>
+        new(
+            "resource-agent",
+            new XAttribute("name", AppDomain.CurrentDomain.FriendlyName),
+            new XElement("version", "1.1"),
+            Texts(description),
+            new XElement("parameters", parameters.Select(Of)),
+            new XElement("actions", actions.Select(action => new XElement(
+                "action",
+                new XAttribute("name", action),
+                new XAttribute("timeout", $"{(long)Math.Ceiling(timeout.TotalSeconds)}s"),
+                action == "monitor" ? new XAttribute("interval", "10s") : null))));
+
+    private static XElement Of(ResourceParameter parameter) => new(
+        "parameter",
+        new XAttribute("name", parameter.Name),
+        new XAttribute("required", parameter.Default is null ? 1 : 0),
+        new XAttribute("reloadable", parameter.IsReloadable ? 1 : 0),
+        parameter.IsUnique ? new XAttribute("unique-group", parameter.Name) : null,
+        Texts(parameter.Description),
+        new XElement(
+            "content",
+            new XAttribute("type", "string"),
+            parameter.Default is null ? null : new XAttribute("default", parameter.Default)));
+
+    private static XElement[] Texts(string text) =>
+        [new("longdesc", new XAttribute("lang", "en"), text), new("shortdesc", new XAttribute("lang", "en"), text)];
+}

@@ -1,0 +1,110 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// Makes a .NET program an OCF resource agent (paper 4.4.4). Each action is a process of its own, so the node can kill
+/// an action that hangs, and the agent keeps no state in memory. An exception is a failure of its action.
+/// </summary>
+/// <param name="description">What the resource is, in one line.</param>
+/// <param name="parameters">All that the agent reads.</param>
+public abstract class ResourceAgent(string description, params ResourceParameter[] parameters)
+{
+    /// <summary>The timeout that the meta-data advises for each action.</summary>
+    protected virtual TimeSpan Timeout => TimeSpan.FromSeconds(20);
+
+    /// <summary>Carries out the action that the first argument of the program names.</summary>
+    /// <returns>The exit code of the program.</returns>
+    public async Task<int> RunAsync(string[] arguments)
+    {
+        using var timedOut = new CancellationTokenSource();
+        using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, received =>
+        {
+            received.Cancel = true;
+            timedOut.Cancel();
+        });
+        try
+        {
+            return await RunAsync(arguments.FirstOrDefault(""), new AgentContext(timedOut.Token)).ConfigureAwait(false);
+        }
+        catch (Exception fault)
+        {
+            if (fault is not AgentException) Console.Error.WriteLine(fault);
+            Console.Error.WriteLine($"ocf-exit-reason:{fault.Message}");
+            return (int)((fault as AgentException)?.Error ?? AgentError.Failed);
+        }
+    }
+
+    /// <summary>Ends when the resource runs. It is called only if the monitor has found the resource stopped.</summary>
+    protected abstract Task StartAsync(AgentContext context);
+
+    /// <summary>Ends when nothing of the resource is left, also after half a start or if nothing was there.</summary>
+    protected abstract Task StopAsync(AgentContext context);
+
+    /// <summary>Finds out how the resource is, and throws if it has failed.</summary>
+    protected abstract Task<InstanceState> MonitorAsync(AgentContext context);
+
+    /// <summary>Throws an <see cref="AgentException"/> if the parameters are wrong. Precedes each start.</summary>
+    protected virtual Task ValidateAsync(AgentContext context) => Task.CompletedTask;
+
+    private async Task<int> RunAsync(string action, AgentContext context)
+    {
+        var actions = Actions();
+        string[] names = [.. actions.Keys, "monitor", "meta-data"];
+        if (action == "meta-data")
+        {
+            Console.WriteLine(AgentMetaData.Of(description, parameters, names, Timeout));
+            return 0;
+        }
+
+        var state = InstanceState.Running;
+        if (action == "monitor") state = await MonitorAsync(context).ConfigureAwait(false);
+        else if (actions.TryGetValue(action, out var run)) await run(context).ConfigureAwait(false);
+        else throw new AgentException(AgentError.Unimplemented, $"the actions are {string.Join(", ", names)}");
+        if (this is IPromotableAgent roles && action != "validate-all")
+        {
+            var runs = action != "stop" && state != InstanceState.Stopped;
+            TellScore(runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null);
+        }
+
+        return (int)state;
+    }
+
+    private OrderedDictionary<string, Func<AgentContext, Task>> Actions()
+    {
+        var actions = new OrderedDictionary<string, Func<AgentContext, Task>>
+        {
+            ["start"] = StartOnceAsync,
+            ["stop"] = StopAsync,
+            ["validate-all"] = ValidateAllAsync,
+        };
+        if (this is IReloadableAgent reloadable) actions["reload-agent"] = reloadable.ReloadAsync;
+        if (this is not IPromotableAgent roles) return actions;
+        actions["promote"] = roles.PromoteAsync;
+        actions["demote"] = roles.DemoteAsync;
+        return actions;
+    }
+
+    private async Task StartOnceAsync(AgentContext context)
+    {
+        await ValidateAllAsync(context).ConfigureAwait(false);
+        if (await MonitorAsync(context).ConfigureAwait(false) == InstanceState.Stopped)
+            await StartAsync(context).ConfigureAwait(false);
+    }
+
+    private Task ValidateAllAsync(AgentContext context)
+    {
+        foreach (var parameter in parameters) _ = context[parameter];
+        return ValidateAsync(context);
+    }
+
+    /// <summary>A score that does not arrive is no failure of the resource: the next monitor tells it again.</summary>
+    private static void TellScore(int? score)
+    {
+        string[] change = score is { } value ? ["-v", value.ToString(CultureInfo.InvariantCulture)] : ["-D"];
+        using var command = Process.Start("crm_attribute", ["--promotion", .. change]);
+        command.WaitForExit();
+    }
+}
