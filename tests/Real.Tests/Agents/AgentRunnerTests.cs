@@ -100,7 +100,7 @@ public sealed class AgentRunnerTests : IDisposable
     [InlineData("ocf:..:etc")]
     [InlineData("ocf:test:a/b")]
     [InlineData("lsb:ssh")]
-    public async Task What_is_not_there_or_leads_elsewhere_is_not_installed(string agent)
+    public async Task RI8_What_is_not_there_or_leads_elsewhere_is_not_installed(string agent)
     {
         var reply = await Run(agent, AgentAction.Monitor);
         Assert.Equal((AgentOutcome.Exited, 5), (reply.Outcome, reply.ExitCode));
@@ -109,7 +109,7 @@ public sealed class AgentRunnerTests : IDisposable
 
     /// <summary>systemctl as its manual describes it, for one service that a file keeps running.</summary>
     [Fact]
-    public async Task A_service_of_systemd_is_an_agent_like_others()
+    public async Task RA8_A_service_of_systemd_is_an_agent_like_others()
     {
         var file = _folder.At("runs");
         _folder.Script("commands/bin/systemctl", $$"""
@@ -134,7 +134,7 @@ public sealed class AgentRunnerTests : IDisposable
 
     /// <summary>The exit codes of a status are those of the Linux Standard Base.</summary>
     [Fact]
-    public async Task An_init_script_is_an_agent_like_others()
+    public async Task RA8_An_init_script_is_an_agent_like_others()
     {
         var name = $"ocf-test-{Environment.ProcessId}";
         var script = $"/etc/init.d/{name}";

@@ -114,7 +114,7 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task Many_run_at_once_and_an_urgent_one_does_not_wait_for_them()
+    public async Task RI4_Many_run_at_once_and_an_urgent_one_does_not_wait_for_them()
     {
         var script = _folder.Script("slow", "sleep 2");
         var slow = Enumerable.Range(0, 2 * ChildRunner.MaxRunning)

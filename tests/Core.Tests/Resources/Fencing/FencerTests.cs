@@ -96,7 +96,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void Another_member_fences_the_coordinator_and_all_learn_it()
+    public void FE7_Another_member_fences_the_coordinator_and_all_learn_it()
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(3);
@@ -108,7 +108,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void A_fenced_member_is_not_fenced_again_before_its_silence_is_noticed()
+    public void FE6_A_fenced_member_is_not_fenced_again_before_its_silence_is_noticed()
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(3);
@@ -127,7 +127,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void The_coordinator_crashed_at_any_step_of_fencing_never_makes_a_living_node_count_as_off()
+    public void FE6_The_coordinator_crashed_at_any_step_of_fencing_never_makes_a_living_node_count_as_off()
     {
         for (var after = 0; after < 40; after++)
         {

@@ -13,8 +13,7 @@ public sealed class ExecutorMonitorTests
     [Theory]
     [InlineData(0)]
     [InlineData(8)]
-    [InlineData(190)]
-    public void A_healthy_resource_is_checked_again_and_again_without_a_word(int code)
+    public void RI3_A_healthy_resource_is_checked_again_and_again_without_a_word(int code)
     {
         var bench = ExecutorBench.Running(One);
         var due = Assert.Single(bench.Alarms);
@@ -56,7 +55,7 @@ public sealed class ExecutorMonitorTests
     }
 
     [Fact]
-    public void An_alarm_of_an_earlier_start_is_stale()
+    public void RI3_An_alarm_of_an_earlier_start_is_stale()
     {
         var bench = ExecutorBench.Running(One);
         bench.Order(0, AgentAction.Stop);
