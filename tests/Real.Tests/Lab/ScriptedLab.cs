@@ -1,0 +1,47 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+
+namespace Ocf.Tests;
+
+/// <summary>A script beside this file that makes machines of namespaces, and has them fail again and again.</summary>
+internal static class ScriptedLab
+{
+    /// <summary>How many failovers <c>OCF_FAILOVERS</c> asks for.</summary>
+    public static int Failovers(int usual) => Environment.GetEnvironmentVariable("OCF_FAILOVERS") is { } wanted
+        ? int.Parse(wanted, CultureInfo.InvariantCulture)
+        : usual;
+
+    /// <returns>What the script printed.</returns>
+    public static async Task<string> RunAsync(string script, TemporaryFolder folder, int failovers)
+    {
+        using var lab = new OcfProgram(
+            "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--mount", "--ipc", "--fork", "--kill-child",
+            "--mount-proc", "--propagation", "private", Beside(script), OcfProgram.Managed, folder.Path,
+            $"{failovers}");
+        var code = await lab.EndAsync(120 + 60 * failovers);
+        Assert.True(code == 0, $"{lab}{Logs(folder)}");
+        return lab.ToString();
+    }
+
+    public static string Summary(IEnumerable<long> outages)
+    {
+        long[] ordered = [.. outages.Order()];
+        return $"{ordered.Length} failovers, without a write for {At(0.5)} ms (median), {At(0.99)} ms (p99), "
+            + $"{ordered[^1]} ms (longest)";
+
+        long At(double part) => ordered[(int)Math.Ceiling(part * ordered.Length) - 1];
+    }
+
+    /// <summary>The last lines of each node.</summary>
+    private static string Logs(TemporaryFolder folder)
+    {
+        const int last = 60;
+        var logs = new DirectoryInfo(folder.At("nodes"));
+        if (!logs.Exists) return "";
+        return string.Concat(logs.EnumerateFiles().Select(file =>
+            $"--- {file.Name}\n{string.Join('\n', File.ReadLines(file.FullName).TakeLast(last))}\n"));
+    }
+
+    private static string Beside(string script, [CallerFilePath] string file = "") =>
+        Path.Combine(Path.GetDirectoryName(file) ?? ".", script);
+}
