@@ -19,6 +19,9 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 /// </summary>
 public sealed class DeadlockException(string message) : InvalidOperationException(message);
 
+/// <summary>The programs on this node have as many locks as a node can keep. Nothing was done.</summary>
+public sealed class TooManyLocksException(string message) : InvalidOperationException(message);
+
 /// <summary>A transaction was not committed in any store. The program can begin it anew.</summary>
 public sealed class TransactionRolledBackException(string message) : InvalidOperationException(message);
 

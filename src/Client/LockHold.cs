@@ -1,4 +1,3 @@
-using System.Text;
 using Ocf.Hosting;
 using Ocf.Locks;
 
@@ -9,24 +8,15 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class LockHold : IAsyncDisposable
 {
-    private readonly LockLines _lines;
-    private readonly LockLine _line;
+    private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, 0, LockValue.None);
 
-    // The call that lasts as long as the lock.
-    private readonly ulong _call;
-    private readonly TaskCompletionSource _released = new();
+    private readonly Action<LockHold, LockMode>? _onBlocking;
     private readonly CancellationTokenSource _lost = new();
-    private readonly CancellationTokenSource _wanted = new();
-    private readonly Task _watching;
-    private LockTold _told;
-    private TaskCompletionSource<LockTold?>? _conversion;
-    private int _isReleased;
+    private volatile CancellationTokenSource _wanted = new();
+    private volatile LockTold _told = Nothing;
 
-    internal LockHold(LockLines lines, LockLine line, ulong call, string name, LockTold granted)
-    {
-        (_lines, _line, _call, Name, _told) = (lines, line, call, name, granted);
-        _watching = WatchAsync();
-    }
+    internal LockHold(LockLine line, string name, Action<LockHold, LockMode>? onBlocking) =>
+        (Line, Name, _onBlocking) = (line, name, onBlocking);
 
     /// <summary>The name of the lock.</summary>
     public string Name { get; }
@@ -54,8 +44,19 @@ public sealed class LockHold : IAsyncDisposable
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
-    /// <summary>Cancelled as soon as another program waits for the lock. There is no need to release it then.</summary>
+    /// <summary>
+    /// Cancelled as soon as another program waits for the lock. There is no need to release it then. After a conversion
+    /// this is a new token, if the old one was cancelled.
+    /// </summary>
     public CancellationToken Wanted => _wanted.Token;
+
+    /// <summary>The lock had a weaker mode during its last conversion: what the program has read may be old.</summary>
+    public bool WasDemoted => _told.WasDemoted;
+
+    internal LockLine Line { get; }
+
+    /// <summary>The call that lasts as long as the lock.</summary>
+    internal ulong Call { get; private set; }
 
     /// <summary>
     /// Changes the mode, and may leave a value to others. While this waits, the program may rely only on what both
@@ -67,68 +68,95 @@ public sealed class LockHold : IAsyncDisposable
     /// mode that is no stronger.
     /// </param>
     /// <param name="wait">How long to wait for others; null for ever.</param>
+    /// <param name="flags">How the conversion deviates from the usual rules.</param>
+    /// <param name="cancellation">Ends the wait, unless the conversion is granted first.</param>
     /// <returns>False if others did not allow it in time. <see cref="Mode"/> says what the program has then.</returns>
     /// <exception cref="DeadlockException">Another reader wants to write too. One of them has to release.</exception>
-    /// <exception cref="RequestRefusedException">This mode leaves no value.</exception>
+    /// <exception cref="RequestRefusedException">The request makes no sense, or another is under way.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
-    public async Task<bool> ConvertAsync(LockMode mode, string? value = null, TimeSpan? wait = null)
+    public async Task<bool> ConvertAsync(
+        LockMode mode, string? value = null, TimeSpan? wait = null, LockFlags flags = LockFlags.None,
+        CancellationToken cancellation = default)
     {
-        if (value is not null && Encoding.UTF8.GetByteCount(value) > LockLimits.Value)
-            throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
-        var conversion = new TaskCompletionSource<LockTold?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        if (Interlocked.CompareExchange(ref _conversion, conversion, null) is not null)
-            throw new InvalidOperationException($"another conversion of '{Name}' is under way");
-        if (_isReleased == 0)
-            await _line.AskAsync(new ConvertLock(_call, mode, wait ?? Timeout.InfiniteTimeSpan, value))
-                .ConfigureAwait(false);
-        if (_isReleased != 0 || _lost.IsCancellationRequested)
-        {
-            Interlocked.CompareExchange(ref _conversion, null, conversion);
-            conversion.TrySetResult(null);
-        }
-
-        return await conversion.Task.ConfigureAwait(false) switch
-        {
-            null or { Outcome: LockOutcome.Lost } => throw new NodeUnavailableException($"'{Name}' is lost"),
-            { Outcome: LockOutcome.Granted } => true,
-            { Outcome: LockOutcome.Deadlock } => throw new DeadlockException($"another reader of '{Name}' waits too"),
-            { Outcome: LockOutcome.Invalid } => throw new RequestRefusedException($"{Mode} leaves no value"),
-            _ => false,
-        };
+        LockScope.CheckLength(value ?? "", LockLimits.Value, "a value", nameof(value));
+        CheckKnown(mode, flags);
+        var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
+        var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
+        await ((Task)call.First).WaitAsync(cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!call.First.IsCompleted) await Line.AskAsync(new CancelLock(Call)).ConfigureAwait(false);
+        var outcome = LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
+        if (outcome == LockOutcome.Cancelled) throw new OperationCanceledException(cancellation);
+        if (outcome is not (LockOutcome.Lost or LockOutcome.Released or LockOutcome.NotFound))
+            return outcome == LockOutcome.Granted;
+        // If only the answer is lost, the program cannot know which mode it has.
+        await DisposeAsync().ConfigureAwait(false);
+        throw new NodeUnavailableException($"'{Name}' is lost");
     }
 
-    /// <summary>Releases the lock.</summary>
+    /// <summary>Releases the lock, or the locks below it, or both.</summary>
+    /// <exception cref="RequestRefusedException">It is to be released alone, and has children or waits.</exception>
+    public async Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone)
+    {
+        if (!Enum.IsDefined(scope)) throw new ArgumentOutOfRangeException(nameof(scope));
+        var call = await Line.AskAsync(new ReleaseLock(Call, scope)).ConfigureAwait(false);
+        LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
+    }
+
+    /// <summary>
+    /// Releases the lock and its children. Persistent children become orphans instead, and keep this lock with them.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Exchange(ref _isReleased, 1) != 0) return;
-        await _line.EndAsync(_call).ConfigureAwait(false);
-        _released.SetResult();
-        await _watching.ConfigureAwait(false);
-        _lines.Return(_line);
-        _lost.Dispose();
-        _wanted.Dispose();
+        if (_lost.IsCancellationRequested) return;
+        var stopping = _lost.CancelAsync();
+        await Line.EndAsync(Call).ConfigureAwait(false);
+        await stopping.ConfigureAwait(false);
     }
 
-    private async Task WatchAsync()
+    /// <summary>The node cannot read a request with other numbers, and so cannot say which call it refuses.</summary>
+    internal static void CheckKnown(LockMode mode, LockFlags flags)
     {
-        while (await _line.ReadAsync(_released.Task).ConfigureAwait(false) is { } answer)
+        if (!Enum.IsDefined(mode)) throw new ArgumentOutOfRangeException(nameof(mode));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan((uint)flags, LockLimits.Flags);
+    }
+
+    /// <summary>Asks for the lock, and waits for the first answer.</summary>
+    internal async ValueTask<LockOutcome> TakeAsync(LockRequest request, CancellationToken cancellation)
+    {
+        var call = await Line.AskAsync(request, OnTold).ConfigureAwait(false);
+        Call = call.Number;
+        try
         {
-            if (answer.Call < _call) continue; // It was on its way when another program gave this line back.
-            var told = answer.Answer as LockTold;
-            if (answer.Call > _call) End(answer, told);
-            else if (told is { Outcome: LockOutcome.Wanted }) await _wanted.CancelAsync().ConfigureAwait(false);
-            else break;
+            return LockCall.OutcomeOf(await call.First.WaitAsync(cancellation).ConfigureAwait(false), Name);
         }
-
-        await _lost.CancelAsync().ConfigureAwait(false);
-        Interlocked.Exchange(ref _conversion, null)?.TrySetResult(null);
+        catch (OperationCanceledException)
+        {
+            await DisposeAsync().ConfigureAwait(false); // It may have been granted just now.
+            throw;
+        }
     }
 
-    private void End(ClientTold answer, LockTold? told)
+    private void OnTold(ClientTold? told)
     {
-        if (told is { Outcome: not LockOutcome.Invalid }) _told = told;
-        var conversion = Interlocked.Exchange(ref _conversion, null);
-        if (told is not null) conversion?.TrySetResult(told);
-        else conversion?.TrySetException(new RequestRefusedException(answer.Why));
+        switch (told?.Answer)
+        {
+            case LockTold { Outcome: LockOutcome.Granted } granted:
+                (Call, _told) = (told.Call, granted);
+                break;
+            case LockTold { Outcome: LockOutcome.Wanted } wanted:
+                _ = _wanted.CancelAsync();
+                if (_onBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
+                break;
+            default:
+                _ = _lost.CancelAsync();
+                break;
+        }
+    }
+
+    private void OnConverted(ClientTold? told)
+    {
+        if (told?.Answer is not LockTold { Token: > 0 } answer) return;
+        _told = answer;
+        if (answer.Outcome == LockOutcome.Granted && _wanted.IsCancellationRequested) _wanted = new();
     }
 }

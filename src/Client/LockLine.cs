@@ -4,50 +4,139 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// A connection that carries one lock after the other: to open one for each lock would take longer than the lock.
+/// The connection that carries all locks of a <see cref="ClusterLocks"/>, so that one lock can name another as its
+/// parent. It is closed when no lock has needed it for a second.
 /// </summary>
-internal sealed class LockLine(Connection connection) : IDisposable
+internal sealed class LockLine
 {
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(1);
 
-    // The last user may leave it to the next one.
-    private Task<ClientTold?>? _answer;
-    private long _restsSince;
+    private readonly Connection _connection;
+    private readonly Dictionary<ulong, LockCall> _calls = [];
+
+    // The node takes calls only in the order of their numbers.
+    private readonly SemaphoreSlim _writing = new(1);
     private ulong _last;
+    private bool _isUsed = true;
+    private volatile bool _isOver;
 
-    /// <summary>The node has ended, or has closed a connection that it took for idle.</summary>
-    public bool IsOver => _answer is { IsCompletedSuccessfully: true, Result: null };
-
-    public bool IsIdle => Environment.TickCount64 - _restsSince >= Rest.TotalMilliseconds;
-
-    /// <returns>The number of the call, which no other call on this line has.</returns>
-    public async Task<ulong> AskAsync(ClientRequest request)
+    public LockLine(Connection connection)
     {
-        var call = ++_last;
-        await connection.AskAsync(request, default, call).ConfigureAwait(false);
-        return call;
+        _connection = connection;
+        _ = ListenAsync(ReadAsync());
+        _ = CloseWhenIdleAsync();
+    }
+
+    public bool IsOver => _isOver;
+
+    /// <summary>Keeps the line open for a request that follows.</summary>
+    /// <returns>False if it is closed.</returns>
+    public bool TryUse()
+    {
+        lock (_calls) return _isUsed = !_isOver;
+    }
+
+    /// <param name="request">What the program wants.</param>
+    /// <param name="listener">Is given each answer in order, and null if the connection ends. It must not wait.</param>
+    public async ValueTask<LockCall> AskAsync(ClientRequest request, Action<ClientTold?>? listener = null)
+    {
+        await _writing.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            var call = new LockCall(++_last, listener);
+            bool isOpen;
+            lock (_calls) isOpen = !_isOver && _calls.TryAdd(call.Number, call);
+            if (isOpen) await WriteAsync(request, call.Number).ConfigureAwait(false);
+            else call.Abort();
+            return call;
+        }
+        finally
+        {
+            _writing.Release();
+        }
     }
 
     /// <summary>The program wants no more answers to that call.</summary>
-    public Task EndAsync(ulong call) => connection.AskAsync(null, default, call);
-
-    /// <summary>The next answer to any call; null if the connection or the wait has ended.</summary>
-    /// <param name="end">Ends the wait. What comes later is for the next that asks.</param>
-    public async Task<ClientTold?> ReadAsync(Task end)
+    public async ValueTask EndAsync(ulong call)
     {
-        var answer = _answer ??= connection.ReadAnyAsync(default);
-        if (!answer.IsCompleted) await Task.WhenAny(answer, end).ConfigureAwait(false);
-        if (!answer.IsCompleted || await answer.ConfigureAwait(false) is not { } told) return null;
-        _answer = null;
-        return told;
+        await _writing.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            // The call keeps the line open until this is said: a closed line would count as the program's death.
+            await WriteAsync(null, call).ConfigureAwait(false);
+            lock (_calls) _calls.Remove(call);
+        }
+        finally
+        {
+            _writing.Release();
+        }
     }
 
-    /// <summary>No lock needs it now. It hears if the node ends.</summary>
-    public void BeginRest()
+    private async ValueTask WriteAsync(ClientRequest? request, ulong call)
     {
-        _answer ??= connection.ReadAnyAsync(default);
-        _restsSince = Environment.TickCount64;
+        try
+        {
+            await _connection.AskAsync(request, default, call).ConfigureAwait(false);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The connection has ended, and all calls are told so.
+        }
     }
 
-    public void Dispose() => connection.Dispose();
+    private async Task<ClientTold?> ReadAsync()
+    {
+        try
+        {
+            return await _connection.ReadAnyAsync(default).ConfigureAwait(false);
+        }
+        catch (ObjectDisposedException)
+        {
+            return null;
+        }
+    }
+
+    private async Task ListenAsync(Task<ClientTold?> next)
+    {
+        while (await next.ConfigureAwait(false) is { } told)
+        {
+            LockCall? call;
+            lock (_calls)
+                if (_calls.TryGetValue(told.Call, out call) && told.IsLast)
+                    _calls.Remove(told.Call);
+            var isFirst = call?.Hear(told) == true;
+            next = ReadAsync();
+            if (call is null || !isFirst) continue;
+            if (next.IsCompleted)
+            {
+                _ = Task.Run(() => call.Complete(told));
+                continue;
+            }
+
+            // The program goes on in this thread, which saves a switch. It may block, so another one listens.
+            next.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => _ = ListenAsync(next));
+            call.Complete(told);
+            return;
+        }
+
+        lock (_calls)
+        {
+            _isOver = true;
+            foreach (var call in _calls.Values) call.Abort();
+            _calls.Clear();
+        }
+
+        _connection.Dispose();
+    }
+
+    private async Task CloseWhenIdleAsync()
+    {
+        while (!_isOver)
+        {
+            await Task.Delay(Rest).ConfigureAwait(false);
+            lock (_calls) (_isOver, _isUsed) = (_isOver || _calls.Count == 0 && !_isUsed, false);
+        }
+
+        _connection.Dispose();
+    }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Ocf.Client;
 using Ocf.Locks;
 
@@ -11,30 +10,21 @@ internal static class LockCommand
     /// <summary>In seconds; a timer of .NET ends within 49 days.</summary>
     private const int LongestTimer = 4_000_000;
 
-    public static Command Create(Terminal terminal)
-    {
-        var name = new Argument<string>("LOCK") { Description = "Its name" };
-        return new Command("lock", "Take locks that exclude programs on other nodes, and show who has them")
+    public static Command Create(Terminal terminal) =>
+        new("lock", "Take locks that exclude programs on other nodes, and show who has them")
         {
             Run(),
-            ClientCommand.Create("list", "Print all locks that programs have or want", [], async (_, cluster, stop) =>
-            {
-                foreach (var entry in (await cluster.Locks.ListAsync(cancellation: stop)).Entries)
-                    terminal.Output.WriteLine(Line(entry));
-            }),
-            ClientCommand.Create("explain", "Say who has a lock, who waits for it, and why", [name],
-                async (parsed, cluster, stop) =>
-                {
-                    var wanted = parsed.GetRequiredValue(name);
-                    var list = await cluster.Locks.ListAsync(wanted, stop);
-                    foreach (var sentence in LockText.Explain(wanted, list)) terminal.Output.WriteLine(sentence);
-                }),
+            LockQueries.List(terminal),
+            LockQueries.Explain(terminal),
+            LockQueries.Deadlocks(terminal),
+            LockQueries.Spaces(terminal),
+            Purge(terminal),
         };
-    }
 
     private static Command Run()
     {
-        var name = new Argument<string>("LOCK") { Description = "There is no need to make it first" };
+        var name = LockArguments.Name("There is no need to make it first");
+        var space = LockArguments.Space("Take it in this lockspace, which is created if need be");
         var program = HeldProgram.Argument("What to run with the lock, after '--'");
         var mode = new Option<string>("--mode")
         {
@@ -60,25 +50,61 @@ internal static class LockCommand
                 using var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
                 if (seconds is { } limit)
                     end.CancelAfter(TimeSpan.FromSeconds(Math.Min(limit, LongestTimer) + 1));
+                await using var opened = parsed.GetValue(space) is { } named
+                    ? await TryOpenAsync(cluster, named, end.Token)
+                        ?? await cluster.Locks.OpenSpaceAsync(named, cancellation: end.Token)
+                    : null;
+                var locks = opened ?? (LockScope)cluster.Locks;
                 await using var hold = seconds is { } most
-                    ? await cluster.Locks.TryAcquireAsync(wanted, how, TimeSpan.FromSeconds(most), options, end.Token)
+                    ? await locks.TryAcquireAsync(wanted, how, TimeSpan.FromSeconds(most), options, end.Token)
                         ?? throw new CommandFailure(ExitCode.Timeout, $"'{wanted}' was not free in time")
-                    : await cluster.Locks.AcquireAsync(wanted, how, options, stop);
+                    : await locks.AcquireAsync(wanted, how, options, stop);
                 return await HeldProgram.RunAsync(words, hold.Token, hold.Lost, $"the lock '{wanted}'", stop);
             });
         command.Add(mode);
         command.Add(wait);
+        command.Add(space);
         return command;
     }
 
-    private static string Line(LockEntry entry)
+    private static Command Purge(Terminal terminal)
     {
-        var has = entry.Mode is { } mode ? $"has {LockText.NameOf(mode)}" : "";
-        var token = entry.Mode is null ? "" : $", token {entry.Token.ToString(CultureInfo.InvariantCulture)}";
-        var wants = entry.Wanted is { } wanted
-            ? $"waits for {LockText.NameOf(wanted)} since {Words.Span(entry.Waits)}"
-            : "";
-        var and = has != "" && wants != "" ? ", " : "";
-        return $"{entry.Name}: {entry.Program} on {entry.Node} {has}{and}{wants}{token}";
+        var name = LockArguments.Name("Only the orphans of this name and below it");
+        name.Arity = ArgumentArity.ZeroOrOne;
+        var space = LockArguments.Space("Those in this lockspace instead of the default one");
+        var node = new Option<string>("--node") { Description = "Only those on this node", HelpName = "NODE" };
+        var program = new Option<string>("--program")
+        {
+            Description = "Only those of this program, as 'ocf lock list' names it", HelpName = "TEXT",
+        };
+        var command = ClientCommand.Create(
+            "purge", "Release orphans: persistent locks whose programs have ended", [name],
+            async (parsed, cluster, stop) =>
+            {
+                await using var opened = parsed.GetValue(space) is { } named
+                    ? await TryOpenAsync(cluster, named, stop)
+                        ?? throw new RequestRefusedException($"there is no lockspace '{named}': see 'ocf lock spaces'")
+                    : null;
+                var count = await (opened ?? (LockScope)cluster.Locks).PurgeAsync(
+                    parsed.GetValue(name) ?? "", parsed.GetValue(node) ?? "", parsed.GetValue(program) ?? "", stop);
+                terminal.Output.WriteLine($"{count} {(count == 1 ? "orphan" : "orphans")} released");
+            });
+        command.Add(space);
+        command.Add(node);
+        command.Add(program);
+        return command;
+    }
+
+    /// <summary>Opens a restricted lockspace too, if the user may.</summary>
+    private static async Task<Lockspace?> TryOpenAsync(Cluster cluster, string name, CancellationToken stop)
+    {
+        try
+        {
+            return await cluster.Locks.TryOpenSpaceAsync(name, cancellation: stop);
+        }
+        catch (RequestRefusedException)
+        {
+            return await cluster.Locks.TryOpenSpaceAsync(name, asAdministrator: true, stop);
+        }
     }
 }

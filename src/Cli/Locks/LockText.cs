@@ -20,20 +20,21 @@ internal static class LockText
         if (list.Entries.Count == 0) yield return $"No program has or wants '{name}'.";
         foreach (var entry in list.Entries)
             if (entry.Mode is { } mode)
-                yield return $"{NameOf(entry)} has '{name}' in mode {NameOf(mode)}, with token {entry.Token}.";
+                yield return $"{NameOf(entry)} has '{PathOf(entry)}' in mode {NameOf(mode)}, with token {entry.Token}."
+                    + (entry.IsOrphan ? " The program has ended; 'ocf lock purge' releases this orphan." : "");
         foreach (var entry in list.Entries.OrderByDescending(entry => entry.Waits))
             if (entry.Wanted is { } wanted)
                 yield return $"{NameOf(entry)} has waited {Words.Span(entry.Waits)} for mode {NameOf(wanted)}, "
-                    + $"because {Why(entry, wanted, list)}.";
+                    + $"because {Why(entry, list)}.";
     }
 
-    private static string Why(LockEntry entry, LockMode wanted, LockList list)
+    /// <summary>Why a request waits.</summary>
+    public static string Why(LockEntry entry, LockList list)
     {
         if (list.AwaitedNodes.Count > 0)
             return $"no lock is granted until {string.Join(" and ", list.AwaitedNodes)} "
                 + $"{(list.AwaitedNodes.Count == 1 ? "is" : "are")} known to be off";
-        string[] others =
-            [.. list.Entries.Where(each => each != entry && each.Mode?.Allows(wanted) == false).Select(NameOf)];
+        string[] others = [.. list.Entries.Where(each => each.Blocks(entry)).Select(NameOf)];
         return others switch
         {
             [] => "others have waited longer",
@@ -42,5 +43,23 @@ internal static class LockText
         };
     }
 
-    private static string NameOf(LockEntry entry) => $"{entry.Program} on {entry.Node}";
+    public static string NameOf(LockEntry entry) => $"{entry.Program} on {entry.Node}";
+
+    /// <summary>Such as <c>shop:orders > 17[0..9]</c>: lockspace, parents, name and range.</summary>
+    public static string PathOf(LockEntry entry) =>
+        (entry.Space == "" ? "" : $"{entry.Space}:") + string.Join(" > ", [.. entry.Parents, entry.Name])
+        + (entry.Range is { } range ? $"[{range.First}..{(range.Last >= long.MaxValue ? "" : range.Last)}]" : "");
+
+    /// <summary>A lock in a list.</summary>
+    public static string Line(LockEntry entry)
+    {
+        string?[] parts =
+        [
+            entry.Mode is { } mode ? $"has {NameOf(mode)}" : null,
+            entry.Wanted is { } wanted ? $"waits for {NameOf(wanted)} since {Words.Span(entry.Waits)}" : null,
+            entry.Mode is null ? null : $"token {entry.Token}",
+            entry.IsOrphan ? "orphan" : null,
+        ];
+        return $"{PathOf(entry)}: {NameOf(entry)} {string.Join(", ", parts.OfType<string>())}";
+    }
 }

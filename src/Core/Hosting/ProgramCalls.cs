@@ -11,13 +11,16 @@ namespace Ocf.Hosting;
 /// <param name="access">What the user of the program may do; nothing if it is null.</param>
 public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes)
 {
-    /// <summary>The most calls that one program may have open.</summary>
-    public const int MaxOpen = 64;
+    /// <summary>The most calls that one program may have open, unless a request allows more.</summary>
+    public const int MaxOpen = ClientRequest.UsuallyOpen;
 
     /// <summary>The most answers that may wait for one program.</summary>
     public const int MaxWaiting = 1024;
 
     public const string NotAllowed = "this user may not: 'access' in the cluster file says which groups may";
+
+    /// <summary>So many more answers may wait for each further call: all of them may be answered at once.</summary>
+    private const int WaitingPerCall = 8;
 
     private const int MaxLost = 100_000;
 
@@ -31,6 +34,11 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     // The highest number of a call that ended before its last answer. That answer may still come, and must not be taken
     // for one to another call.
     private ulong _spent;
+
+    private bool _hasUsed;
+
+    /// <summary>The program may keep something in the cluster, such as a lock, that ends with its connection.</summary>
+    public bool IsHolding => _hasUsed && _open.Count > 0;
 
     /// <summary>How many answers wait for the program.</summary>
     public int Waiting => _waiting.Count;
@@ -62,10 +70,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
             return Refuse(call, ClientStatus.Invalid, why);
         }
 
-        if (_open.Count == MaxOpen) return Refuse(call, ClientStatus.TryAgain, $"{MaxOpen} calls are open already");
+        if (_open.Count >= request.MaxOpen)
+            return Refuse(call, ClientStatus.TryAgain, $"{_open.Count} calls are open already");
         if (routes.OwnerOf(request.Tag) < 0)
             return Refuse(call, ClientStatus.Invalid, "no component of this node takes that request");
         _open.Add(call);
+        _hasUsed |= request.Needs >= ClientAccess.Use;
         return request with { Call = new ClientCall(session, call) };
     }
 
@@ -82,7 +92,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>What the components are to be told then; null for nothing.</returns>
     public Event? Keep(ClientTold told)
     {
-        if (_waiting.Count == MaxWaiting) return told.Call == 0 ? null : EndAsLost(told.Call);
+        if (_waiting.Count >= MaxWaiting + WaitingPerCall * Math.Max(0, _open.Count - MaxOpen))
+            return told.Call == 0 ? null : EndAsLost(told.Call);
         _waiting.Enqueue(told);
         return null;
     }

@@ -6,10 +6,15 @@ namespace Ocf.Kernel;
 /// </summary>
 public abstract record ClientRequest : Message
 {
+    internal const int UsuallyOpen = 64;
+
     public sealed override Channel Channel => Channel.Local;
 
     /// <summary>What the user of the program must be allowed.</summary>
     public virtual ClientAccess Needs => ClientAccess.Read;
+
+    /// <summary>It is refused while its program has so many calls open.</summary>
+    public virtual int MaxOpen => UsuallyOpen;
 
     /// <summary>What the answers name; it does not travel, for the host knows it.</summary>
     public ClientCall Call { get; init; }

@@ -51,7 +51,9 @@ internal sealed class DeadlockSearch(View view, TimeSpan patience)
         foreach (var circle in circles)
         {
             if (before.Any(circle.IsSameAs))
-                effects.Send(circle.Victim.Node, new DeadlockFound(view.Id, circle.Victim.Number, circle.Turn));
+                effects.Send(
+                    circle.Victim.Node,
+                    new DeadlockFound(view.Id, circle.Victim.Number, circle.Turn, _graph.OwnersOf(circle)));
             else isNew = true;
         }
 

@@ -7,23 +7,31 @@ namespace Ocf.Locks;
 /// <param name="Delegation">The token of the grant with which the name was left to the receiver.</param>
 [Wire(13, 12), Since(2)]
 public sealed partial record NameRecalled(
-    ViewId View, [Max(LockLimits.Name)] string Name, ulong Delegation) : LockMessage;
+    ViewId View, [Max(LockLimits.Key)] string Name, ulong Delegation) : LockMessage;
 
 /// <summary>A node gives a name back to its master, in as many parts as it needs. The last one counts.</summary>
 /// <param name="Delegation">As it was called back.</param>
 /// <param name="Last">No token that this node gave out is greater.</param>
-/// <param name="Locks">Those of programs on the node, as they are granted.</param>
+/// <param name="Locks">Those of programs on the node, those that wait in their order.</param>
 [Wire(13, 13), Since(2)]
 public sealed partial record NameReturned(
     ViewId View,
-    [Max(LockLimits.Name)] string Name,
+    [Max(LockLimits.Key)] string Name,
     ulong Delegation,
     ulong Last,
     bool IsLast,
     LockValue Value,
-    [Max(LockLimits.Parts)] IReadOnlyList<GrantedLock> Locks) : LockMessage;
+    [Max(LockLimits.Parts)] IReadOnlyList<ReturnedLock> Locks) : LockMessage;
 
-/// <summary>A lock that a program has.</summary>
+/// <summary>A lock that a program has, or waits for.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>
+/// <param name="Notified">A bit for each mode that its program need not be notified of again.</param>
 [Wire]
-public readonly partial record struct GrantedLock(ulong Number, LockMode Mode, ulong Token);
+public readonly partial record struct ReturnedLock(
+    ulong Number,
+    LockMode? Mode,
+    ulong Token,
+    LockRange? Range,
+    LockMode? Wanted = null,
+    [Max(LockLimits.Flags)] uint Flags = 0,
+    [Max(63)] int Notified = 0);

@@ -4,9 +4,14 @@ using Ocf.Kernel;
 namespace Ocf.Locks;
 
 /// <summary>One lock of one program, as the master of its name sees it.</summary>
-internal sealed class LockClaim(ProgramCall id)
+internal sealed class LockClaim(ProgramCall id, LockRange? range = null)
 {
+    // A bit for each mode that its holder was notified of since it was granted, and for the modes within those.
+    private int _told;
+
     public ProgramCall Id => id;
+
+    public LockRange? Range => range;
 
     /// <summary>Null until it is granted for the first time.</summary>
     public LockMode? Mode { get; private set; }
@@ -17,12 +22,41 @@ internal sealed class LockClaim(ProgramCall id)
     /// <summary>Grows with each grant of the name.</summary>
     public ulong Token { get; private set; }
 
-    /// <summary>The most that its holder was told others wait for, since it was granted.</summary>
-    public LockMode? Told { get; set; }
+    /// <summary>Those of its last request.</summary>
+    public LockFlags Flags { get; set; }
+
+    /// <summary>It does not wait for its turn. A range never does, for it may have nothing to do with others.</summary>
+    public bool IsUnordered => range is not null || Flags.HasAny(LockFlags.NoOrder | LockFlags.Expedite);
+
+    /// <summary>A claim about which another node has decided until now.</summary>
+    public static LockClaim Of(ProgramCall id, ReturnedLock known) => new(id, known.Range)
+    {
+        Mode = known.Mode, Token = known.Token, Wanted = known.Wanted, Flags = (LockFlags)known.Flags,
+        _told = known.Notified,
+    };
+
+    public ReturnedLock Return() => new(id.Number, Mode, Token, range, Wanted, (uint)Flags, _told);
+
+    /// <summary>Whether what it has keeps another claim from a mode.</summary>
+    public bool Blocks(LockClaim other, LockMode? mode) =>
+        other != this && Mode is { } held && mode is { } wanted && !held.Allows(wanted)
+        && LockRange.Compete(range, other.Range);
 
     public void Grant(LockMode mode, ulong token)
     {
         Invariant.That(token > Token);
-        (Mode, Wanted, Token, Told) = (mode, null, token, null);
+        (Mode, Wanted, Token, _told) = (mode, null, token, 0);
+    }
+
+    public void Demote() => Mode = LockMode.Null;
+
+    /// <returns>False if its holder has been notified of that mode before, or of a stronger one.</returns>
+    public bool TryNotify(LockMode wanted)
+    {
+        var before = _told;
+        for (var mode = LockMode.Null; mode <= wanted; mode++)
+            if (mode.IsWithin(wanted))
+                _told |= 1 << (int)mode;
+        return _told != before;
     }
 }

@@ -61,8 +61,8 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
                 }
                 else if (locks[next] is { IsOver: false, Mode: { } mode } own)
                 {
-                    brought.Add(new BroughtLock(own.Number, own.Name, mode, own.Token, own.Value));
-                    bytes += BytesOf(own.Name, own.Value);
+                    brought.Add(new BroughtLock(own.Number, own.Key, mode, own.Token, own.Value, own.Taken.Range));
+                    bytes += BytesOf(own.Key, own.Value);
                 }
             }
 

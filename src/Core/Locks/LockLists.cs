@@ -45,19 +45,6 @@ internal sealed class LockLists
         effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, awaited));
     }
 
-    /// <summary>What this node says of its own programs.</summary>
-    /// <param name="self">Its name.</param>
-    public static IReadOnlyList<LockSeen> Select(
-        LockListWanted wanted, string self, IEnumerable<OwnLock> locks, Instant now) =>
-    [
-        .. locks.Where(own => wanted.Only == "" ? IsAfter(own.Name, wanted.After) : own.Name == wanted.Only)
-            .OrderBy(own => own.Name, StringComparer.Ordinal)
-            .Take(ListLocks.MaxLocks)
-            .Select(own => new LockSeen(
-                own.Name, self, own.Number, own.Mode, own.Wish?.Mode, own.Token,
-                own.Wish is { } wish ? now - wish.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner)),
-    ];
-
     private static bool IsAfter(string name, string other) => string.CompareOrdinal(name, other) > 0;
 
     private sealed class Question(ulong number, ListLocks asked)
@@ -74,7 +61,7 @@ internal sealed class LockLists
         {
             _found.Clear();
             (_missing, _upTo) = (view.Nodes, null);
-            effects.Send(view.Nodes, new LockListWanted(view.Id, number, asked.After, asked.Only));
+            effects.Send(view.Nodes, new LockListWanted(view.Id, number, asked.After, asked.Filter ?? new()));
         }
 
         /// <returns>True if all members have answered.</returns>
@@ -83,8 +70,8 @@ internal sealed class LockLists
             Invariant.That(_missing.Contains(from));
             _missing -= from;
             _found.AddRange(locks);
-            if (locks.Count == ListLocks.MaxLocks && (_upTo is null || IsAfter(_upTo, locks[^1].Name)))
-                _upTo = locks[^1].Name;
+            if (locks.Count == ListLocks.MaxLocks && (_upTo is null || IsAfter(_upTo, locks[^1].Key)))
+                _upTo = locks[^1].Key;
             return _missing.IsEmpty;
         }
 
@@ -92,7 +79,7 @@ internal sealed class LockLists
         public (IReadOnlyList<LockSeen> Locks, bool IsMore) Result()
         {
             var locks = new List<LockSeen>();
-            foreach (var name in _found.GroupBy(each => each.Name).OrderBy(each => each.Key, StringComparer.Ordinal))
+            foreach (var name in _found.GroupBy(each => each.Key).OrderBy(each => each.Key, StringComparer.Ordinal))
             {
                 var isBeyond = _upTo is not null && IsAfter(name.Key, _upTo);
                 if (locks.Count > 0 && (isBeyond || locks.Count + name.Count() > LocksListed.MaxLocks))
@@ -100,7 +87,7 @@ internal sealed class LockLists
                 locks.AddRange(name.Take(LocksListed.MaxLocks));
             }
 
-            return (locks, _upTo is not null && asked.Only == "");
+            return (locks, _upTo is not null);
         }
     }
 }

@@ -24,7 +24,11 @@ public sealed class LockManager : IComponent, IDescribed, IReported
     private readonly LockPost _post;
     private readonly DelegatedNames _delegated = new();
     private readonly MasterSearch _search;
+    private readonly OwnLocks _locks = new();
+    private readonly LockWishes _wishes;
     private readonly LockPrograms _programs;
+    private readonly LockPurges _purges;
+    private readonly LockReport _report;
     private readonly LockLists _lists = new();
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
     private LockTerm? _term;
@@ -36,7 +40,10 @@ public sealed class LockManager : IComponent, IDescribed, IReported
         (_self, _configuration) = (self, configuration);
         _post = new LockPost(self);
         _search = new MasterSearch(configuration.Timing.Join);
-        _programs = new LockPrograms(_post, _search, _delegated, configuration.Timing.Token);
+        _wishes = new LockWishes(_locks, _post, _search, _delegated, configuration.Timing.Token);
+        _programs = new LockPrograms(_locks, _wishes, configuration);
+        _purges = new LockPurges(_locks, _wishes, configuration);
+        _report = new LockReport(self, _locks, _delegated, configuration);
     }
 
     public static ComponentKind Kind { get; } = new("locks", "mastered", 13)
@@ -47,27 +54,36 @@ public sealed class LockManager : IComponent, IDescribed, IReported
             MasterWanted.Wire, MasterOpen.Wire, LocksWanted.Wire, LocksBrought.Wire, LocksOrdered.Wire,
             LocksDecided.Wire, LockListWanted.Wire, LockListTold.Wire, DeadlockSuspected.Wire, WaitsWanted.Wire,
             WaitsTold.Wire, DeadlockFound.Wire, TakeLock.Wire, ConvertLock.Wire, LockTold.Wire, ListLocks.Wire,
-            LocksListed.Wire, NameRecalled.Wire, NameReturned.Wire,
+            LocksListed.Wire, NameRecalled.Wire, NameReturned.Wire, LockReceiptWanted.Wire, LockReceipt.Wire,
+            CancelLock.Wire, ReleaseLock.Wire, OpenLockspace.Wire, PurgeLocks.Wire, LocksPurged.Wire, PurgeWanted.Wire,
+            PurgeDone.Wire,
         ],
         Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded)],
         Tells = [typeof(LockMasterOpened)],
-        Commands = [typeof(TakeLock), typeof(ConvertLock), typeof(ListLocks), typeof(CallEnded)],
+        Commands =
+        [
+            typeof(TakeLock), typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(OpenLockspace),
+            typeof(PurgeLocks), typeof(ListLocks), typeof(CallEnded),
+        ],
     };
 
     /// <summary>How many locks programs on this node have or want.</summary>
-    public int Locks => _programs.Count;
+    public int Locks => _locks.Count;
 
     public IEnumerable<StatusValue> Status =>
     [
         new("locks of programs here", Locks),
-        new("grants to programs here", _programs.Grants),
+        new("grants to programs here", _wishes.Grants),
+        new("deadlocks ended here", _report.Deadlocks),
         new("names mastered here", _term?.Names ?? 0),
         new("names delegated to this node", _delegated.Count),
     ];
 
-    public IEnumerable<string> Warnings => _programs.Waiting > 0 && !Awaited.IsEmpty
+    public IEnumerable<string> Warnings => !Awaited.IsEmpty && Waiting > 0
         ? [$"grants no locks before these nodes are known to be off: {string.Join(' ', NamesOf(Awaited))}"]
         : [];
+
+    private int Waiting => _locks.All.Count(each => each.Wish is not null);
 
     /// <summary>
     /// The nodes outside the view whose programs may have locks. A node that never was in a view has none, and without
@@ -97,8 +113,8 @@ public sealed class LockManager : IComponent, IDescribed, IReported
             case ClientRequest or CallEnded or LockPatienceOver or LongWaitDue:
                 OnProgram(input.Now, input.Event, effects);
                 break;
-            case LockPostDue when _term is { View: var view }:
-                _post.Send(view.Id, effects);
+            case LockPostDue:
+                _term?.Send(effects);
                 break;
             case MastersDue due when due.View == _term?.View.Id:
                 _search.OnDue(due, effects);
@@ -122,22 +138,22 @@ public sealed class LockManager : IComponent, IDescribed, IReported
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
         {
             foreach (var order in orders) term.OnOrder(order, effects);
-            foreach (var each in news) _programs.OnNews(each, effects);
+            foreach (var each in news) _wishes.OnNews(each, effects);
         }
     }
 
     public void Describe(StateText state)
     {
         state.Add("locks of programs here", Locks);
-        state.Add("programs that wait", _programs.Waiting);
+        state.Add("programs that wait", Waiting);
         state.Add("names mastered here", _term?.Names ?? 0);
         state.Add("names delegated to this node", _delegated.Count);
         state.Add("grants locks", _term?.IsOpen == true);
         state.Add("nodes that must be off before that", Awaited);
-        foreach (var own in _programs.All)
+        foreach (var own in _locks.All)
             state.Add(
                 $"lock {own.Number}{(own.Taken.Owner == "" ? "" : " of ")}{own.Taken.Owner}",
-                $"{own.Name}: has {own.Mode}, wants {own.Wish?.Mode}, token {own.Token}");
+                $"{own.Taken.Name}: has {own.Mode}, wants {own.Wish?.Mode}, token {own.Token}");
     }
 
     private void Begin(Instant now, View view, Effects effects)
@@ -148,7 +164,8 @@ public sealed class LockManager : IComponent, IDescribed, IReported
         var legacy = _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _configuration.Timing.Join);
-        _programs.Begin(view, effects);
+        _wishes.Begin(view, now, effects);
+        _purges.Abort(effects);
         _lists.Begin(view, effects);
         var early = _early.ToArray();
         _early.Clear();
@@ -164,59 +181,64 @@ public sealed class LockManager : IComponent, IDescribed, IReported
         {
             case MasterOpen:
                 _search.OnOpen(from);
-                _programs.OnMasterOpen(from, effects);
+                _wishes.OnMasterOpen(from, now, effects);
                 break;
             case LocksDecided decided:
-                foreach (var news in decided.News) OnNews(news, _term, effects);
+                foreach (var news in decided.News) OnNews(news, _term, now, effects);
                 break;
             case NameRecalled recalled when _delegated.IsCurrent(recalled.Name, recalled.Delegation):
                 _term.GiveBack(recalled.Name, effects);
-                _programs.Follow(recalled.Name, effects);
                 break;
             case NameRecalled:
                 break; // It was given back before, because there were too many.
             case LockListWanted wanted:
-                var seen = LockLists.Select(wanted, _configuration.NameOf(_self), _programs.All, now);
-                effects.Send(from, new LockListTold(wanted.View, wanted.Number, seen));
+                effects.Send(from, new LockListTold(wanted.View, wanted.Number, _report.Select(wanted, now)));
                 break;
             case LockListTold told:
                 _lists.OnTold(from, told, [.. NamesOf(Awaited)], effects);
                 break;
             case DeadlockFound found:
-                _programs.OnDeadlock(found, effects);
+                if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
+                _report.AddVictim(victim, found.Cycle, now);
+                _wishes.Withdraw(victim, LockOutcome.Deadlock, effects);
+                break;
+            case PurgeWanted wanted:
+                _purges.OnWanted(from, wanted, effects);
+                break;
+            case PurgeDone done:
+                _purges.OnDone(from, done, effects);
                 break;
             default:
-                _term.OnMessage(now, from, message, _programs.All, effects);
+                _term.OnMessage(now, from, message, _locks.All, effects);
                 break;
         }
     }
 
-    private void OnNews(in LockNews news, LockTerm term, Effects effects)
+    private void OnNews(in LockNews news, LockTerm term, Instant now, Effects effects)
     {
-        _programs.OnNews(news, effects);
-        if (news.Delegated == "") return;
-        term.Take(news, _programs.Has(news.Number), effects);
-        _programs.Follow(news.Delegated, effects);
+        _wishes.OnNews(news, effects);
+        if (news.Outcome == LockOutcome.Granted) term.OnGranted(news, _locks, effects);
+        if (news.Delegated != "") _wishes.Follow(news.Delegated, now, effects);
     }
 
     private void OnProgram(Instant now, Event happened, Effects effects)
     {
         switch (happened)
         {
-            case TakeLock take:
-                _programs.Take(take, now, effects);
+            case PurgeLocks purge:
+                _purges.Begin(purge, _term?.View, effects);
                 break;
-            case ConvertLock convert:
-                _programs.Convert(convert, now, effects);
+            case LockRequest request:
+                _programs.OnRequest(request, now, effects);
                 break;
             case ListLocks list:
                 _lists.Begin(list, _term?.View, effects);
                 break;
             case LockPatienceOver over:
-                _programs.OnPatienceOver(over, effects);
+                _wishes.OnPatienceOver(over, effects);
                 break;
             case LongWaitDue due:
-                _programs.OnLongWait(due, effects);
+                _wishes.OnLongWait(due, effects);
                 break;
             case CallEnded ended:
                 _programs.End(ended, effects);

@@ -23,6 +23,9 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     public int Names => _names.Count;
 
+    /// <summary>No token is greater that this node has given out or seen.</summary>
+    public ulong LastToken => (view.Id.Epoch << NumberBits) + _decisions;
+
     /// <summary>What the next masters should know of the names.</summary>
     public IEnumerable<BroughtValue> Legacy =>
         _names.Values.Select(each => each.Legacy(Decides(each.Name))).OfType<BroughtValue>()
@@ -40,7 +43,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
                 NameOf(former.Name).Learn(former);
         foreach (var known in brought.Locks)
         {
-            var claim = new LockClaim(IdOf(from, known.Number));
+            var claim = new LockClaim(IdOf(from, known.Number), known.Range);
             claim.Grant(known.Mode, known.Token);
             foreach (var lost in NameOf(known.Name).Restore(claim, known.Value))
                 Tell(lost, LockOutcome.Lost, LockMode.Null, LockValue.None, effects);
@@ -69,7 +72,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         if (order.Kind == LockOrderKind.Ask && Decides(order.Name))
         {
             name ??= NameOf(order.Name);
-            Ask(name, claim ?? new LockClaim(id), order, effects);
+            Ask(name, claim ?? new LockClaim(id, order.Range), order, effects);
         }
 
         if (name is null) return;
@@ -78,19 +81,18 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     }
 
     /// <summary>The master of a name leaves it to this node with a grant, since no other node uses it.</summary>
-    /// <param name="isHeld">The program that was granted the lock has it still.</param>
-    public void Take(LockNews news, bool isHeld, Effects effects)
+    /// <param name="own">The lock that was granted; null if its program has released it since.</param>
+    public void Take(LockNews news, OwnLock? own, Effects effects)
     {
         Invariant.That(!_names.ContainsKey(news.Delegated));
         // The name may be called back before that is sent, and the master would hear of each wish twice.
         post.Forget(LockPlace.MasterOf(news.Delegated, view), news.Delegated);
         delegated.Add(news.Delegated, news.Token);
-        Follow(news.Token);
-        if (isHeld)
+        if (own is not null)
         {
             var name = NameOf(news.Delegated);
             name.Learn(news.Value);
-            Restore(name, post.Self, new GrantedLock(news.Number, news.Mode, news.Token));
+            Restore(name, post.Self, new ReturnedLock(news.Number, news.Mode, news.Token, own.Taken.Range));
         }
 
         if (delegated.Surplus is { } surplus && !_names.ContainsKey(surplus)) GiveBack(surplus, effects);
@@ -102,10 +104,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         var token = delegated.Remove(name);
         _names.Remove(name, out var known);
         var master = LockPlace.MasterOf(name, view);
-        var locks =
-            from each in known?.Queue.Granted ?? []
-            select new GrantedLock(each.Id.Number, each.Mode ?? LockMode.Null, each.Token);
-        GrantedLock[][] parts = [.. locks.Chunk(LockLimits.Parts)];
+        ReturnedLock[][] parts = [.. (known?.Queue.All ?? []).Select(each => each.Return()).Chunk(LockLimits.Parts)];
         for (var i = 0; i < Math.Max(1, parts.Length); i++)
             post.Add(
                 master,
@@ -129,11 +128,25 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         foreach (var (node, order) in held) OnOrder(node, order, effects);
     }
 
+    /// <summary>Another node has given out that token: those of this node are greater from now on.</summary>
+    public void Follow(ulong token)
+    {
+        Invariant.That(token >> NumberBits == view.Id.Epoch);
+        _decisions = Math.Max(_decisions, token & ((1UL << NumberBits) - 1));
+    }
+
     private void Ask(MasteredLock name, LockClaim claim, LockOrder order, Effects effects)
     {
         Invariant.That(claim.Wanted is null);
         var isNew = claim.Mode is null;
-        if (order.Value is { } value && claim.Mode is not null) name.Write(claim, value);
+        claim.Flags = (LockFlags)order.Flags;
+        if (LockKey.IsSpace(name.Name) && name.Admit(order, NextToken()) is { } refusal)
+        {
+            Tell(claim, refusal, LockMode.Null, LockValue.None, effects);
+            return;
+        }
+
+        if (!isNew) name.Write(claim, order.Value);
         switch (name.Queue.Ask(claim, order.Mode, order.IsTry, NextToken()))
         {
             // Of an older lock the program may be saying something by now that only this master understands.
@@ -145,7 +158,11 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
             case LockVerdict.Granted:
                 TellGranted(name, claim, effects);
                 break;
+            case LockVerdict.Demoted:
+                Tell(claim, LockOutcome.Demoted, LockMode.Null, LockValue.None, effects);
+                break;
             case LockVerdict.Busy:
+                if (claim.Flags.HasAny(LockFlags.NotifyHolders)) Notify(name, claim, order.Mode, effects);
                 Tell(claim, LockOutcome.Busy, LockMode.Null, LockValue.None, effects);
                 break;
             case LockVerdict.Deadlock:
@@ -159,7 +176,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(kind != LockOrderKind.Ask);
         if (kind == LockOrderKind.Abandon) name.Abandon(claim);
         else if (kind == LockOrderKind.Release) name.Queue.Release(claim);
-        else if (name.Queue.Cancel(claim)) Tell(claim, LockOutcome.TimedOut, LockMode.Null, LockValue.None, effects);
+        else if (name.Queue.Cancel(claim)) Tell(claim, LockOutcome.Cancelled, LockMode.Null, LockValue.None, effects);
     }
 
     /// <summary>Grants what can be granted by now, and tells those in the way of the rest.</summary>
@@ -167,19 +184,21 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     {
         Invariant.That(Decides(name.Name));
         while (name.Queue.GrantNext(NextToken()) is { } granted) TellGranted(name, granted, effects);
-        foreach (var (holder, wanted) in name.Queue.InTheWay())
-        {
-            if (holder.Told is { } told && LockModes.Common(told, wanted) == wanted) continue;
-            holder.Told = wanted;
-            Tell(holder, LockOutcome.Wanted, wanted, LockValue.None, effects);
-        }
-
+        foreach (var claim in name.Queue.Blocked()) Notify(name, claim, claim.Wanted ?? LockMode.Null, effects);
         if (name.Queue.IsEmpty) _names.Remove(name.Name);
+    }
+
+    private void Notify(MasteredLock name, LockClaim claim, LockMode wanted, Effects effects)
+    {
+        foreach (var holder in name.Queue.Granted)
+            if (holder.Blocks(claim, wanted) && holder.TryNotify(wanted))
+                Tell(holder, LockOutcome.Wanted, wanted, LockValue.None, effects);
     }
 
     /// <summary>Whether its node may decide about the name itself, until a program elsewhere wants it.</summary>
     private bool IsForOneNode(MasteredLock name, LockClaim claim) =>
-        claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name);
+        claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name)
+        && LockKey.MastersOf(name.Name).IsEmpty;
 
     private void TellGranted(MasteredLock name, LockClaim claim, Effects effects, string delegatedName = "")
     {
@@ -191,12 +210,10 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         LockClaim claim, LockOutcome outcome, LockMode mode, LockValue value, Effects effects, string name = "") =>
         post.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, mode, claim.Token, value, name), effects);
 
-    private void Restore(MasteredLock name, NodeId node, GrantedLock known)
+    private void Restore(MasteredLock name, NodeId node, ReturnedLock known)
     {
         Invariant.That(Decides(name.Name));
-        var claim = new LockClaim(IdOf(node, known.Number));
-        claim.Grant(known.Mode, known.Token);
-        name.Queue.Restore(claim);
+        name.Queue.Restore(LockClaim.Of(IdOf(node, known.Number), known));
     }
 
     private bool Decides(string name) => IsOpen || delegated.Contains(name);
@@ -209,19 +226,10 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private ProgramCall IdOf(NodeId node, ulong number) => new(node, view.IncarnationOf(node), number);
 
-    private ulong LastToken => (view.Id.Epoch << NumberBits) + _decisions;
-
     private ulong NextToken()
     {
         Invariant.That(_decisions < (1UL << NumberBits) - 1);
         _decisions++;
         return LastToken;
-    }
-
-    /// <summary>Another node has decided about a name until now: tokens go on growing.</summary>
-    private void Follow(ulong token)
-    {
-        Invariant.That(token >> NumberBits == view.Id.Epoch);
-        _decisions = Math.Max(_decisions, token & ((1UL << NumberBits) - 1));
     }
 }

@@ -49,18 +49,21 @@ public sealed partial record LocksBrought(
 /// <param name="Value">As the program knows it, or has written it last.</param>
 [Wire]
 public readonly partial record struct BroughtLock(
-    ulong Number, [Max(LockLimits.Name)] string Name, LockMode Mode, ulong Token, LockValue Value);
+    ulong Number, [Max(LockLimits.Key)] string Name, LockMode Mode, ulong Token, LockValue Value, LockRange? Range);
 
 /// <summary>The value of a lock as its former master knows it.</summary>
 /// <param name="Writer">The lock that could change it; the default if none could.</param>
 [Wire]
 public readonly partial record struct BroughtValue(
-    [Max(LockLimits.Name)] string Name, LockValue Value, ProgramCall Writer);
+    [Max(LockLimits.Key)] string Name, LockValue Value, ProgramCall Writer);
 
 /// <summary>A member tells a master what its programs want.</summary>
+/// <param name="Last">
+/// No token that the member has seen is greater. So tokens grow also when a lockspace comes back with other masters.
+/// </param>
 [Wire(13, 4), Since(2)]
 public sealed partial record LocksOrdered(
-    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders) : LockMessage;
+    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last) : LockMessage;
 
 public enum LockOrderKind
 {
@@ -76,15 +79,19 @@ public enum LockOrderKind
     Abandon,
 }
 
-/// <param name="Value">What a holder that can write leaves to others; null for nothing new.</param>
+/// <param name="Name">With its lockspace and its parents, as all names between nodes.</param>
+/// <param name="IsTry">It does not wait. Of a lockspace: no program may have it open.</param>
+/// <param name="Value">What a writer leaves to others, or the rules of a lockspace; null for nothing new.</param>
 [Wire]
 public readonly partial record struct LockOrder(
     LockOrderKind Kind,
     ulong Number,
-    [Max(LockLimits.Name)] string Name,
+    [Max(LockLimits.Key)] string Name,
     LockMode Mode = LockMode.Null,
     bool IsTry = false,
-    [Max(LockLimits.Value)] string? Value = null);
+    [Max(LockLimits.Value)] string? Value = null,
+    [Max(LockLimits.Flags)] uint Flags = 0,
+    LockRange? Range = null);
 
 /// <summary>A master tells a member what has become of its locks.</summary>
 [Wire(13, 5), Since(2)]
@@ -102,20 +109,26 @@ public readonly partial record struct LockNews(
     LockMode Mode,
     ulong Token,
     LockValue Value,
-    [Max(LockLimits.Name)] string Delegated = "");
+    [Max(LockLimits.Key)] string Delegated = "");
 
 /// <summary>A member wants to know which locks the programs on the others have and want.</summary>
 /// <param name="Number">Counts these questions of one life of a node.</param>
-/// <param name="After">Only names that come after that one.</param>
-/// <param name="Only">If not empty, only that name.</param>
 [Wire(13, 6), Since(2)]
 public sealed partial record LockListWanted(
-    ViewId View, ulong Number, [Max(LockLimits.Name)] string After, [Max(LockLimits.Name)] string Only) : LockMessage;
+    ViewId View, ulong Number, [Max(LockLimits.Key)] string After, LockFilter Filter) : LockMessage;
 
 /// <summary>The locks of the programs on one node, by name.</summary>
 [Wire(13, 7), Since(2)]
 public sealed partial record LockListTold(
     ViewId View, ulong Number, [Max(ListLocks.MaxLocks)] IReadOnlyList<LockSeen> Locks) : LockMessage;
+
+/// <summary>The sender has sent so many messages with orders and decisions in this view.</summary>
+[Wire(13, 14), Since(2)]
+public sealed partial record LockReceiptWanted(ViewId View, ulong Count) : LockMessage;
+
+/// <summary>These messages have arrived, and more may follow.</summary>
+[Wire(13, 15), Since(2)]
+public sealed partial record LockReceipt(ViewId View, ulong Count) : LockMessage;
 
 /// <summary>Time to ask masters again that are not open.</summary>
 internal sealed record MastersDue(ViewId View, int Attempt) : Alarm;
@@ -131,4 +144,4 @@ internal sealed record LockPostDue : Alarm
 
 /// <summary>A program does not wait any longer.</summary>
 /// <param name="Turn">Counts what was asked for that lock.</param>
-internal sealed record LockPatienceOver(ulong Number, ulong Turn) : Alarm;
+internal sealed record LockPatienceOver(ulong Number, ulong Turn, Instant Deadline) : Alarm;

@@ -31,6 +31,9 @@ public static class LockModes
     /// <summary>Whether another program may have that mode beside this one.</summary>
     public static bool Allows(this LockMode held, LockMode other) => (Beside[(int)held] >> (int)other & 1) != 0;
 
+    /// <summary>Whether it allows others all that the other mode allows: a conversion to it never waits.</summary>
+    internal static bool IsWithin(this LockMode mode, LockMode other) => Common(mode, other) == mode;
+
     /// <summary>Only its holder changes what the lock protects, so only that holder gives the lock a value.</summary>
     internal static bool IsWriting(this LockMode mode) => mode >= LockMode.ProtectedWrite;
 

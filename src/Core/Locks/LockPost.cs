@@ -5,43 +5,37 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// What this node has to say about locks to each member of a view. What comes together in one moment travels in one
-/// message, so that a thousand programs that ask at once do not fill the link to a master. What it has to say to itself
-/// is done before anything else happens.
+/// message. Only so many messages are under way, so that a program that dies with all its locks does not overflow the
+/// link to a master. What the node has to say to itself is done before anything else happens.
 /// </summary>
 internal sealed class LockPost(NodeId self)
 {
-    private readonly List<LockOrder>?[] _orders = new List<LockOrder>?[NodeSet.Capacity];
-    private readonly List<LockNews>?[] _news = new List<LockNews>?[NodeSet.Capacity];
-    private readonly List<LockMessage>?[] _others = new List<LockMessage>?[NodeSet.Capacity];
+    /// <summary>After so many messages the receiver is asked for a receipt.</summary>
+    private const ulong Batch = 64;
+
+    private const ulong Window = 4 * Batch;
+
+    private Box?[]? _boxes;
     private NodeSet _to;
     private bool _isDue;
 
     public NodeId Self => self;
 
     /// <summary>For the master of a name.</summary>
-    public void Add(NodeId master, LockOrder order, Effects effects)
-    {
-        (_orders[master.Index] ??= []).Add(order);
-        SendSoon(master, effects);
-    }
+    public void Add(NodeId master, LockOrder order, Effects effects) => SendSoon(master, effects).Orders.Add(order);
 
     /// <summary>For the node of a program.</summary>
-    public void Add(NodeId node, LockNews news, Effects effects)
-    {
-        (_news[node.Index] ??= []).Add(news);
-        SendSoon(node, effects);
-    }
+    public void Add(NodeId node, LockNews news, Effects effects) => SendSoon(node, effects).News.Add(news);
 
     /// <summary>About whole names. It arrives after the news and before the orders of the same moment.</summary>
     public void Add(NodeId node, LockMessage message, Effects effects)
     {
         Invariant.That(node != self);
-        (_others[node.Index] ??= []).Add(message);
-        SendSoon(node, effects);
+        SendSoon(node, effects).Others.Add(message);
     }
 
     /// <summary>The master of a name has left it to this node, which sees itself to what was not yet said.</summary>
-    public void Forget(NodeId master, string name) => _orders[master.Index]?.RemoveAll(order => order.Name == name);
+    public void Forget(NodeId master, string name) => BoxOf(master).Orders.RemoveAll(order => order.Name == name);
 
     /// <summary>What the master here has to hear from the programs here, and they from it.</summary>
     /// <returns>False if there is nothing.</returns>
@@ -50,46 +44,80 @@ internal sealed class LockPost(NodeId self)
         (orders, news) = ([], []);
         if (!_to.Contains(self)) return false;
         _to -= self;
-        (orders, news) = ([.. _orders[self.Index] ?? []], [.. _news[self.Index] ?? []]);
-        _orders[self.Index]?.Clear();
-        _news[self.Index]?.Clear();
+        var box = BoxOf(self);
+        (orders, news) = ([.. box.Orders], [.. box.News]);
+        box.Clear();
         return true;
     }
 
     /// <summary>A new view begins. What was not said is found out anew in it.</summary>
-    public void Clear()
-    {
-        foreach (var node in _to)
-        {
-            _orders[node.Index]?.Clear();
-            _news[node.Index]?.Clear();
-            _others[node.Index]?.Clear();
-        }
+    public void Clear() => (_boxes, _to) = (null, NodeSet.Empty);
 
-        _to = NodeSet.Empty;
-    }
-
-    public void Send(ViewId view, Effects effects)
+    /// <param name="last">See <see cref="LocksOrdered.Last"/>.</param>
+    public void Send(ViewId view, ulong last, Effects effects)
     {
         Invariant.That(_isDue && !_to.Contains(self));
-        _isDue = false;
         foreach (var node in _to)
         {
-            foreach (var news in (_news[node.Index] ?? []).Chunk(LockLimits.Parts))
-                effects.Send(node, new LocksDecided(view, news));
-            foreach (var message in _others[node.Index] ?? []) effects.Send(node, message);
-            foreach (var orders in (_orders[node.Index] ?? []).Chunk(LockLimits.Parts))
-                effects.Send(node, new LocksOrdered(view, orders));
+            var box = BoxOf(node);
+            foreach (var news in box.News.Chunk(LockLimits.Parts)) box.Ready.Enqueue(new LocksDecided(view, news));
+            foreach (var message in box.Others) box.Ready.Enqueue(message);
+            foreach (var some in box.Orders.Chunk(LockLimits.Parts))
+                box.Ready.Enqueue(new LocksOrdered(view, some, last));
+            box.Clear();
+            Transmit(node, effects);
         }
 
-        Clear();
+        (_isDue, _to) = (false, NodeSet.Empty);
     }
 
-    private void SendSoon(NodeId to, Effects effects)
+    public void OnReceipt(NodeId from, LockReceipt receipt, Effects effects)
+    {
+        BoxOf(from).Received = receipt.Count;
+        Transmit(from, effects);
+    }
+
+    private void Transmit(NodeId node, Effects effects)
+    {
+        var box = BoxOf(node);
+        Invariant.That(box.Received <= box.Sent);
+        while (box.Sent - box.Received < Window && box.Ready.TryDequeue(out var message))
+        {
+            effects.Send(node, message);
+            if (++box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(message.View, box.Sent));
+        }
+    }
+
+    private Box SendSoon(NodeId to, Effects effects)
     {
         _to += to;
-        if (_isDue || to == self) return;
-        _isDue = true;
-        effects.After(TimeSpan.Zero, LockPostDue.Instance);
+        if (!_isDue && to != self) effects.After(TimeSpan.Zero, LockPostDue.Instance);
+        _isDue |= to != self;
+        return BoxOf(to);
+    }
+
+    private Box BoxOf(NodeId node) => (_boxes ??= new Box?[NodeSet.Capacity])[node.Index] ??= new Box();
+
+    private sealed class Box
+    {
+        public List<LockOrder> Orders { get; } = [];
+
+        public List<LockNews> News { get; } = [];
+
+        public List<LockMessage> Others { get; } = [];
+
+        /// <summary>Messages of earlier moments that wait for a receipt.</summary>
+        public Queue<LockMessage> Ready { get; } = [];
+
+        public ulong Sent { get; set; }
+
+        public ulong Received { get; set; }
+
+        public void Clear()
+        {
+            Orders.Clear();
+            News.Clear();
+            Others.Clear();
+        }
     }
 }

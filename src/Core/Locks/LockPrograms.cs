@@ -1,276 +1,141 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
 /// <summary>
-/// The locks of the programs on this node, and what these want. The masters decide, but this node is what remembers: a
-/// new master learns from here what was granted, and is asked again for what was not answered.
+/// Takes the requests of the programs on this node (paper 4.5). Parents, children and orphans are a matter of this node
+/// alone: to a master they are locks like all others.
 /// </summary>
-/// <param name="patience">How long a program waits at least that does not want to wait for others.</param>
-internal sealed class LockPrograms(
-    LockPost post, MasterSearch masters, DelegatedNames delegated, TimeSpan patience)
+internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterConfiguration cluster)
 {
-    /// <summary>A transaction that has waited for so long may wait for ever.</summary>
-    public static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
-    private readonly SortedDictionary<ulong, OwnLock> _locks = [];
-    private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
-    private readonly SortedDictionary<string, List<OwnLock>> _byName = new(StringComparer.Ordinal);
-    private View? _view;
-    private ulong _last;
-    private ulong _turn;
     private bool _isLeaving;
 
-    public int Count => _locks.Count;
-
-    public int Waiting => _locks.Values.Count(each => each.Wish is not null);
-
-    /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
-    public long Grants { get; private set; }
-
-    /// <summary>In the order in which they were taken.</summary>
-    public IEnumerable<OwnLock> All => _locks.Values;
-
-    public void Take(TakeLock take, Instant now, Effects effects)
+    public void OnRequest(LockRequest request, Instant now, Effects effects)
     {
-        if (_isLeaving || !LockLimits.IsName(take.Name))
+        // Each handler returns the last answer to the request, or null if the request goes on.
+        var told = request switch
         {
-            var outcome = _isLeaving ? LockOutcome.Unavailable : LockOutcome.Invalid;
-            effects.Answer(take.Call, new LockTold(outcome, LockMode.Null, 0, LockValue.None));
-            return;
-        }
-
-        var taken = new OwnLock(++_last, take, _view is null ? null : LockPlace.MasterOf(take.Name, _view));
-        _locks.Add(taken.Number, taken);
-        if (!_byName.TryGetValue(take.Name, out var same)) _byName.Add(take.Name, same = []);
-        same.Add(taken);
-        _byCall.Add(KeyOf(take.Call), taken);
-        Want(taken, take.Call, take.Mode, take.Patience, null, now, effects);
-    }
-
-    public void Convert(ConvertLock convert, Instant now, Effects effects)
-    {
-        var known = _byCall.GetValueOrDefault((convert.Call.Session, convert.Lock));
-        if (known is not { Mode: { } mode, Wish: null } || convert.Value is not null && !CanLeave(mode, convert.Mode))
-        {
-            var told = new LockTold(LockOutcome.Invalid, known?.Mode ?? LockMode.Null, 0, LockValue.None);
-            effects.Answer(convert.Call, told);
-            return;
-        }
-
-        Invariant.That(known.Token > 0);
-        Want(known, convert.Call, convert.Mode, convert.Patience, convert.Value, now, effects);
+            TakeLock or OpenLockspace when _isLeaving => LockTold.Of(LockOutcome.Unavailable),
+            TakeLock take => Take(take, now, effects),
+            OpenLockspace open => Open(open, now, effects),
+            ConvertLock convert => Convert(convert, now, effects),
+            CancelLock cancel => Cancel(cancel, effects),
+            ReleaseLock release => Release(release, effects),
+            _ => throw new InvariantViolation("every request about a lock has a handler"),
+        };
+        if (told is not null) effects.Answer(request.Call, told);
     }
 
     /// <summary>A program wants no more answers, or has died.</summary>
     public void End(CallEnded ended, Effects effects)
     {
-        if (_byCall.TryGetValue(KeyOf(ended.Call), out var own))
+        if (locks.Find(ended.Call) is not { } own) return;
+        if (own.Taken.Call == ended.Call)
         {
-            Remove(own);
-            Order(own, ended.HasDied ? LockOrderKind.Abandon : LockOrderKind.Release, effects);
-            // A conversion ends with its lock: on that connection others follow, and it may have only so many calls.
-            if (!ended.HasDied && own.Wish?.Call is { } call && call != ended.Call)
-                effects.Answer(call, Told(own, LockOutcome.Lost));
+            Close(own, ended, effects);
             return;
         }
 
-        foreach (var other in _byCall.Values)
-        {
-            if (other.Wish?.Call != ended.Call) continue;
-            other.Wish = other.Wish with { Call = null };
-            Withdraw(other, LockOutcome.TimedOut, effects);
-            return;
-        }
-    }
-
-    public void OnPatienceOver(LockPatienceOver over, Effects effects)
-    {
-        Invariant.That(over.Turn <= _turn);
-        if (_locks.TryGetValue(over.Number, out var own) && own.Wish?.Turn == over.Turn)
-            Withdraw(own, LockOutcome.TimedOut, effects);
-    }
-
-    /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
-    public void OnLongWait(LongWaitDue due, Effects effects)
-    {
-        Invariant.That(due.Turn <= _turn);
-        if (_locks.GetValueOrDefault(due.Number)?.Wish?.Turn != due.Turn) return;
-        if (_view is not null) effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
-        effects.After(LongWait, due);
-    }
-
-    public void OnDeadlock(DeadlockFound found, Effects effects)
-    {
-        Invariant.That(found.Turn <= _turn);
-        if (_locks.TryGetValue(found.Number, out var own) && own.Wish?.Turn == found.Turn)
-            Withdraw(own, LockOutcome.Deadlock, effects);
+        Invariant.That(own.Wish is not null && own.Wish.Call == ended.Call);
+        own.Wish.Call = null;
+        locks.Unbind(ended.Call);
+        wishes.Withdraw(own, LockOutcome.Cancelled, effects);
     }
 
     /// <summary>This node is about to leave: its programs have no locks any more, and will get none.</summary>
     public void Leave(Effects effects)
     {
         _isLeaving = true;
-        foreach (var own in _locks.Values.ToArray())
-        {
-            Lose(own, own.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost, effects);
-            Order(own, LockOrderKind.Abandon, effects);
-        }
-
-        Invariant.That(_locks.Count == 0 && _byCall.Count == 0);
+        foreach (var own in locks.All.ToArray()) wishes.Drop(own, isClean: false, effects);
+        Invariant.That(locks.Count == 0);
     }
 
-    /// <summary>Other nodes are the masters now. They are looked for where something is wanted of them.</summary>
-    public void Begin(View view, Effects effects)
+    private LockTold? Take(TakeLock take, Instant now, Effects effects)
     {
-        _view = view;
-        foreach (var own in _locks.Values.ToArray())
-        {
-            own.Master = LockPlace.MasterOf(own.Name, view);
-            own.GiveWay();
-            GiveAgain(own, effects);
-        }
+        var parent = take.Parent == 0 ? null : locks.TakenBy(take, take.Parent);
+        if (take.Parent != 0 && parent?.Mode is null) return LockTold.Of(LockOutcome.ParentNotGranted);
+        var (key, flags) = (LockKey.Below(parent?.Stem, take.Name), (LockFlags)take.Flags);
+        if (LockRules.FaultOf(take, key) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
+        if (flags.HasAny(LockFlags.Adopt)) return Adopt(take, key, parent, effects);
+        if (locks.Count == LockLimits.OnNode) return LockTold.Of(LockOutcome.Full);
+        var wish = new LockWish(take.Mode, flags, take.Patience, null, now) { Call = take.Call };
+        wishes.Want(locks.Add(key, take, parent), wish, effects);
+        return null;
     }
 
-    /// <summary>Another node decides about that name from now on. It knows the locks, and no wishes.</summary>
-    public void Follow(string name, Effects effects)
+    private LockTold? Adopt(TakeLock take, string key, OwnLock? parent, Effects effects)
     {
-        foreach (var own in _byName.GetValueOrDefault(name)?.ToArray() ?? []) GiveAgain(own, effects);
+        var orphans = Array.FindAll(locks.Of(key), each => each.IsOrphan && each.Taken.Range == take.Range);
+        if (Array.Find(orphans, each => each.Mode == take.Mode && each.Wish is null) is not { } own)
+            return LockTold.Of(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
+        var former = own.Parent;
+        (own.Taken, own.IsOrphan) = (take, false);
+        own.MoveBelow(parent);
+        locks.Bind(take.Call, own);
+        wishes.DropIfUnneeded(former, effects);
+        effects.Answer(take.Call, own.Told(LockOutcome.Granted), isLast: false);
+        LockWishes.Notify(own, effects);
+        return null;
     }
 
-    public bool Has(ulong number) => _locks.ContainsKey(number);
-
-    /// <summary>A master takes orders from now on.</summary>
-    public void OnMasterOpen(NodeId master, Effects effects)
+    private LockTold? Open(OpenLockspace open, Instant now, Effects effects)
     {
-        Invariant.That(masters.IsOpen(master));
-        foreach (var own in _locks.Values)
-            if (own.Master == master && own.Wish is { IsGiven: false })
-                Give(own, effects);
+        var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, cluster) : null;
+        if (LockRules.FaultOf(open, terms) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
+        if (locks.Count == LockLimits.OnNode) return LockTold.Of(LockOutcome.Full);
+        var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, "") { Call = open.Call };
+        var own = locks.Add(LockKey.OfSpace(open.Name), take, null);
+        own.IsPrivileged = open.Needs == ClientAccess.Administer;
+        var wish = new LockWish(take.Mode, default, Forever, terms?.Text, now) { Call = open.Call, IsTry = open.IsNew };
+        wishes.Want(own, wish, effects);
+        return null;
     }
 
-    public void OnNews(LockNews news, Effects effects)
+    private LockTold? Convert(ConvertLock convert, Instant now, Effects effects)
     {
-        Invariant.That(news.Number <= _last);
-        if (!_locks.TryGetValue(news.Number, out var own)) return;
-        switch (news.Outcome)
-        {
-            case LockOutcome.Granted when own.Wish is { } wish:
-                var isNew = own.Mode is null;
-                own.Grant(news);
-                own.Wish = null;
-                Grants++;
-                if (wish.Call is { } call) effects.Answer(call, Told(own, LockOutcome.Granted), isLast: !isNew);
-                break;
-            case LockOutcome.Wanted:
-                var wanted = new LockTold(LockOutcome.Wanted, news.Mode, own.Token, own.Value);
-                effects.Answer(own.Taken.Call, wanted, isLast: false);
-                break;
-            case LockOutcome.Lost:
-                Lose(own, LockOutcome.Lost, effects);
-                break;
-            default:
-                Invariant.That(own.Wish is not null);
-                Refuse(own, own.Wish.Withdrawn ?? news.Outcome, effects);
-                break;
-        }
+        if (locks.TakenBy(convert, convert.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
+        if (own is not { Mode: { } held, Wish: null }) return own.Told(LockOutcome.InProgress);
+        if (LockRules.FaultOf(convert, own, held) is { } fault)
+            return own.Told(LockOutcome.Invalid) with { Why = fault };
+        var flags = (LockFlags)convert.Flags;
+        if (own.Terms.IsFair && !convert.Mode.IsWithin(held)) flags |= LockFlags.QueueConversion;
+        locks.Bind(convert.Call, own);
+        var wish = new LockWish(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
+        wishes.Want(own, wish, effects);
+        return null;
     }
 
-    private void Want(
-        OwnLock own, ClientCall call, LockMode mode, TimeSpan wait, string? value, Instant now, Effects effects)
+    private LockTold Cancel(CancelLock cancel, Effects effects)
     {
-        Invariant.That(own.Wish is null);
-        own.Wish = new LockWish(++_turn, call, mode, wait == TimeSpan.Zero, value, now);
-        // A master that has yet to be found is no reason to say that others have the lock.
-        var longest = wait == TimeSpan.Zero ? patience : wait;
-        if (longest >= TimeSpan.Zero && longest <= TakeLock.MaxPatience)
-            effects.After(longest, new LockPatienceOver(own.Number, _turn));
-        if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
-        Give(own, effects);
+        if (locks.TakenBy(cancel, cancel.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
+        wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+        return LockTold.Of(LockOutcome.Done);
     }
 
-    private void GiveAgain(OwnLock own, Effects effects)
+    private LockTold Release(ReleaseLock release, Effects effects)
     {
-        if (own.Wish is not { } wish) return;
-        own.Wish = wish with { IsGiven = false };
-        if (wish.Withdrawn is { } why) Refuse(own, why, effects);
-        else Give(own, effects);
+        if (locks.TakenBy(release, release.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
+        if (release.Scope == ReleaseScope.Alone && (own.HasChildren || own.Wish is not null))
+            return own.Told(own.HasChildren ? LockOutcome.HasChildren : LockOutcome.InProgress);
+        Invariant.That(release.Scope <= ReleaseScope.Children && !own.IsOrphan);
+        foreach (var each in release.Scope is ReleaseScope.Alone or ReleaseScope.All ? [own] : own.CopyChildren())
+            wishes.Drop(each, isClean: !each.IsOrphan, effects);
+        return LockTold.Of(LockOutcome.Done);
     }
 
-    /// <summary>Tells the master what is wanted, or has it get ready first.</summary>
-    private void Give(OwnLock own, Effects effects)
+    /// <summary>The call of a lock, or of an ancestor, has ended. A persistent lock goes only on request.</summary>
+    private void Close(OwnLock own, CallEnded ended, Effects effects)
     {
-        if (own is not { Master: { } master, Wish: { } wish } || _view is null) return;
-        if (!delegated.Contains(own.Name) && !masters.IsOpen(master))
-        {
-            masters.Want(master, effects);
-            return;
-        }
-
-        Invariant.That(wish.Withdrawn is null);
-        own.Wish = wish with { IsGiven = true };
-        var order = new LockOrder(LockOrderKind.Ask, own.Number, own.Name, wish.Mode, wish.IsTry, wish.Value);
-        Order(own, order, effects);
+        if (own.IsOrphan) return;
+        foreach (var child in own.CopyChildren()) Close(child, ended, effects);
+        var isMeant = own.Taken.Call == ended.Call;
+        wishes.Detach(own, isMeant || ended.HasDied ? null : LockOutcome.Released, effects);
+        if (own.HasChildren || own is { IsPersistent: true, Mode: not null } && (ended.HasDied || !isMeant))
+            wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+        else
+            wishes.Drop(own, isClean: !ended.HasDied, effects);
     }
-
-    private void Order(OwnLock own, LockOrderKind kind, Effects effects) =>
-        Order(own, new LockOrder(kind, own.Number, own.Name), effects);
-
-    private void Order(OwnLock own, in LockOrder order, Effects effects)
-    {
-        if (own.Master is not { } master || _view is null) return;
-        post.Add(delegated.Contains(own.Name) ? post.Self : master, order, effects);
-    }
-
-    /// <summary>The program waits no longer. A master that knows of the wish may be granting it just now.</summary>
-    private void Withdraw(OwnLock own, LockOutcome why, Effects effects)
-    {
-        if (own is not { Wish: { IsGiven: true } wish })
-        {
-            Refuse(own, LockOutcome.Unavailable, effects);
-            return;
-        }
-
-        if (wish.Withdrawn is not null) return;
-        own.Wish = wish with { Withdrawn = why };
-        Order(own, LockOrderKind.Cancel, effects);
-    }
-
-    /// <summary>The program does not get what it wants, and keeps what it has.</summary>
-    private void Refuse(OwnLock own, LockOutcome outcome, Effects effects)
-    {
-        var call = own.Wish?.Call;
-        Invariant.That(own.Wish is not null);
-        own.Wish = null;
-        if (own.Mode is null) Remove(own);
-        if (call is { } asked) effects.Answer(asked, Told(own, outcome));
-    }
-
-    /// <summary>The program has the lock no more.</summary>
-    private void Lose(OwnLock own, LockOutcome outcome, Effects effects)
-    {
-        Invariant.That(!own.IsOver);
-        Remove(own);
-        effects.Answer(own.Taken.Call, Told(own, outcome));
-        if (own.Wish?.Call is { } call && call != own.Taken.Call) effects.Answer(call, Told(own, outcome));
-    }
-
-    private void Remove(OwnLock own)
-    {
-        var isKnown = _locks.Remove(own.Number) && _byCall.Remove(KeyOf(own.Taken.Call))
-            && _byName[own.Name].Remove(own);
-        if (_byName[own.Name].Count == 0) _byName.Remove(own.Name);
-        Invariant.That(isKnown && !own.IsOver);
-        own.IsOver = true;
-    }
-
-    /// <summary>Only a holder that writes alone leaves a value, and only where it need not wait.</summary>
-    private static bool CanLeave(LockMode mode, LockMode next) =>
-        mode.IsWriting() && LockModes.Common(mode, next) == next;
-
-    private static LockTold Told(OwnLock own, LockOutcome outcome) =>
-        new(outcome, own.Mode ?? LockMode.Null, own.Token, own.Value);
-
-    private static (ulong, ulong) KeyOf(ClientCall call) => (call.Session, call.Number);
 }

@@ -21,19 +21,30 @@ internal sealed class LockQueue
     /// <summary>Also those that wait for another mode: they keep the one that they have.</summary>
     public IReadOnlyList<LockClaim> Granted => _granted;
 
-    /// <summary>Each claim that waits, with those that it waits for: holders, and the one before it.</summary>
+    /// <summary>All claims, those that wait in their order.</summary>
+    public IEnumerable<LockClaim> All => [.. _granted.Where(each => each.Wanted is null), .. _converting, .. _waiting];
+
+    /// <summary>Each claim that waits, with those that it waits for: holders, and those before it.</summary>
     public IEnumerable<LockWait> Waits
     {
         get
         {
-            LockClaim? before = null;
+            var before = new List<LockClaim>();
             foreach (var claim in _converting.Concat(_waiting))
             {
-                foreach (var holder in _granted)
-                    if (holder != claim && claim.Wanted is { } wanted && holder.Mode?.Allows(wanted) == false)
-                        yield return new LockWait(claim.Id, holder.Id);
-                if (before is not null) yield return new LockWait(claim.Id, before.Id);
-                before = claim;
+                if (claim.Wanted is { } wanted && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
+                {
+                    foreach (var holder in _granted)
+                        if (holder.Blocks(claim, wanted) && holder.Blocks(claim, claim.Flags.AlternativeTo(wanted)))
+                            yield return new LockWait(claim.Id, holder.Id);
+                    if (!claim.IsUnordered)
+                    {
+                        foreach (var earlier in before) yield return new LockWait(claim.Id, earlier.Id);
+                        before.Clear(); // Later claims wait for them through this one.
+                    }
+                }
+
+                before.Add(claim);
             }
         }
     }
@@ -46,7 +57,7 @@ internal sealed class LockQueue
 
     /// <summary>
     /// A claim wants a mode. If it has one already this is a conversion, which passes whatever waits if the other
-    /// granted locks allow it. A new claim waits for its turn.
+    /// granted locks allow it. A new claim waits for its turn. The flags of the claim make exceptions.
     /// </summary>
     /// <param name="isTry">It does not want to wait.</param>
     /// <param name="token">That of the grant, if it is granted at once.</param>
@@ -54,20 +65,15 @@ internal sealed class LockQueue
     {
         Invariant.That(claim.Wanted is null);
         var isNew = claim.Mode is null;
-        if (IsAllowed(claim, mode) && (!isNew || Next is null))
+        var isTurn = isNew ? Next is null : _converting.Count == 0 || !claim.Flags.HasAny(LockFlags.QueueConversion);
+        if ((isTurn || claim.IsUnordered) && Possible(claim, mode) is { } possible)
         {
             if (isNew) _granted.Add(claim);
-            claim.Grant(mode, token);
+            claim.Grant(possible, token);
             return LockVerdict.Granted;
         }
 
-        if (isTry) return LockVerdict.Busy;
-        // It would wait behind a conversion that waits for it.
-        if (claim.Mode is { } held && _converting.Exists(each => each.Wanted is { } wanted && !held.Allows(wanted)))
-            return LockVerdict.Deadlock;
-        claim.Wanted = mode;
-        (isNew ? _waiting : _converting).Add(claim);
-        return LockVerdict.Waiting;
+        return isTry ? LockVerdict.Busy : Enqueue(claim, mode);
     }
 
     /// <summary>
@@ -76,15 +82,16 @@ internal sealed class LockQueue
     /// <returns>The claim; null if there is none, or it has to wait on.</returns>
     public LockClaim? GrantNext(ulong token)
     {
-        if (Next is not { Wanted: { } mode } next || !IsAllowed(next, mode)) return null;
+        if (Next is null || (_converting.Find(IsDue) ?? _waiting.Find(IsDue)) is not { } next) return null;
+        var mode = Possible(next, next.Wanted);
+        Invariant.That(mode is not null);
         if (!_converting.Remove(next))
         {
             _waiting.Remove(next);
             _granted.Add(next);
         }
 
-        next.Grant(mode, token);
-        Invariant.That(_granted.TrueForAll(each => each == next || each.Mode?.Allows(mode) == true));
+        next.Grant(mode.Value, token);
         return next;
     }
 
@@ -106,23 +113,53 @@ internal sealed class LockQueue
         Invariant.That(!_granted.Contains(claim) && !_waiting.Contains(claim));
     }
 
-    /// <summary>A claim that was granted by an earlier master, and that all others allow.</summary>
+    /// <summary>A claim of an earlier master. What it has, all others allow.</summary>
     public void Restore(LockClaim claim)
     {
-        Invariant.That(claim.Mode is { } mode && IsAllowed(claim, mode));
-        _granted.Add(claim);
+        Invariant.That(claim.Mode is not { } mode || IsAllowed(claim, mode));
+        if (claim.Mode is not null) _granted.Add(claim);
+        if (claim.Wanted is not null) (claim.Mode is null ? _waiting : _converting).Add(claim);
     }
 
-    /// <summary>The granted locks that keep the next claim waiting, and what that claim wants.</summary>
-    public IEnumerable<(LockClaim Holder, LockMode Wanted)> InTheWay()
+    /// <summary>Claims that wait, the strongest mode first. New claims for the same thing count as one.</summary>
+    public IEnumerable<LockClaim> Blocked() => Next is null
+        ? []
+        : _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
+            .OrderByDescending(each => each.Wanted);
+
+    /// <summary>A conversion that waits behind one that it blocks would wait for ever.</summary>
+    private LockVerdict Enqueue(LockClaim claim, LockMode mode)
     {
-        if (Next is not { Wanted: { } wanted } next) return [];
-        return _granted.Where(each => each != next && each.Mode?.Allows(wanted) == false)
-            .Select(each => (each, wanted));
+        var queue = claim.Mode is null ? _waiting : _converting;
+        var isFirst = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
+        var isDeadlock = !isFirst && _converting.Exists(each => claim.Blocks(each, each.Wanted));
+        if (isDeadlock && !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock | LockFlags.NoDeadlockWait))
+            return LockVerdict.Deadlock;
+        claim.Wanted = mode;
+        queue.Insert(isFirst ? 0 : queue.Count, claim);
+        if (!isDeadlock || !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock)) return LockVerdict.Waiting;
+        claim.Demote();
+        return LockVerdict.Demoted;
     }
 
-    private bool IsAllowed(LockClaim claim, LockMode mode) =>
-        _granted.TrueForAll(each => each == claim || each.Mode?.Allows(mode) == true);
+    private bool IsDue(LockClaim claim) =>
+        (claim == Next || claim.IsUnordered) && Possible(claim, claim.Wanted) is not null;
+
+    /// <summary>The mode, or else its alternative, that the holders allow; null if they allow neither.</summary>
+    private LockMode? Possible(LockClaim claim, LockMode? wanted)
+    {
+        if (wanted is not { } mode || IsAllowed(claim, mode)) return wanted;
+        var other = claim.Flags.AlternativeTo(mode);
+        return other != mode && IsAllowed(claim, other) ? other : null;
+    }
+
+    private bool IsAllowed(LockClaim claim, LockMode mode)
+    {
+        foreach (var holder in _granted)
+            if (holder.Blocks(claim, mode))
+                return false;
+        return true;
+    }
 }
 
 /// <summary>What becomes of a claim at first.</summary>
@@ -130,6 +167,9 @@ internal enum LockVerdict
 {
     Granted,
     Waiting,
+
+    /// <summary>It waits, and has given up its mode so that another conversion can go first.</summary>
+    Demoted,
 
     /// <summary>It would have to wait, and does not want to.</summary>
     Busy,

@@ -2,27 +2,42 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
+/// <summary>What a program asks about its own locks. They share a connection, so that one can name another.</summary>
+public abstract record LockRequest : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+
+    /// <summary>A call for each lock, and another one for its conversion.</summary>
+    public sealed override int MaxOpen => 2 * LockLimits.OnNode;
+}
+
 /// <summary>
 /// A program takes a lock (paper 4.5), and has it for as long as this request lasts: until the program wants no more
-/// answers, dies, or its node ends.
+/// answers, dies, or its node ends. Its children end with it, except for persistent ones, which become orphans.
 /// </summary>
-/// <param name="Patience">How long it waits at most. Zero: not at all. Negative, or more than a day: for ever.</param>
+/// <param name="Patience">
+/// How long it waits at most, without up to 30 s for recoveries. Zero: not at all. Negative, or above a day: for ever.
+/// </param>
 /// <param name="Text">What others can read about the program.</param>
 /// <param name="Owner">
 /// The transaction for which the program takes it. Where owners wait for each other in a circle, one of them is told
 /// so. Empty: the lock is left out of that search.
 /// </param>
+/// <param name="Flags">The sum of its <see cref="LockFlags"/>, whose numbers the page about locks lists.</param>
+/// <param name="Parent">The call that took its parent lock, or opened its lockspace; zero for none.</param>
+/// <param name="Range">Absent for the whole name.</param>
 [Wire(13, 16), Since(2)]
 public sealed partial record TakeLock(
     [Max(LockLimits.Name)] string Name,
     LockMode Mode,
     TimeSpan Patience,
     [Max(LockLimits.Text)] string Text,
-    [Max(LockLimits.Text)] string Owner) : ClientRequest
+    [Max(LockLimits.Text)] string Owner,
+    [Max(LockLimits.Flags)] uint Flags = 0,
+    ulong Parent = 0,
+    LockRange? Range = null) : LockRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromDays(1);
-
-    public override ClientAccess Needs => ClientAccess.Use;
 }
 
 /// <summary>
@@ -36,9 +51,36 @@ public sealed partial record TakeLock(
 /// </param>
 [Wire(13, 17), Since(2)]
 public sealed partial record ConvertLock(
-    ulong Lock, LockMode Mode, TimeSpan Patience, [Max(LockLimits.Value)] string? Value) : ClientRequest
+    ulong Lock,
+    LockMode Mode,
+    TimeSpan Patience,
+    [Max(LockLimits.Value)] string? Value,
+    [Max(LockLimits.Flags)] uint Flags = 0) : LockRequest;
+
+/// <summary>
+/// A program waits no longer for a lock or its conversion. That request gets one answer: it is cancelled, or was
+/// decided before. A lock that waits for nothing stays as it is.
+/// </summary>
+/// <param name="Lock">The number of the call that took the lock.</param>
+[Wire(13, 22), Since(2)]
+public sealed partial record CancelLock(ulong Lock) : LockRequest;
+
+/// <summary>A program releases a lock, or closes a lockspace, and says what becomes of the locks below it.</summary>
+/// <param name="Lock">The number of the call that took or opened it.</param>
+[Wire(13, 23), Since(2)]
+public sealed partial record ReleaseLock(ulong Lock, ReleaseScope Scope) : LockRequest;
+
+/// <summary>What a program releases.</summary>
+public enum ReleaseScope
 {
-    public override ClientAccess Needs => ClientAccess.Use;
+    /// <summary>The lock, unless it has children or waits.</summary>
+    Alone,
+
+    /// <summary>The lock and all locks below it, whatever they wait for, and persistent ones too.</summary>
+    All,
+
+    /// <summary>The same without the lock itself.</summary>
+    Children,
 }
 
 /// <summary>What has become of a lock, or of the wish for it.</summary>
@@ -65,10 +107,44 @@ public enum LockOutcome
     /// <summary>No locks are granted now: the node has no quorum, or a lost node is not known to be off.</summary>
     Unavailable,
 
-    /// <summary>
-    /// The request makes no sense: an empty name, a lock that the program does not have, a value from one that reads.
-    /// </summary>
+    /// <summary>The request makes no sense, and the answer says why.</summary>
     Invalid,
+
+    /// <summary>The program has cancelled the request.</summary>
+    Cancelled,
+
+    /// <summary>The program has released the lock, or a parent of it.</summary>
+    Released,
+
+    /// <summary>The request to cancel or to release is carried out.</summary>
+    Done,
+
+    /// <summary>The lock waits for the answer to an earlier request.</summary>
+    InProgress,
+
+    /// <summary>There is no such lock of this program, no such orphan, or no such lockspace.</summary>
+    NotFound,
+
+    /// <summary>The program does not have the parent lock, or does not have the lockspace open.</summary>
+    ParentNotGranted,
+
+    /// <summary>The program has locks below this one.</summary>
+    HasChildren,
+
+    /// <summary>The lockspace was to be new, and is not.</summary>
+    Exists,
+
+    /// <summary>The lockspace has other rules.</summary>
+    Mismatch,
+
+    /// <summary>The lockspace is restricted to administrators.</summary>
+    Forbidden,
+
+    /// <summary>The node has as many locks as it can.</summary>
+    Full,
+
+    /// <summary>Only between nodes: the conversion waits, and the lock has given up its mode.</summary>
+    Demoted,
 }
 
 /// <summary>
@@ -79,47 +155,17 @@ public enum LockOutcome
 /// Greater than that of every earlier holder of the name: storage that has seen a greater one can refuse what comes
 /// with this one.
 /// </param>
+/// <param name="WasDemoted">The lock had a weaker mode while it waited: what the program has read may be old.</param>
+/// <param name="Why">A clause for people, if the request is invalid.</param>
 [Wire(13, 18), Since(2)]
 public sealed partial record LockTold(
-    LockOutcome Outcome, LockMode Mode, ulong Token, LockValue Value) : ClientAnswer;
-
-/// <summary>Which locks do programs have and want, on all nodes?</summary>
-/// <param name="After">Only names that come after that one: an answer has a bound.</param>
-/// <param name="Only">If not empty, only that name.</param>
-[Wire(13, 19), Since(2)]
-public sealed partial record ListLocks(
-    [Max(LockLimits.Name)] string After, [Max(LockLimits.Name)] string Only) : ClientRequest
-{
-    /// <summary>How many locks one node names in an answer.</summary>
-    public const int MaxLocks = 64;
-}
-
-/// <summary>Locks by name. Those of one name stand in one answer, as many as one has room for.</summary>
-/// <param name="IsMore">There may be names after the last one.</param>
-/// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
-[Wire(13, 20), Since(2)]
-public sealed partial record LocksListed(
-    [Max(LocksListed.MaxLocks)] IReadOnlyList<LockSeen> Locks,
-    bool IsMore,
-    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> AwaitedNodes) : ClientAnswer
-{
-    public const int MaxLocks = 1000;
-}
-
-/// <summary>One lock of one program.</summary>
-/// <param name="Node">The node of the program.</param>
-/// <param name="Number">Tells it from all others of that node.</param>
-/// <param name="Mode">The mode that it has; null if it has none yet.</param>
-/// <param name="Wanted">The mode that it waits for; null if it waits for none.</param>
-/// <param name="Waits">For how long.</param>
-[Wire]
-public sealed partial record LockSeen(
-    [Max(LockLimits.Name)] string Name,
-    [Max(255)] string Node,
-    ulong Number,
-    LockMode? Mode,
-    LockMode? Wanted,
+    LockOutcome Outcome,
+    LockMode Mode,
     ulong Token,
-    TimeSpan Waits,
-    [Max(LockLimits.Text)] string Text,
-    [Max(LockLimits.Text)] string Owner);
+    LockValue Value,
+    bool WasDemoted = false,
+    [Max(200)] string Why = "") : ClientAnswer
+{
+    internal static LockTold Of(LockOutcome outcome, string why = "") =>
+        new(outcome, LockMode.Null, 0, LockValue.None, Why: why);
+}

@@ -14,7 +14,7 @@ internal sealed class LockTerm(
     private readonly LockMaster _master = new(view, post, delegated);
     private readonly LockIntake _intake = new(view, pause);
     private readonly LockHandover _handover = new(view, values);
-    private readonly DeadlockSearch _deadlocks = new(view, LockPrograms.LongWait);
+    private readonly DeadlockSearch _deadlocks = new(view, LockWishes.LongWait);
     private NodeSet _askers;
 
     public View View => view;
@@ -42,8 +42,14 @@ internal sealed class LockTerm(
     /// <summary>A program here wants something of a lock about which this node decides.</summary>
     public void OnOrder(LockOrder order, Effects effects) => _master.OnOrder(post.Self, order, effects);
 
-    /// <summary>Another master leaves a name to this node.</summary>
-    public void Take(LockNews news, bool isHeld, Effects effects) => _master.Take(news, isHeld, effects);
+    /// <summary>Another master has granted a lock of this node, and may leave the name to it.</summary>
+    public void OnGranted(LockNews news, OwnLocks locks, Effects effects)
+    {
+        _master.Follow(news.Token);
+        if (news.Delegated != "") _master.Take(news, locks.Find(news.Number), effects);
+    }
+
+    public void Send(Effects effects) => post.Send(view.Id, _master.LastToken, effects);
 
     public void GiveBack(string name, Effects effects) => _master.GiveBack(name, effects);
 
@@ -69,10 +75,17 @@ internal sealed class LockTerm(
                 _master.Restore(from, brought, effects);
                 break;
             case LocksOrdered ordered:
+                _master.Follow(ordered.Last);
                 foreach (var order in ordered.Orders) _master.OnOrder(from, order, effects);
                 break;
             case NameReturned returned:
                 _master.OnReturned(from, returned, effects);
+                break;
+            case LockReceiptWanted wanted:
+                effects.Send(from, new LockReceipt(view.Id, wanted.Count));
+                break;
+            case LockReceipt receipt:
+                post.OnReceipt(from, receipt, effects);
                 break;
             case DeadlockSuspected:
                 _deadlocks.OnSuspected(now, effects);
@@ -90,11 +103,14 @@ internal sealed class LockTerm(
 
     private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks) =>
     [
-        .. locks.Where(own => own.Wish is not null || own.Taken.Owner != "")
-            .OrderBy(own => own.Wish is null)
+        .. locks.Where(own => own.Wish is not null || IsOfTransaction(own))
+            .OrderBy(own => (own.Wish is null, own.Blocked is null))
             .Take(WaitsTold.MaxWaits)
             .Select(own => new OwnedLock(own.Number, own.Wish?.Turn ?? 0, own.Taken.Owner)),
     ];
+
+    private static bool IsOfTransaction(OwnLock own) =>
+        own.Taken.Owner != "" && !own.IsOrphan && !own.Flags.HasAny(LockFlags.NoDeadlockBlock);
 }
 
 /// <summary>A master has learnt which locks there are, and grants from now on. Told to observers.</summary>

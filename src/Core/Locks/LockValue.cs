@@ -1,4 +1,3 @@
-using System.Text;
 using Ocf.Kernel;
 
 namespace Ocf.Locks;
@@ -17,6 +16,14 @@ public readonly partial record struct LockValue(
 {
     public static LockValue None { get; } = new("", 0, false);
 
+    /// <summary>The value after a conversion by the writer that has this token.</summary>
+    /// <param name="text">What the writer leaves; null for nothing new.</param>
+    internal LockValue After(string? text, LockFlags flags, ulong token)
+    {
+        var isStale = flags.HasAny(LockFlags.InvalidateValue);
+        return text is null && !isStale ? this : new LockValue(text ?? Text, token, isStale);
+    }
+
     /// <summary>The newer of two copies. Of one version the copy that is known to be stale is newer.</summary>
     internal static LockValue Newer(LockValue left, LockValue right)
     {
@@ -25,18 +32,30 @@ public readonly partial record struct LockValue(
     }
 }
 
-/// <summary>How long things may be, in bytes.</summary>
+/// <summary>How long texts may be, in bytes, and how many there may be of other things.</summary>
 public static class LockLimits
 {
     public const int Name = 128;
     public const int Value = 64;
+
+    /// <summary>The name of a lockspace.</summary>
+    public const int Space = 64;
+
+    /// <summary>The names of a lock, its parents and its lockspace, with a byte for each and for each master.</summary>
+    public const int Key = 255;
+
+    /// <summary>The most masters that a lockspace names.</summary>
+    public const int Masters = 16;
+
+    /// <summary>The most locks that the programs on one node have or want.</summary>
+    public const int OnNode = 250_000;
+
+    /// <summary>All <see cref="LockFlags"/> together.</summary>
+    public const uint Flags = 2 * (uint)LockFlags.InvalidateValue - 1;
 
     /// <summary>What a program says about itself.</summary>
     public const int Text = 64;
 
     /// <summary>The most parts of one message.</summary>
     internal const int Parts = 128;
-
-    /// <summary>Whether a name can be that of a lock.</summary>
-    internal static bool IsName(string name) => name != "" && Encoding.UTF8.GetByteCount(name) <= Name;
 }

@@ -45,7 +45,7 @@ internal sealed class MasteredLock(string name)
         Invariant.That(claim.Mode is not null && Queue.Find(claim.Id) is null);
         _isRestored = true;
         Value = LockValue.Newer(Value, value);
-        LockClaim[] rivals = [.. Queue.Granted.Where(each => !AreCompatible(each, claim))];
+        LockClaim[] rivals = Queue.IsEmpty ? [] : [.. Queue.Granted.Where(each => each.Blocks(claim, claim.Mode))];
         if (rivals.Any(each => each.Token > claim.Token)) return [claim];
         foreach (var rival in rivals) Queue.Release(rival);
         Queue.Restore(claim);
@@ -69,11 +69,11 @@ internal sealed class MasteredLock(string name)
     public void Learn(LockValue value) => Value = value;
 
     /// <summary>A holder that may write leaves a value to others.</summary>
-    public void Write(LockClaim claim, string text)
+    public void Write(LockClaim claim, string? text)
     {
         Invariant.That(Queue.Find(claim.Id) == claim);
         // After a recovery the holder has less, and what it wrote is here already.
-        if (claim.Mode?.IsWriting() == true) Value = new LockValue(text, claim.Token, false);
+        if (claim.Mode?.IsWriting() == true) Value = Value.After(text, claim.Flags, claim.Token);
     }
 
     /// <summary>The program of a lock has died, and may have left half a change.</summary>
@@ -84,6 +84,17 @@ internal sealed class MasteredLock(string name)
         Queue.Release(claim);
     }
 
-    private static bool AreCompatible(LockClaim left, LockClaim right) =>
-        left.Mode is { } one && right.Mode is { } other && one.Allows(other);
+    /// <summary>A program opens the lockspace that this name stands for. The first one sets the terms.</summary>
+    /// <returns>Why it may not; null if it may.</returns>
+    public LockOutcome? Admit(LockOrder order, ulong token)
+    {
+        Invariant.That(LockKey.IsSpace(name) && order.Mode == LockMode.Null);
+        if (!Queue.IsEmpty)
+            return order.IsTry ? LockOutcome.Exists
+                : (order.Value ?? Value.Text) == Value.Text ? null
+                : LockOutcome.Mismatch;
+        if (order.Value is null) return LockOutcome.NotFound;
+        Value = new LockValue(order.Value, token, false);
+        return null;
+    }
 }

@@ -2,22 +2,49 @@ using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
-/// <summary>A lock that a program on this node has, or wants.</summary>
+/// <summary>A lock that a program on this node has, wants, or has left as an orphan.</summary>
 /// <param name="number">Tells it from all others of this life of the node.</param>
-internal sealed class OwnLock(ulong number, TakeLock taken, NodeId? master)
+/// <param name="key">See <see cref="LockKey"/>.</param>
+internal sealed class OwnLock(ulong number, string key, TakeLock taken)
 {
+    private SortedDictionary<ulong, OwnLock>? _children;
+
     public ulong Number => number;
 
-    /// <summary>The request that lasts as long as the lock.</summary>
-    public TakeLock Taken => taken;
+    public string Key => key;
 
-    public string Name => taken.Name;
+    /// <summary>The request that took or adopted it, and that lasts as long as the program has it.</summary>
+    public TakeLock Taken { get; set; } = taken;
+
+    /// <summary>That request has ended.</summary>
+    public bool IsOrphan { get; set; }
+
+    public bool IsPersistent => ((LockFlags)Taken.Flags).HasAny(LockFlags.Persistent);
+
+    /// <summary>It stands for a lockspace that the program has open.</summary>
+    public bool IsSpace => LockKey.IsSpace(key);
+
+    /// <summary>The program may open a restricted lockspace.</summary>
+    public bool IsPrivileged { get; set; }
+
+    /// <summary>The rules of its lockspace.</summary>
+    public SpaceTerms Terms => Space is { } space ? new SpaceTerms(space.Value.Text) : SpaceTerms.Default;
+
+    /// <summary>What the keys of its children begin with.</summary>
+    public string Stem => IsSpace ? key + Terms.Masters : key;
+
+    public OwnLock? Parent { get; private set; }
+
+    public bool HasChildren => _children?.Count > 0;
 
     /// <summary>The node that decides about it in this view; null without a view.</summary>
-    public NodeId? Master { get; set; } = master;
+    public NodeId? Master { get; set; }
 
     /// <summary>The mode that was granted last; null before the first time.</summary>
     public LockMode? Mode { get; private set; }
+
+    /// <summary>Those of the request that was granted last.</summary>
+    public LockFlags Flags { get; private set; }
 
     public ulong Token { get; private set; }
 
@@ -27,39 +54,53 @@ internal sealed class OwnLock(ulong number, TakeLock taken, NodeId? master)
     /// <summary>What is asked for and not answered; null if nothing is.</summary>
     public LockWish? Wish { get; set; }
 
-    /// <summary>The program is gone: nothing more is said of it.</summary>
+    /// <summary>The last mode that it has kept another request from, since it was granted.</summary>
+    public LockMode? Blocked { get; set; }
+
+    /// <summary>The lock is gone: nothing more is said of it.</summary>
     public bool IsOver { get; set; }
+
+    private OwnLock? Space => IsSpace ? this : Parent?.Space;
+
+    public OwnLock[] CopyChildren() => _children is null ? [] : [.. _children.Values];
+
+    public void MoveBelow(OwnLock? parent)
+    {
+        Invariant.That(parent is null or { Mode: not null, IsOrphan: false });
+        Parent?._children?.Remove(number);
+        Parent = parent;
+        if (parent is not null) (parent._children ??= []).Add(number, this);
+    }
+
+    public LockTold Told(LockOutcome outcome) => new(outcome, Mode ?? LockMode.Null, Token, Value);
 
     public void Grant(LockNews news)
     {
-        Invariant.That(news.Token > Token);
-        (Mode, Token, Value) = (news.Mode, news.Token, news.Value);
+        Invariant.That(news.Token > Token && Wish is not null);
+        (Mode, Token, Value, Flags, Blocked) = (news.Mode, news.Token, news.Value, Wish.Flags, null);
+        // The value is older than the lockspace, which may have existed with other masters in between.
+        if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
+    }
+
+    /// <summary>The conversion waits with less than the lock had.</summary>
+    public void Demote(LockMode mode)
+    {
+        Invariant.That(Wish is not null && Mode is { } held && mode.IsWithin(held));
+        Wish.WasDemoted |= mode != Mode && mode != Wish.Mode;
+        Mode = mode;
     }
 
     /// <summary>
-    /// The view has changed while the master may have granted the wish, and may have relied on that. So the lock keeps
-    /// only what both modes have in common, and the value that it was to leave is its own until the next master has it.
+    /// The view has changed while the master may have acted on the wish, and may have relied on that. So the lock keeps
+    /// only what all outcomes have in common, and the value that it was to leave is its own until the next master has
+    /// it.
     /// </summary>
     public void GiveWay()
     {
         if (Mode is not { } mode || Wish is not { IsGiven: true } wish) return;
-        if (wish.Value is { } value && mode.IsWriting()) Value = new LockValue(value, Token, false);
-        Mode = LockModes.Common(mode, wish.Mode);
-        Invariant.That(Mode <= mode);
+        if (mode.IsWriting()) Value = Value.After(wish.Value, wish.Flags, Token);
+        if (wish.Mode.IsWithin(mode)) Demote(wish.Mode);
+        else if (wish.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);
+        else Demote(LockModes.Common(LockModes.Common(mode, wish.Mode), wish.Flags.AlternativeTo(wish.Mode)));
     }
-}
-
-/// <summary>What a program wants of a lock.</summary>
-/// <param name="Turn">Counts the wishes of this life of the node.</param>
-/// <param name="Call">The request that is to be answered; null if its program waits no more.</param>
-/// <param name="IsTry">It does not want to wait for others.</param>
-/// <param name="Value">What it leaves to others; null for nothing new.</param>
-internal sealed record LockWish(
-    ulong Turn, ClientCall? Call, LockMode Mode, bool IsTry, string? Value, Instant Since)
-{
-    /// <summary>The master of this view knows of it.</summary>
-    public bool IsGiven { get; init; }
-
-    /// <summary>Why the program does not wait any longer; the master has been told that. Null while it waits.</summary>
-    public LockOutcome? Withdrawn { get; init; }
 }

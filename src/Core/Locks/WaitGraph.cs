@@ -42,6 +42,10 @@ internal sealed class WaitGraph
         return circles;
     }
 
+    public string OwnersOf(WaitCircle circle) => string.Join(
+        ", ",
+        circle.Locks.Select(each => _locks.GetValueOrDefault(each.Id).Owner).Where(owner => owner?.Length > 0));
+
     /// <summary>What must be granted before that lock is, among the locks that wait themselves.</summary>
     private SortedSet<ProgramCall> NextOf(ProgramCall waiting)
     {

@@ -39,8 +39,13 @@ public readonly partial record struct OwnedLock(ulong Number, ulong Turn, [Max(L
 public readonly partial record struct LockWait(ProgramCall Waiting, ProgramCall For);
 
 /// <summary>Several locks wait for each other. That one is to wait no more, if it still does.</summary>
+/// <param name="Cycle">Their transactions, for people.</param>
 [Wire(13, 11), Since(2)]
-public sealed partial record DeadlockFound(ViewId View, ulong Number, ulong Turn) : LockMessage;
+public sealed partial record DeadlockFound(
+    ViewId View, ulong Number, ulong Turn, [Max(DeadlockFound.MaxCycle)] string Cycle) : LockMessage
+{
+    public const int MaxCycle = 255;
+}
 
 /// <summary>A lock of a transaction may have waited for long.</summary>
 internal sealed record LongWaitDue(ulong Number, ulong Turn) : Alarm;

@@ -29,7 +29,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
     }
 
     /// <summary>Talks with one program until it goes, reads nothing for too long or the node ends.</summary>
-    public async Task ServeAsync(Socket program, ClientAccess? access, Action onAsked, CancellationToken stopping)
+    public async Task ServeAsync(
+        Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
         var session = new ClientSession(this, program, new ProgramCalls(id, access, routes), onAsked);
@@ -41,7 +42,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
         finally
         {
             _sessions.TryRemove(id, out _);
-            session.EndCalls();
+            await session.EndCallsAsync(stopping).ConfigureAwait(false);
         }
     }
 

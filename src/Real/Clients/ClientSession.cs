@@ -9,7 +9,8 @@ namespace Ocf.Real;
 /// One program on the local socket, by the rules of <see cref="ProgramCalls"/>. The node's thread and those of the
 /// socket use them in turn.
 /// </summary>
-internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls calls, Action onAsked) : IClientSession
+internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls calls, Action<ProgramCalls> onAsked)
+    : IClientSession
 {
     /// <summary>The kernel takes a frame of this length whole, or not at all.</summary>
     private const int MaxWhole = 4096;
@@ -31,7 +32,7 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
         {
             for (var taken = 1; await frames.ReadAsync(stopping).ConfigureAwait(false) is { } frame; taken++)
             {
-                onAsked();
+                onAsked(calls);
                 if (!TryTake(frame.Span)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
@@ -61,11 +62,17 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     }
 
     /// <summary>The program has gone, and its calls with it.</summary>
-    public void EndCalls()
+    public async Task EndCallsAsync(CancellationToken stopping)
     {
-        lock (calls)
-            foreach (var ended in calls.End())
-                port.Post(ended);
+        IReadOnlyList<CallEnded> ended;
+        lock (calls) ended = calls.End();
+        for (var count = 1; count <= ended.Count; count++)
+        {
+            port.Post(ended[count - 1]);
+            // A program with many locks must not push the heartbeats out of the node's queue.
+            if (count % ProgramCalls.MaxWaiting == 0)
+                await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     /// <summary>Writes it at once where nothing waits before it: one thread less until the program has it.</summary>

@@ -51,7 +51,7 @@ internal sealed class ControlCommands
 
     /// <summary>Takes over a connection on which a program talks in frames, not in lines.</summary>
     public Task ServeProgramAsync(
-        Socket program, ClientAccess? access, Action onAsked, CancellationToken stopping) =>
+        Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
         _node.Clients.ServeAsync(program, access, onAsked, stopping);
 
     public Task<ControlAnswer> DoAsync(ControlRequest request) => request.Do switch

@@ -15,6 +15,9 @@ internal sealed class ControlServer : IDisposable
     /// <summary>More than there can be commands that wait for their answer.</summary>
     public const int MaxClients = 2 * OperatorCommand.MaxWaiting;
 
+    /// <summary>The most clients with those that hold something. These are never sent away to make room.</summary>
+    private const int MaxPrograms = 1024;
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly string _path;
@@ -95,7 +98,9 @@ internal sealed class ControlServer : IDisposable
         lock (_sessions)
         {
             var rivals = _sessions.Where(each => each.Access == session.Access).ToList();
-            if (rivals.Count == MaxClients)
+            var isFull = rivals.Count >= MaxPrograms;
+            rivals.RemoveAll(each => each.IsHolding);
+            if (isFull || rivals.Count >= MaxClients)
             {
                 var silent = rivals.Where(each => !each.IsBusy).MinBy(each => each.LastAsked);
                 if (silent is null) return false;

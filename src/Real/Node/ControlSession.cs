@@ -22,7 +22,12 @@ internal sealed class ControlSession(
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
+    private ProgramCalls? _calls;
+
     public ClientAccess? Access => access;
+
+    /// <summary>To send the client away would take a lock from it, or whatever else it holds.</summary>
+    public bool IsHolding => _calls?.IsHolding == true;
 
     /// <summary>When the client last asked for something, in milliseconds of this machine's clock.</summary>
     public long LastAsked { get; private set; } = Environment.TickCount64;
@@ -65,11 +70,11 @@ internal sealed class ControlSession(
             && first[0] == 0;
     }
 
-    private void OnAsked() => LastAsked = Environment.TickCount64;
+    private void OnAsked(ProgramCalls? calls) => (_calls, LastAsked) = (calls, Environment.TickCount64);
 
     private async Task HandleAsync(Stream stream, ControlRequest? request)
     {
-        OnAsked();
+        OnAsked(null);
         var needed = request?.Do is "status" or "watch" ? ClientAccess.Read : ClientAccess.Administer;
         if (!(access >= needed))
         {

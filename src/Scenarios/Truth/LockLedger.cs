@@ -18,10 +18,11 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 
     /// <summary>A program has a lock in a mode, for the first time or instead of another mode.</summary>
     /// <param name="program">Tells it from all others.</param>
-    public void Granted(string name, object program, NodeId node, LockTold told)
+    public void Granted(string name, object program, NodeId node, LockTold told, LockRange? range = null)
     {
         var known = NameOf(name);
-        var holder = Hold(name, program, node, told.Mode);
+        var holder = Hold(name, program, node, told.Mode, range);
+        if (range is not null) return; // Writers of other ranges have other tokens at the same time, and no value.
         if (holder.Rights.WritesAlone && told.Token <= known.LastToken)
             Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
@@ -34,7 +35,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     }
 
     /// <summary>A program keeps the lock that it has, and did not get the mode that it wanted.</summary>
-    public void Kept(string name, object program, NodeId node, LockMode mode) => Hold(name, program, node, mode);
+    public void Kept(string name, object program, NodeId node, LockMode mode, LockRange? range) =>
+        Hold(name, program, node, mode, range);
 
     /// <summary>
     /// A program wants another mode, and may leave a value. It relies on what both modes have in common.
@@ -61,23 +63,28 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (known.Holders.Find(each => each.Program == program) is not { } holder) return;
         known.Holders.Remove(holder);
         // Another program may have read the value before its writer heard that it is there.
-        known.IsSpoilt |= !isClean && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
+        known.IsSpoilt |= !isClean && holder.Range is null
+            && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
         known.MayBeGone |= known.Holders.Count == 0;
     }
 
-    private LockHolder Hold(string name, object program, NodeId node, LockMode mode)
+    /// <summary>A program was told something that the rules do not allow.</summary>
+    public void Blame(string offence) => Offence ??= offence;
+
+    private LockHolder Hold(string name, object program, NodeId node, LockMode mode, LockRange? range)
     {
         var known = NameOf(name);
-        var holder = new LockHolder(program, node, LockRights.Of(mode));
+        var holder = new LockHolder(program, node, LockRights.Of(mode), range);
         known.Holders.RemoveAll(each => each.Program == program);
-        var rival = known.Holders.Find(each => each.Rights.Excludes(holder.Rights));
+        var rival = known.Holders.Find(each => each.Rights.Excludes(holder.Rights) && Overlap(each.Range, range));
         if (rival is not null && cluster.Properties.FencingEnabled)
             Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, and exclude each other");
         known.Holders.Add(holder);
         return holder;
     }
 
-    private void Blame(string offence) => Offence ??= offence;
+    private static bool Overlap(LockRange? left, LockRange? right) =>
+        left is null || right is null || Math.Max(left.First, right.First) <= Math.Min(left.Last, right.Last);
 
     private string NodeOf(LockHolder holder) => cluster.NameOf(holder.Node);
 
@@ -88,7 +95,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     }
 
     /// <param name="Leaves">A value that it has sent, and of which it has not heard.</param>
-    private sealed record LockHolder(object Program, NodeId Node, LockRights Rights, long? Leaves = null);
+    private sealed record LockHolder(
+        object Program, NodeId Node, LockRights Rights, LockRange? Range, long? Leaves = null);
 
     private sealed class LockedName
     {

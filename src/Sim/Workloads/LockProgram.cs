@@ -7,97 +7,219 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// One program of a <see cref="LockWorkload"/>: takes a lock in some mode, converts it a few times, and releases it or
-/// dies. One that can write leaves a new value before it lets others in, unless it dies.
+/// dies. One that can write leaves a new value before it lets others in, unless it dies. After the death of a program
+/// with a persistent lock, its successor adopts or purges the orphan. The ledger counts the lock as held in between.
 /// </summary>
-internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice, string name) : ILockProgram
+internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice, LockPlan plan) : ILockProgram
 {
-    private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
+    private static readonly LockFlags[] TakeFlags =
+    [
+        LockFlags.NotifyHolders, LockFlags.HeadOfQueue, LockFlags.NoOrder, LockFlags.OrProtectedRead,
+        LockFlags.OrConcurrentWrite,
+    ];
 
-    private readonly long _deaths = dice.Below(5);
-    private ClientCall _call;
+    private static readonly LockFlags[] ConvertFlags =
+        [.. TakeFlags, LockFlags.QueueConversion, LockFlags.DemoteOnDeadlock];
+
+    private bool _willDie = dice.Below(plan.IsPersistent ? 2 : 5) == 0;
     private long _left = dice.Below(4);
-    private LockMode _mode;
+    private string _text = "";
+
+    // The last call that took something. The calls before it took what lies above that.
+    private ClientCall _call;
+
+    // No program hears that an orphan is lost, so a second lock on the same node hears it instead.
+    private Sentinel? _sentinel;
+    private LockMode? _mode;
     private Conversion? _conversion;
-    private bool _hasLock;
+    private bool _isOrphan;
+    private bool _isPurging;
     private bool _isOver;
 
     private LockLedger Ledger => workload.World.Locks;
 
+    private bool IsAbove => (int)_call.Number <= plan.Depth;
+
     public void Begin()
     {
         _call = node.Programs.Connect(this);
-        var patience = dice.Below(4) switch
-        {
-            0 => TimeSpan.Zero,
-            1 => TimeSpan.FromMilliseconds(dice.Below(3000)),
-            _ => Forever,
-        };
-        Ask(new TakeLock(name, Modes(), patience, "", "") { Call = _call });
+        if (plan.IsPersistent && _willDie) (_sentinel, _text) = (new Sentinel(this, node), $"{workload.NextValue()}");
+        Take();
     }
 
     /// <summary>The program has worked with what it has, and wants something else now.</summary>
     public void GoOn()
     {
         if (_isOver) return;
-        if (_left-- > 0) Convert(Modes());
-        else if (_deaths == 0) End(isClean: false);
-        else if (LockRights.Of(_mode).WritesAlone) Convert(LockMode.Null);
+        if (_isPurging) Purge();
+        else if (_isOrphan) Begin();
+        else if (_left-- > 0) Convert((LockMode)dice.Below(6));
+        else if (_willDie && plan.IsPersistent) LeaveOrphan();
+        else if (_willDie) End(isClean: false);
+        else if (LockRights.Of(_mode ?? LockMode.Null).WritesAlone) Convert(LockMode.Null);
         else End(isClean: true);
     }
 
     public void Told(ClientAnswer answer, bool isLast)
     {
-        if (_isOver || answer is not LockTold told || told.Outcome == LockOutcome.Wanted) return;
-        if (told.Outcome == LockOutcome.Granted)
+        if (_isOver || answer is LockTold { Outcome: LockOutcome.Wanted or LockOutcome.Done }) return;
+        workload.World.Truth.Changed |= Aspect.Operators;
+        switch (answer)
         {
-            if (_conversion is { Value: { } value }) Ledger.Wrote(name, value);
-            (_conversion, _mode, _hasLock) = (null, told.Mode, true);
-            Ledger.Granted(name, this, node.Id, told);
-            workload.World.Truth.Changed |= Aspect.Operators;
-            workload.Work(this, dice, times: dice.Below(10) == 0 ? 10 : 1);
-        }
-        else if (_hasLock && _conversion is { Value: null } && told.Outcome != LockOutcome.Lost)
-        {
-            // It keeps the lock, in the mode that it is told.
-            (_conversion, _mode) = (null, told.Mode);
-            Ledger.Kept(name, this, node.Id, told.Mode);
-            workload.Work(this, dice);
-        }
-        else
-        {
-            End(isClean: false);
+            case LockTold { Outcome: LockOutcome.Granted } when IsAbove:
+                _call = _call with { Number = _call.Number + 1 };
+                Take();
+                break;
+            case LockTold { Outcome: LockOutcome.Granted } told:
+                OnGranted(told);
+                break;
+            case LockTold { Outcome: LockOutcome.Unavailable } when _isPurging:
+                workload.Work(this, dice);
+                break;
+            case LockTold { Outcome: LockOutcome.NotFound or LockOutcome.Busy or LockOutcome.Mismatch } when _isOrphan:
+                Ledger.Blame($"the orphan of '{plan.Path}' is gone, though no program has purged it");
+                break;
+            case LockTold { Outcome: LockOutcome.Invalid } told:
+                Ledger.Blame($"a sound request for '{plan.Path}' is refused: {told.Why}");
+                break;
+            case LockTold { Outcome: not LockOutcome.Lost } told when _conversion is not null:
+                (_conversion, _mode) = (null, told.Mode);
+                Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
+                workload.Work(this, dice);
+                break;
+            default:
+                End(isClean: false);
+                break;
         }
     }
 
     public void Ended() => End(isClean: false);
 
-    private LockMode Modes() => (LockMode)dice.Below(6);
+    private void Take()
+    {
+        if (IsAbove)
+        {
+            Ask(plan.Above(_call, _text));
+        }
+        else if (_isOrphan && (!LockRights.Of(_mode ?? LockMode.Null).WritesAlone || dice.Below(3) == 0))
+        {
+            Purge(); // A reader could adopt the orphan of another reader, whose successor would then miss it.
+        }
+        else
+        {
+            var flags = _isOrphan ? LockFlags.Adopt : Draw(TakeFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
+            var mode = _mode ?? (LockMode)dice.Below(6);
+            var patience = dice.Below(4) == 0 ? TimeSpan.Zero : DrawPatience();
+            Ask(new TakeLock(plan.Name, mode, patience, _text, "", (uint)flags, _call.Number - 1, plan.Range)
+            {
+                Call = _call,
+            });
+        }
+    }
+
+    private void OnGranted(LockTold told)
+    {
+        if (_conversion is { Value: { } value }) Ledger.Wrote(plan.Path, value);
+        if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
+        else Ledger.Granted(plan.Path, this, node.Id, told, plan.Range);
+        (_conversion, _mode, _isOrphan) = (null, told.Mode, false);
+        workload.Work(this, dice, times: dice.Below(10) == 0 ? 10 : 1);
+    }
 
     private void Convert(LockMode mode)
     {
         // A program that lets others in says what has changed; the way up from a writing mode lets nobody in.
-        var (old, next) = (LockRights.Of(_mode), LockRights.Of(mode));
-        _conversion = new Conversion(old.WritesAlone && (old & next) == next ? workload.NextValue() : null);
-        Ledger.Converts(name, this, mode, _conversion.Value);
-        var patience = dice.Below(2) == 0 ? Forever : TimeSpan.FromMilliseconds(dice.Below(3000));
+        var (old, next) = (LockRights.Of(_mode ?? LockMode.Null), LockRights.Of(mode));
+        var isDown = (old & next) == next;
+        var flags = isDown || old.WritesAlone ? LockFlags.None : Draw(ConvertFlags);
+        _conversion = new Conversion(old.WritesAlone && isDown && plan.Range is null ? workload.NextValue() : null);
+        var least = flags switch
+        {
+            LockFlags.DemoteOnDeadlock => LockMode.Null,
+            LockFlags.OrProtectedRead => LockMode.ProtectedRead,
+            LockFlags.OrConcurrentWrite => LockMode.ConcurrentWrite,
+            _ => mode,
+        };
+        Ledger.Converts(plan.Path, this, least, null);
+        Ledger.Converts(plan.Path, this, mode, _conversion.Value);
         var value = _conversion.Value?.ToString(CultureInfo.InvariantCulture);
-        Ask(new ConvertLock(_call.Number, mode, patience, value) { Call = _call with { Number = _call.Number + 1 } });
+        Ask(new ConvertLock(_call.Number, mode, DrawPatience(), value, (uint)flags) { Call = Later(1) });
+        if (!isDown && dice.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
     }
 
-    private void Ask(Event asked) => node.Schedule(0, NodeInput.Command, 0, asked);
+    private void LeaveOrphan()
+    {
+        (_isOrphan, _willDie) = (true, false);
+        Disconnect(hasDied: true);
+        workload.Work(this, dice, times: 3);
+    }
+
+    private void Purge()
+    {
+        _isPurging = true;
+        Ledger.Ended(plan.Path, this, isClean: false);
+        Ask(new PurgeLocks(_call.Number - 1, plan.Name, "", _text) { Call = _call });
+    }
 
     private void End(bool isClean)
     {
         if (_isOver) return;
         _isOver = true;
-        Ledger.Ended(name, this, isClean);
+        Ledger.Ended(plan.Path, this, isClean);
         workload.World.Truth.Changed |= Aspect.Operators;
-        // A daemon that has ended knows nothing of the program any more.
-        if (node.IsRunning) Ask(new CallEnded(_call, HasDied: !isClean));
-        node.Programs.Disconnect(_call);
+        Disconnect(hasDied: !isClean);
+        _sentinel?.End();
         workload.BeginAnother(dice);
+    }
+
+    /// <summary>The parents end first, as on a real connection.</summary>
+    private void Disconnect(bool hasDied)
+    {
+        for (var number = 1UL; number <= _call.Number; number++)
+            Ask(new CallEnded(_call with { Number = number }, hasDied));
+        node.Programs.Disconnect(_call);
+    }
+
+    private LockFlags Draw(LockFlags[] flags) => dice.Below(3) == 0 ? flags[dice.Below(flags.Length)] : LockFlags.None;
+
+    private TimeSpan DrawPatience() =>
+        dice.Below(2) == 0 ? LockPlan.Forever : TimeSpan.FromMilliseconds(dice.Between(1, 3000));
+
+    private ClientCall Later(ulong by) => _call with { Number = _call.Number + by };
+
+    /// <summary>A daemon that has ended knows nothing of the program any more.</summary>
+    private void Ask(Event asked)
+    {
+        if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, asked);
     }
 
     /// <param name="Value">What the program leaves to others; null for nothing new.</param>
     private sealed record Conversion(long? Value);
+
+    /// <summary>Ends the program when its node gives up all locks.</summary>
+    private sealed class Sentinel : ISimProgram
+    {
+        private readonly LockProgram _program;
+        private readonly SimNode _node;
+        private readonly ClientCall _call;
+
+        public Sentinel(LockProgram program, SimNode node)
+        {
+            (_program, _node, _call) = (program, node, node.Programs.Connect(this));
+            program.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, "", "") { Call = _call });
+        }
+
+        public void Told(ClientAnswer answer, bool isLast)
+        {
+            if (isLast) Ended();
+        }
+
+        public void Ended() => _program.Ended();
+
+        public void End()
+        {
+            _program.Ask(new CallEnded(_call));
+            _node.Programs.Disconnect(_call);
+        }
+    }
 }

@@ -11,8 +11,6 @@ namespace Ocf.Sim;
 internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice dice, IReadOnlyList<string> names)
     : ILockProgram
 {
-    private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
-
     private ClientCall _call;
     private int _taken;
     private bool _isOver;
@@ -59,8 +57,8 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-        node.Schedule(
-            0, NodeInput.Command, 0, new TakeLock(names[_taken], mode, Forever, "", owner) { Call = CallOf(_taken) });
+        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, "", owner) { Call = CallOf(_taken) };
+        node.Schedule(0, NodeInput.Command, 0, take);
     }
 
     private ClientCall CallOf(int lockIndex) => _call with { Number = _call.Number + (ulong)lockIndex };

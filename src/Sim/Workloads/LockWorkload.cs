@@ -17,13 +17,9 @@ internal sealed class LockWorkload(World world, Workload workload) : ProgramWork
     protected override void BeginOn(SimNode node, Dice dice)
     {
         var first = dice.Below(Keys);
-        ILockProgram program = new LockProgram(this, node, dice, $"l{first}");
-        if (Keys > 1 && dice.Below(4) == 0)
-        {
-            var second = (first + 1 + dice.Below(Keys - 1)) % Keys;
-            program = new LockTransaction(this, node, dice, [$"l{first}", $"l{second}"]);
-        }
-
+        ILockProgram program = Keys > 1 && dice.Below(4) == 0
+            ? new LockTransaction(this, node, dice, [$"l{first}", $"l{(first + 1 + dice.Below(Keys - 1)) % Keys}"])
+            : new LockProgram(this, node, dice, LockPlan.Draw($"l{first}", World.Configuration.NameOf(node.Id), dice));
         program.Begin();
     }
 }

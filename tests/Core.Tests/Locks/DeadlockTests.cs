@@ -51,6 +51,30 @@ public sealed class DeadlockTests
         Assert.Equal(LockOutcome.Granted, users[(refused + 2) % 3].OutcomeOf(second[(refused + 2) % 3]));
     }
 
+    /// <summary>LK8, LK10: the search spans lockspaces, and leaves out what a program takes care of itself.</summary>
+    [Theory]
+    [InlineData(LockFlags.None, 1)]
+    [InlineData(LockFlags.NoDeadlockWait, 0)]
+    [InlineData(LockFlags.NoDeadlockBlock, 0)]
+    public void A_lock_can_stay_out_of_the_search(LockFlags flags, int victims)
+    {
+        var cluster = new MiniCluster(3).BootAll();
+        cluster.RunSeconds(5);
+        LockUser[] users = [new(cluster, 0), new(cluster, 1)];
+        foreach (var user in users)
+            user.Ask(call => new OpenLockspace("s", new(64, false, false, []), false, false, "") { Call = call });
+        for (var turn = 0; turn < 4; turn++)
+        {
+            cluster.RunSeconds(1);
+            var (at, parent) = (turn % 2, turn is 0 or 3 ? 1UL : 0);
+            var take = new TakeLock("a", LockMode.Exclusive, TimeSpan.MaxValue, "", $"t{at}", Parent: parent);
+            users[at].Ask(call => take with { Call = call, Flags = at == 0 ? (uint)flags : 0 });
+        }
+
+        cluster.RunSeconds(5);
+        Assert.Equal(victims, users.Count(user => user.OutcomeOf(3) == LockOutcome.Deadlock));
+    }
+
     /// <summary>Names such as b2: the second lock of transaction b; a dash is none.</summary>
     private static ProgramCall IdOf(string name) => new(new NodeId((byte)(name[0] == '-' ? 0 : name[0] - 'a' + 1)), 1,
         (ulong)(name[1] - '0'));

@@ -109,7 +109,7 @@ public sealed class DelegationTests
             _cluster.RunSeconds(1);
             if (second == 0) continue;
             late++;
-            Assert.Equal([LockOutcome.Granted], user.Told(second).Select(told => told.Outcome));
+            Assert.Single(user.Told(second), told => told.Outcome == LockOutcome.Granted);
         }
 
         Assert.NotEqual(0, late);

@@ -160,16 +160,16 @@ public sealed class LockManagerTests
         foreach (var user in users) user.Take("a", LockMode.ProtectedWrite);
         users[0].Take("b", LockMode.Null);
         _cluster.RunSeconds(2);
-        var all = users[1].Ask(call => new ListLocks("", "") { Call = call });
-        var one = users[2].Ask(call => new ListLocks("", "b") { Call = call });
+        var all = users[1].Ask(call => new ListLocks("", null) { Call = call });
+        var one = users[2].Ask(call => new ListLocks("", new LockFilter(Name: "b")) { Call = call });
         _cluster.RunSeconds(1);
         var listed = users[1].Answers<LocksListed>(all).Single();
-        Assert.Equal(["a", "a", "a", "b"], listed.Locks.Select(each => each.Name));
+        Assert.Equal(["a", "a", "a", "b"], listed.Locks.Select(each => each.Key));
         Assert.Equal(2, listed.Locks.Count(each => each is { Mode: null, Wanted: LockMode.ProtectedWrite }));
         Assert.All(
             listed.Locks.Where(each => each.Mode is null),
             each => Assert.InRange(each.Waits, TimeSpan.FromSeconds(1.9), TimeSpan.FromSeconds(3)));
-        Assert.Equal("b", users[2].Answers<LocksListed>(one).Single().Locks.Single().Name);
+        Assert.Equal("b", users[2].Answers<LocksListed>(one).Single().Locks.Single().Key);
     }
 
     [Fact]

@@ -114,6 +114,51 @@ public sealed class LockRecoveryTests
         Assert.All(next, each => Assert.True(each.IsHeld));
     }
 
+    /// <summary>LK22: the power switch fails for some time, in which no master can answer.</summary>
+    [Theory]
+    [InlineData(15, LockOutcome.Granted)]
+    [InlineData(60, LockOutcome.Unavailable)]
+    public void A_timeout_pauses_during_a_recovery_but_not_for_ever(int seconds, LockOutcome outcome)
+    {
+        var cluster = Formed(3);
+        Taken.By(cluster, 0, "a");
+        Taken.By(cluster, 2, "b");
+        cluster.RunSeconds(1);
+        var user = new LockUser(cluster, 1);
+        var (freed, kept) = (user.Take("a", seconds: 10), user.Take("b", seconds: 10));
+        cluster.RunSeconds(4);
+        cluster.Nodes[1].Switch = cluster.Nodes[2].Switch = _ => PowerOutcome.Failed;
+        cluster.Isolate(0);
+        cluster.RunSeconds(seconds);
+        cluster.Nodes[1].Switch = cluster.Nodes[2].Switch = null;
+        for (var i = 0; i < 60 && user.OutcomeOf(freed) is null; i++) cluster.RunSeconds(1);
+        Assert.Equal(outcome, user.OutcomeOf(freed));
+        if (outcome != LockOutcome.Granted) return;
+        Assert.Null(user.OutcomeOf(kept));
+        cluster.RunSeconds(6);
+        Assert.Equal(LockOutcome.TimedOut, user.OutcomeOf(kept));
+    }
+
+    /// <summary>Each request is a message of its own here, and they are more than a link can queue.</summary>
+    [Fact]
+    public void A_burst_of_requests_does_not_overflow_the_link_to_a_master()
+    {
+        const int locks = 6000;
+        var cluster = Formed(3);
+        var user = new LockUser(cluster, 0);
+        foreach (var name in Names) user.Take(name);
+        cluster.RunSeconds(1);
+        var views = cluster.Views.Count;
+        for (var i = 0; i < locks; i++)
+        {
+            user.Take($"burst/{i}");
+            cluster.Run(TimeSpan.Zero);
+        }
+
+        cluster.RunSeconds(5);
+        Assert.Equal((locks + Names.Length, views), (cluster.Nodes[0].Answers.Count, cluster.Views.Count));
+    }
+
     private static MiniCluster Formed(int nodes)
     {
         var plain = TestConfiguration.Of(nodes, new QuorumOptions());

@@ -8,7 +8,7 @@ internal sealed class LockUser(MiniCluster cluster, int node)
 {
     private static ulong _lastSession;
 
-    private readonly ulong _session = ++_lastSession;
+    private readonly ulong _session = Interlocked.Increment(ref _lastSession);
     private ulong _last;
 
     private MiniNode Node => cluster.Nodes[node];

@@ -57,6 +57,8 @@ public sealed class LockTests : IDisposable
         var refused = Locks.AcquireAsync("a", options: other);
         var ended = await Task.WhenAny(waiting, refused).WaitAsync(TimeSpan.FromSeconds(20));
         await Assert.ThrowsAsync<DeadlockException>(() => ended);
+        Assert.EndsWith("because these waited for each other: one, other.", (await RunAsync("deadlocks")).Said
+            .Replace("other, one", "one, other"));
         await (ended == refused ? b : a).DisposeAsync();
         await using var last = await (ended == refused ? waiting : refused);
         await b.DisposeAsync();
@@ -108,6 +110,61 @@ public sealed class LockTests : IDisposable
         Assert.Equal(7, code);
         Assert.True(ulong.Parse(said) > 0);
         Assert.Equal((0, "No program has or wants 'nightly'."), await RunAsync("explain", "nightly"));
+    }
+
+    /// <summary>LK21: a node sends silent clients away when it has too many, but none that has a lock.</summary>
+    [Fact]
+    public async Task The_oldest_lock_outlives_a_crowd_of_programs()
+    {
+        var holds = new List<LockHold>();
+        for (var i = 0; i < 200; i++) holds.Add(await Locks.AcquireAsync($"crowd/{i}"));
+        Assert.Equal(holds.Count, (await Locks.ListAsync()).Entries.Count);
+        Assert.DoesNotContain(holds, hold => hold.Lost.IsCancellationRequested);
+    }
+
+    /// <summary>LK15: all that wait are granted in one step, and no answer is lost.</summary>
+    [Fact]
+    public async Task A_program_has_thousands_of_locks()
+    {
+        var (first, second) = (await Locks.OpenSpaceAsync("shop"), await Locks.OpenSpaceAsync("shop"));
+        var names = Enumerable.Range(0, 3000).Select(i => $"orders/{i}").ToArray();
+        var held = await Task.WhenAll(names.Select(name => first.AcquireAsync(name)));
+        var waiting = Task.WhenAll(names.Select(name => second.TryAcquireAsync(name, wait: TimeSpan.FromHours(1))));
+        while (!held.All(hold => hold.Wanted.IsCancellationRequested)) await Task.Delay(10);
+        await Assert.ThrowsAsync<RequestRefusedException>(() => first.ReleaseAsync());
+        await first.ReleaseAsync(ReleaseScope.All);
+        Assert.All(await waiting, Assert.NotNull);
+        Assert.All(held, hold => Assert.True(hold.Lost.IsCancellationRequested));
+    }
+
+    /// <summary>LK8, LK12, LK16, LK17.</summary>
+    [Fact]
+    public async Task An_orphan_is_listed_and_then_adopted_or_purged()
+    {
+        var space = await Locks.OpenSpaceAsync("shop", new LockspaceOptions { IsRestricted = true });
+        var options = new LockOptions { Flags = LockFlags.Persistent, Program = "till" };
+        var kept = await space.AcquireAsync("stock", options: options);
+        var orders = await space.AcquireAsync("orders", LockMode.ConcurrentWrite);
+        await space.AcquireAsync("17", options: options with { Parent = orders });
+        await space.DisposeAsync();
+        Assert.Matches(
+            @"shop:orders > 17: till on only has exclusive, token \d+, orphan", (await RunAsync("list")).Said);
+        await using var again = await Locks.TryOpenSpaceAsync("shop", asAdministrator: true);
+        Assert.Equal(kept.Token, (await again!.TryAdoptAsync("stock"))?.Token);
+        Assert.Equal((0, "2 orphans released"), await RunAsync("purge", "--space", "shop"));
+        Assert.Equal("stock", (await Locks.ListAsync()).Entries.Single().Name);
+    }
+
+    /// <summary>LK11, LK12: a notified holder converts, and a cancelled conversion keeps its mode.</summary>
+    [Fact]
+    public async Task A_holder_gives_way_when_it_is_notified()
+    {
+        var options = new LockOptions { OnBlocking = (hold, _) => hold.ConvertAsync(LockMode.ProtectedRead) };
+        await using var cached = await Locks.AcquireAsync("a", options: options);
+        await using var reader = await Locks.AcquireAsync("a", LockMode.ProtectedRead);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => reader.ConvertAsync(LockMode.Exclusive, cancellation: new CancellationToken(canceled: true)));
+        Assert.Equal(LockMode.ProtectedRead, reader.Mode);
     }
 
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)

@@ -34,6 +34,24 @@ internal static class LockBugs
             {
                 News = [.. decided.News.Select(news => news with { Token = news.Token & uint.MaxValue })],
             })),
+        Bug("a-persistent-lock-dies-with-its-program", "The node keeps no orphan.",
+            Planting.Hears<TakeLock>("locks", take => take with { Flags = take.Flags & ~(uint)LockFlags.Persistent })),
+        Bug("a-purge-takes-the-orphans-of-all-programs", "A member does not look which program is meant.",
+            Planting.Hears<PurgeWanted>("locks", wanted => wanted with { Text = "" })),
+        Bug("a-new-master-forgets-the-lockspaces", "A second program can create a lockspace with other masters.",
+            Planting.Does<LocksBrought>("locks", brought => brought with
+            {
+                Locks = [.. brought.Locks.Where(known => known.Name is not [.., '\u0001'])],
+            })),
+        Bug("a-range-loses-its-end", "A master takes a range for its first byte.",
+            Planting.Hears<TakeLock>("locks", take => take with
+            {
+                Range = take.Range is { } range ? range with { Last = range.First } : null,
+            })),
+        Bug("every-conversion-may-be-demoted", "A conversion gives up its mode although the program relies on it.",
+            Planting.Hears<ConvertLock>("locks", convert => convert.Patience == TimeSpan.Zero
+                ? convert
+                : convert with { Flags = convert.Flags | (uint)LockFlags.DemoteOnDeadlock })),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>

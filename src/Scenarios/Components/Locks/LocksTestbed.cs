@@ -38,6 +38,10 @@ public static class LocksTestbed
                 "grants",
                 "grants(alice): how many locks, and new modes of locks, programs on it got in its present life",
                 static (facts, node) => NumberOf(facts, node, "grants to programs here")),
+            Fact.OfNode(
+                "deadlocks",
+                "deadlocks(alice): how many requests for locks it refused in its present life to end a deadlock",
+                static (facts, node) => NumberOf(facts, node, "deadlocks ended here")),
         ],
     };
 

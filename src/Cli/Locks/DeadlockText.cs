@@ -1,0 +1,60 @@
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Deadlocks in words. The cluster ends those of transactions by itself. It leaves those of programs that name no
+/// transaction, because another thread of such a program may still release a lock.
+/// </summary>
+internal static class DeadlockText
+{
+    /// <param name="earlier">The nodes answer at different moments, so only what is in both lists counts.</param>
+    public static IEnumerable<string> Explain(LockList earlier, LockList later, LockList victims)
+    {
+        var lasting = later with { Entries = [.. later.Entries.IntersectBy(earlier.Entries.Select(StateOf), StateOf)] };
+        var cycles = FindCycles(lasting.Entries).ToArray();
+        if (cycles.Length == 0) yield return "No programs wait for each other now.";
+        foreach (var cycle in cycles)
+        {
+            yield return "These requests wait for each other until one of the programs releases a lock:";
+            foreach (var entry in cycle)
+                yield return $"  {LockText.NameOf(entry)} has waited {Words.Span(entry.Waits)} for "
+                    + $"'{LockText.PathOf(entry)}', because {LockText.Why(entry, lasting)}.";
+        }
+
+        foreach (var victim in victims.Entries.OrderByDescending(each => each.Waits))
+            yield return $"{Words.Span(victim.Waits)} ago transaction {victim.Owner} of {LockText.NameOf(victim)} was "
+                + $"refused '{LockText.PathOf(victim)}', because these waited for each other: {victim.Cycle}.";
+    }
+
+    private static IEnumerable<List<LockEntry>> FindCycles(IReadOnlyList<LockEntry> entries)
+    {
+        var byName = entries.ToLookup(entry => entry.Name);
+        var waits = entries.Where(entry => entry.Wanted is not null).ToLookup(PartyOf);
+        IEnumerable<LockEntry> Awaited(LockEntry entry) => byName[entry.Name].SelectMany(other =>
+            other.Blocks(entry) && !other.IsOrphan ? waits[PartyOf(other)] : IsAhead(other, entry) ? [other] : []);
+
+        var seen = new HashSet<LockEntry>();
+        foreach (var start in waits.SelectMany(party => party).Where(seen.Add))
+            for (List<LockEntry> path = [start]; path is [.., var last];)
+            {
+                if (Awaited(last).FirstOrDefault(seen.Add) is { } next)
+                {
+                    path.Add(next);
+                    continue;
+                }
+
+                if (Awaited(last).FirstOrDefault(path.Contains) is { } again) yield return path[path.IndexOf(again)..];
+                path.RemoveAt(path.Count - 1);
+            }
+    }
+
+    /// <summary>Conversions come before new requests, and ranges wait in no order.</summary>
+    private static bool IsAhead(LockEntry other, LockEntry entry) =>
+        other.Wanted is not null && entry.Range is null && other.HasNameOf(entry)
+        && (other.Mode is not null, other.Waits).CompareTo((entry.Mode is not null, entry.Waits)) > 0;
+
+    private static string PartyOf(LockEntry entry) => entry.Owner == "" ? LockText.NameOf(entry) : entry.Owner;
+
+    private static object StateOf(LockEntry entry) => (entry.Node, entry.Number, entry.Token, entry.Wanted);
+}

@@ -1,0 +1,37 @@
+using Ocf.Locks;
+
+namespace Ocf.Client;
+
+/// <summary>What can be said about a lock besides its name and mode.</summary>
+public sealed record LockOptions
+{
+    internal static LockOptions Default { get; } = new();
+
+    /// <summary>What others can read about this program; a longer text is cut.</summary>
+    public string Program { get; init; } =
+        $"{Path.GetFileName(Environment.ProcessPath)} (process {Environment.ProcessId})";
+
+    /// <summary>
+    /// The transaction for which the program takes the lock. If owners wait for each other in a circle, one of them
+    /// gets a <see cref="DeadlockException"/>. Empty: the lock is left out of that search.
+    /// </summary>
+    public string Owner { get; init; } = "";
+
+    /// <summary>How the request deviates from the usual rules.</summary>
+    public LockFlags Flags { get; init; }
+
+    /// <summary>
+    /// A lock of this program below which the name lies, in the lockspace of that lock. The same name below another
+    /// parent is another lock.
+    /// </summary>
+    public LockHold? Parent { get; init; }
+
+    /// <summary>The part of the name that the lock covers; null for all of it.</summary>
+    public LockRange? Range { get; init; }
+
+    /// <summary>
+    /// Called on the thread pool when the lock keeps another request waiting, with the mode of that request. It is not
+    /// called again for the same or a weaker mode until the lock is converted.
+    /// </summary>
+    public Action<LockHold, LockMode>? OnBlocking { get; init; }
+}

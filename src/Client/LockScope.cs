@@ -1,0 +1,120 @@
+using System.Text;
+using Ocf.Locks;
+
+namespace Ocf.Client;
+
+/// <summary>Where a program takes locks: the default lockspace of the cluster, or another one (paper 4.5).</summary>
+public abstract class LockScope
+{
+    private protected static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The lock that stands for the lockspace; null for the default one.</summary>
+    private protected virtual LockHold? Root => null;
+
+    /// <summary>Takes a lock, and waits until the programs that have it allow that.</summary>
+    /// <param name="name">There is no need to make a lock first.</param>
+    /// <param name="mode">What this program does with it, and what the others may do meanwhile.</param>
+    /// <param name="options">What else can be said about it.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <exception cref="DeadlockException">The program would wait for ever.</exception>
+    /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
+    /// <exception cref="NodeUnavailableException">The parent or the lockspace is lost with the node.</exception>
+    /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
+    public async Task<LockHold> AcquireAsync(
+        string name, LockMode mode = LockMode.Exclusive, LockOptions? options = null,
+        CancellationToken cancellation = default)
+    {
+        while (true)
+        {
+            var forever = Timeout.InfiniteTimeSpan;
+            if (await TakeAsync(name, mode, forever, options, cancellation).ConfigureAwait(false) is { } hold)
+                return hold;
+            if (options?.Flags.HasFlag(LockFlags.Adopt) == true)
+                throw new RequestRefusedException($"this node has no orphan of '{name}' in mode {mode}");
+            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Takes a lock if it is free, or becomes free in time.</summary>
+    /// <param name="name">There is no need to make a lock first.</param>
+    /// <param name="mode">What this program does with it, and what the others may do meanwhile.</param>
+    /// <param name="wait">How long to wait for others. Zero: not at all. A recovery adds up to 30 s.</param>
+    /// <param name="options">What else can be said about it.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>Null if others have it, or the cluster grants no locks.</returns>
+    /// <exception cref="DeadlockException">The program would wait for ever.</exception>
+    /// <exception cref="RequestRefusedException">The options make no sense, or the parent is gone.</exception>
+    /// <exception cref="NodeUnavailableException">The parent or the lockspace is lost with the node.</exception>
+    /// <exception cref="TooManyLocksException">The node has as many locks as it can.</exception>
+    public Task<LockHold?> TryAcquireAsync(
+        string name, LockMode mode = LockMode.Exclusive, TimeSpan wait = default, LockOptions? options = null,
+        CancellationToken cancellation = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(wait, TimeSpan.Zero);
+        return TakeAsync(name, mode, wait, options, cancellation);
+    }
+
+    /// <summary>Takes over a persistent lock that a program on this node has left, with its token and value.</summary>
+    /// <param name="name">That of the orphan.</param>
+    /// <param name="mode">That of the orphan.</param>
+    /// <param name="options">Its parent and range. The lock is persistent again.</param>
+    /// <param name="cancellation">Ends the wait for the node.</param>
+    /// <returns>Null if this node has no such orphan.</returns>
+    public Task<LockHold?> TryAdoptAsync(
+        string name, LockMode mode = LockMode.Exclusive, LockOptions? options = null,
+        CancellationToken cancellation = default)
+    {
+        options ??= LockOptions.Default;
+        options = options with { Flags = options.Flags | LockFlags.Adopt | LockFlags.Persistent };
+        return TakeAsync(name, mode, TimeSpan.Zero, options, cancellation);
+    }
+
+    /// <summary>Releases orphans of this lockspace. The value of one that could write is stale then.</summary>
+    /// <param name="name">Only those of that name, and those below it; empty for all.</param>
+    /// <param name="node">Only those on that node; empty for all members.</param>
+    /// <param name="program">Only those with that <see cref="LockOptions.Program"/>; empty for all.</param>
+    /// <param name="cancellation">Ends the wait, not the purge.</param>
+    /// <returns>How many there were.</returns>
+    /// <exception cref="OutcomeUnknownException">The members have changed meanwhile.</exception>
+    public async Task<int> PurgeAsync(
+        string name = "", string node = "", string program = "", CancellationToken cancellation = default)
+    {
+        CheckLength(name, LockLimits.Name, "the name of a lock", nameof(name));
+        var line = await ConnectAsync(cancellation).ConfigureAwait(false);
+        var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
+        var told = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
+        if (told?.Answer is LocksPurged purged) return purged.Count;
+        LockCall.OutcomeOf(told, node == "" ? name : node);
+        throw new OutcomeUnknownException("the members have changed, and some orphans may be left: purge again");
+    }
+
+    /// <summary>A longer text would be cut on its way, and then mean something else.</summary>
+    internal static void CheckLength(string text, int most, string what, string parameter)
+    {
+        if (Encoding.UTF8.GetByteCount(text) > most)
+            throw new ArgumentException($"{what} has at most {most} bytes", parameter);
+    }
+
+    private protected abstract ValueTask<LockLine> ConnectAsync(CancellationToken cancellation);
+
+    private async Task<LockHold?> TakeAsync(
+        string name, LockMode mode, TimeSpan wait, LockOptions? options, CancellationToken cancellation)
+    {
+        options ??= LockOptions.Default;
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        CheckLength(name, LockLimits.Name, "the name of a lock", nameof(name));
+        CheckLength(options.Owner, LockLimits.Text, "an owner", nameof(options));
+        LockHold.CheckKnown(mode, options.Flags);
+        var parent = options.Parent ?? Root;
+        var take = new TakeLock(
+            name, mode, wait, options.Program, options.Owner, (uint)options.Flags, parent?.Call ?? 0, options.Range);
+        // To give up an adoption would release the orphan, and the node answers at once.
+        var giveUp = options.Flags.HasFlag(LockFlags.Adopt) ? default : cancellation;
+        var line = parent?.Line ?? await ConnectAsync(cancellation).ConfigureAwait(false);
+        var hold = new LockHold(line, name, options.OnBlocking);
+        if (await hold.TakeAsync(take, giveUp).ConfigureAwait(false) == LockOutcome.Granted) return hold;
+        if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))
+            throw new NodeUnavailableException($"'{parent.Name}' is lost, or was released");
+        return null;
+    }
+}

@@ -1,0 +1,50 @@
+using Ocf.Locks;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A lockspace that this program has open (paper 4.5). Its names have nothing to do with those of other lockspaces. It
+/// exists while a program on any node has it open, or has left an orphan in it.
+/// </summary>
+public sealed class Lockspace : LockScope, IAsyncDisposable
+{
+    private readonly LockHold _hold;
+
+    internal Lockspace(LockHold hold) => _hold = hold;
+
+    /// <summary>The name of the lockspace.</summary>
+    public string Name => _hold.Name;
+
+    /// <summary>Cancelled when the lockspace is closed, or lost with its node. It has to be opened anew then.</summary>
+    public CancellationToken Lost => _hold.Lost;
+
+    private protected override LockHold Root => _hold;
+
+    /// <summary>Closes the lockspace, or releases the locks that this program has in it, or both.</summary>
+    /// <exception cref="RequestRefusedException">The lockspace is to be closed alone, and has such locks.</exception>
+    public Task ReleaseAsync(ReleaseScope scope = ReleaseScope.Alone) => _hold.ReleaseAsync(scope);
+
+    /// <summary>Closes the lockspace. Persistent locks in it become orphans, and the others are released.</summary>
+    public ValueTask DisposeAsync() => _hold.DisposeAsync();
+
+    private protected override ValueTask<LockLine> ConnectAsync(CancellationToken cancellation) => new(_hold.Line);
+}
+
+/// <summary>The rules of a lockspace. All programs that state rules for it must state the same.</summary>
+public sealed record LockspaceOptions
+{
+    /// <summary>The most bytes of a value: a multiple of 8, up to 64.</summary>
+    public int ValueLength { get; init; } = LockLimits.Value;
+
+    /// <summary>No conversion to a stronger mode passes a conversion that waits, so none starves.</summary>
+    public bool IsFair { get; init; }
+
+    /// <summary>Only users that may administer the cluster can open the lockspace.</summary>
+    public bool IsRestricted { get; init; }
+
+    /// <summary>
+    /// Up to 16 nodes, which decide about all its locks while one of them is a member. A node that is named twice gets
+    /// twice the share. Empty: the node that alone uses a lock decides about it, or else any member.
+    /// </summary>
+    public IReadOnlyList<string> Masters { get; init; } = [];
+}

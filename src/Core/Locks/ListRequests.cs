@@ -1,0 +1,82 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>Which locks do programs have and want, on all nodes?</summary>
+/// <param name="After">Only locks whose key comes after that one: an answer has a bound.</param>
+/// <param name="Filter">Absent for all locks.</param>
+[Wire(13, 19), Since(2)]
+public sealed partial record ListLocks([Max(LockLimits.Key)] string After, LockFilter? Filter) : ClientRequest
+{
+    /// <summary>How many locks one node names in an answer.</summary>
+    public const int MaxLocks = 64;
+}
+
+/// <summary>Which locks are listed.</summary>
+/// <param name="Name">If not empty, only those of that name, below whichever parent.</param>
+/// <param name="Space">If present, only those in that lockspace; empty for the default one.</param>
+/// <param name="Range">If present, only those that compete with that range.</param>
+[Wire]
+public sealed partial record LockFilter(
+    LockSelection Selection = LockSelection.All,
+    [Max(LockLimits.Name)] string Name = "",
+    [Max(LockLimits.Space)] string? Space = null,
+    LockRange? Range = null);
+
+/// <summary>Which kind of locks is listed.</summary>
+public enum LockSelection
+{
+    All,
+
+    /// <summary>Those that wait, and those that have kept another one waiting.</summary>
+    Contended,
+
+    /// <summary>The last requests on each node that were refused to end a deadlock of transactions.</summary>
+    Victims,
+
+    /// <summary>In place of locks, an entry for each program that has a lockspace open.</summary>
+    Spaces,
+}
+
+/// <summary>Locks by name. Those of one name stand in one answer, as many as one has room for.</summary>
+/// <param name="IsMore">There may be names after the last one.</param>
+/// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
+[Wire(13, 20), Since(2)]
+public sealed partial record LocksListed(
+    [Max(LocksListed.MaxLocks)] IReadOnlyList<LockSeen> Locks,
+    bool IsMore,
+    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> AwaitedNodes) : ClientAnswer
+{
+    public const int MaxLocks = 800;
+}
+
+/// <summary>One lock of one program.</summary>
+/// <param name="Key">The same for all locks of one name under the same parents in one lockspace.</param>
+/// <param name="Node">The node of the program.</param>
+/// <param name="Number">Tells it from all others of that node.</param>
+/// <param name="Mode">The mode that it has; null if it has none yet.</param>
+/// <param name="Wanted">The mode that it waits for; null if it waits for none.</param>
+/// <param name="Waits">For how long. Of a victim: how long ago it was refused.</param>
+/// <param name="Master">The node that decides about it.</param>
+/// <param name="Value">As its program knows it.</param>
+/// <param name="Cycle">Of a victim: the transactions that waited for each other, as many as there is room for.</param>
+[Wire]
+public sealed partial record LockSeen(
+    [Max(LockLimits.Key)] string Key,
+    [Max(255)] string Node,
+    ulong Number,
+    LockMode? Mode,
+    LockMode? Wanted,
+    ulong Token,
+    TimeSpan Waits,
+    [Max(LockLimits.Text)] string Text,
+    [Max(LockLimits.Text)] string Owner,
+    bool IsOrphan,
+    [Max(LockLimits.Text)] string Master,
+    LockValue Value,
+    LockRange? Range,
+    [Max(DeadlockFound.MaxCycle)] string Cycle = "")
+{
+    /// <summary>Its lockspace, or empty; and the names from its topmost parent down to its own.</summary>
+    public (string Space, string[] Path) Locate() => LockKey.Split(Key);
+}

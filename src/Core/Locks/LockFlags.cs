@@ -1,0 +1,62 @@
+namespace Ocf.Locks;
+
+/// <summary>How a request deviates from the usual rules (paper 4.5). Each flag has its name in libdlm.</summary>
+[Flags]
+public enum LockFlags : uint
+{
+    None = 0,
+
+    /// <summary>QUECVT: a conversion to a stronger mode does not pass the conversions that wait.</summary>
+    QueueConversion = 1,
+
+    /// <summary>
+    /// CONVDEADLK: a conversion that would deadlock with another one gives up its mode and waits, instead of being
+    /// refused. The program may rely on no mode while it waits.
+    /// </summary>
+    DemoteOnDeadlock = 2,
+
+    /// <summary>NOQUEUEBAST: the holders are notified even of a request that does not wait.</summary>
+    NotifyHolders = 4,
+
+    /// <summary>HEADQUE: the request waits at the head of its queue.</summary>
+    HeadOfQueue = 8,
+
+    /// <summary>NOORDER: the request is granted as soon as the holders allow it, whatever else waits.</summary>
+    NoOrder = 16,
+
+    /// <summary>EXPEDITE: a new lock in mode <see cref="LockMode.Null"/> passes the queues.</summary>
+    Expedite = 32,
+
+    /// <summary>ALTPR: if the holders do not allow the mode, <see cref="LockMode.ProtectedRead"/> will do.</summary>
+    OrProtectedRead = 64,
+
+    /// <summary>ALTCW: if the holders do not allow the mode, <see cref="LockMode.ConcurrentWrite"/> will do.</summary>
+    OrConcurrentWrite = 128,
+
+    /// <summary>PERSISTENT: if the program dies, the lock stays on its node as an orphan.</summary>
+    Persistent = 256,
+
+    /// <summary>ORPHAN: takes over an orphan of this node that has the same name, mode and range.</summary>
+    Adopt = 512,
+
+    /// <summary>NODLCKWT: the program goes on while the request waits, so the wait is part of no deadlock.</summary>
+    NoDeadlockWait = 1024,
+
+    /// <summary>NODLCKBLK: the program gives way when it is notified, so the lock is part of no deadlock.</summary>
+    NoDeadlockBlock = 2048,
+
+    /// <summary>IVVALBLK: a writer marks the value as stale instead of leaving a new one.</summary>
+    InvalidateValue = 4096,
+}
+
+/// <summary>What follows from the flags of a request.</summary>
+internal static class LockFlagSets
+{
+    public static bool HasAny(this LockFlags flags, LockFlags some) => (flags & some) != 0;
+
+    /// <summary>The mode that will do instead of the requested one; that mode itself if there is no other.</summary>
+    public static LockMode AlternativeTo(this LockFlags flags, LockMode mode) =>
+        flags.HasAny(LockFlags.OrProtectedRead) ? LockMode.ProtectedRead
+        : flags.HasAny(LockFlags.OrConcurrentWrite) ? LockMode.ConcurrentWrite
+        : mode;
+}

@@ -1,0 +1,44 @@
+using System.Text;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// The full name of a lock between nodes (paper 4.5): its lockspace with the masters of that, the names of its parents,
+/// and its own name. Masters treat a key as a plain name, so recovery knows nothing of lockspaces and parents.
+/// </summary>
+internal static class LockKey
+{
+    private const char AfterSpace = '\u0001';
+    private const char BeforeChild = '\u0002';
+
+    /// <param name="most">In bytes.</param>
+    public static bool IsName(string name, int most) =>
+        name != "" && Encoding.UTF8.GetByteCount(name) <= most && !name.AsSpan().ContainsAnyInRange('\0', BeforeChild);
+
+    /// <summary>The key of the lock that each user of a lockspace has.</summary>
+    public static string OfSpace(string space) => space + AfterSpace;
+
+    public static bool IsSpace(string key) => key is [.., AfterSpace];
+
+    /// <param name="stem">That of the parent (<see cref="OwnLock.Stem"/>); null for none.</param>
+    public static string Below(string? stem, string name) => stem is null ? name : $"{stem}{BeforeChild}{name}";
+
+    /// <summary>Whether the key is that of a descendant. Without a stem: whether it is in the default space.</summary>
+    public static bool IsBelow(string key, string stem) => stem == ""
+        ? !key.Contains(AfterSpace)
+        : key.Length > stem.Length && key[stem.Length] == BeforeChild && key.StartsWith(stem, StringComparison.Ordinal);
+
+    /// <summary>As in <see cref="SpaceTerms.Masters"/>; empty if any member may be the master.</summary>
+    public static ReadOnlySpan<char> MastersOf(string key)
+    {
+        var begin = key.IndexOf(AfterSpace) + 1;
+        return begin == 0 || begin == key.Length ? [] : key.AsSpan(begin, key.IndexOf(BeforeChild) - begin);
+    }
+
+    /// <summary>The lockspace, or empty; and the names from the topmost parent down.</summary>
+    public static (string Space, string[] Path) Split(string key)
+    {
+        var (end, parts) = (key.IndexOf(AfterSpace), key.Split(BeforeChild));
+        return end < 0 ? ("", parts) : (key[..end], parts[1..]);
+    }
+}

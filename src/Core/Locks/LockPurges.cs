@@ -1,0 +1,74 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>Has the members release orphans, when a program asks for that (paper 4.5).</summary>
+internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfiguration cluster)
+{
+    private const int MaxOpen = 64;
+
+    private readonly List<Purge> _open = [];
+    private ulong _last;
+
+    public void Begin(PurgeLocks asked, View? view, Effects effects)
+    {
+        var parent = locks.TakenBy(asked, asked.Parent) is { Mode: not null } granted ? granted : null;
+        var key = asked.Name == "" ? parent?.Stem ?? "" : LockKey.Below(parent?.Stem, asked.Name);
+        var nodes = NodeSet.Empty;
+        foreach (var node in view?.Nodes ?? NodeSet.Empty)
+            if (asked.Node == "" || asked.Node == cluster.NameOf(node))
+                nodes += node;
+        if (asked.Parent != 0 && parent is null)
+            effects.Answer(asked.Call, LockTold.Of(LockOutcome.ParentNotGranted));
+        else if (asked.Name != "" && LockRules.FaultOf(asked.Name, key) is { } fault)
+            effects.Answer(asked.Call, LockTold.Of(LockOutcome.Invalid, fault));
+        else if (view is null || _open.Count == MaxOpen)
+            effects.Answer(asked.Call, LockTold.Of(LockOutcome.Unavailable));
+        else if (nodes.IsEmpty)
+            effects.Answer(asked.Call, LockTold.Of(LockOutcome.Invalid, "that node is no member: see 'ocf status'"));
+        else
+        {
+            _open.Add(new Purge(++_last, asked.Call) { Missing = nodes });
+            effects.Send(nodes, new PurgeWanted(view.Id, _last, key, asked.Name == "", asked.Text));
+        }
+    }
+
+    /// <summary>The members have changed. A purge is not repeated, for it would hit orphans that are newer.</summary>
+    public void Abort(Effects effects)
+    {
+        foreach (var purge in _open) effects.Answer(purge.Call, LockTold.Of(LockOutcome.Unavailable));
+        _open.Clear();
+    }
+
+    public void OnWanted(NodeId from, PurgeWanted wanted, Effects effects)
+    {
+        OwnLock[] orphans =
+        [
+            .. from own in locks.All
+               where own.IsOrphan && (wanted.Text == "" || own.Taken.Text == wanted.Text)
+               where LockKey.IsBelow(own.Key, wanted.Key) || own.Key == wanted.Key && !wanted.IsOnlyBelow
+               select own,
+        ];
+        foreach (var orphan in orphans) wishes.Drop(orphan, isClean: false, effects);
+        effects.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
+    }
+
+    public void OnDone(NodeId from, PurgeDone done, Effects effects)
+    {
+        var purge = _open.Find(each => each.Number == done.Number);
+        Invariant.That(purge is not null && purge.Missing.Contains(from));
+        (purge.Missing, purge.Count) = (purge.Missing - from, purge.Count + done.Count);
+        if (!purge.Missing.IsEmpty) return;
+        _open.Remove(purge);
+        effects.Answer(purge.Call, new LocksPurged(purge.Count));
+    }
+
+    private sealed record Purge(ulong Number, ClientCall Call)
+    {
+        public NodeSet Missing { get; set; }
+
+        public int Count { get; set; }
+    }
+}

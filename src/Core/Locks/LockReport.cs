@@ -1,0 +1,49 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>What this node contributes to a list of locks: those of its own programs (paper 4.5).</summary>
+internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames delegated, ClusterConfiguration cluster)
+{
+    private const int MaxVictims = 16;
+
+    private readonly Queue<(LockSeen Seen, Instant At)> _victims = [];
+
+    /// <summary>How many requests were refused in this life to end a deadlock of transactions.</summary>
+    public long Deadlocks { get; private set; }
+
+    public void AddVictim(OwnLock own, string cycle, Instant now)
+    {
+        Deadlocks++;
+        if (_victims.Count == MaxVictims) _victims.Dequeue();
+        _victims.Enqueue((See(own, now) with { Cycle = cycle }, now));
+    }
+
+    public IReadOnlyList<LockSeen> Select(LockListWanted wanted, Instant now)
+    {
+        var filter = wanted.Filter;
+        if (filter.Selection == LockSelection.Victims)
+            return
+            [
+                .. _victims.Where(each => string.CompareOrdinal(each.Seen.Key, wanted.After) > 0)
+                    .Where(each => filter.Space is null || filter.Space == each.Seen.Locate().Space)
+                    .Select(each => each.Seen with { Waits = now - each.At }),
+            ];
+        var meant = locks.After(wanted.After).Where(own => IsMeant(own, filter));
+        return [.. meant.Take(ListLocks.MaxLocks).Select(own => See(own, now))];
+    }
+
+    private static bool IsMeant(OwnLock own, LockFilter filter) =>
+        own.IsSpace == (filter.Selection == LockSelection.Spaces)
+        && (filter.Selection != LockSelection.Contended || own.Wish is not null || own.Blocked is not null)
+        && (filter.Name == "" || filter.Name == own.Taken.Name)
+        && (filter.Space is null || filter.Space == LockKey.Split(own.Key).Space)
+        && LockRange.Compete(filter.Range, own.Taken.Range);
+
+    private LockSeen See(OwnLock own, Instant now) => new(
+        own.Key, cluster.NameOf(self), own.Number, own.Mode, own.Wish?.Mode, own.Token,
+        own.Wish is { } wish ? now - wish.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
+        cluster.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),
+        own.IsSpace || own.Terms.IsRestricted ? LockValue.None : own.Value, own.Taken.Range);
+}

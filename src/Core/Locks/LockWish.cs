@@ -1,0 +1,53 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>What a program wants of a lock, until it is answered.</summary>
+/// <param name="Patience">See <see cref="TakeLock.Patience"/>.</param>
+/// <param name="Value">What it leaves to others; null for nothing new.</param>
+internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patience, string? Value, Instant Since)
+{
+    /// <summary>A recovery extends a timeout by so much at most, for a node without quorum has to answer too.</summary>
+    private static readonly TimeSpan LongestRecovery = TimeSpan.FromSeconds(30);
+
+    // Since when no master knows of the wish, and for how long none did before that.
+    private Instant? _pausedSince = Since;
+    private TimeSpan _paused;
+
+    /// <summary>Counts the wishes of this life of the node.</summary>
+    public ulong Turn { get; set; }
+
+    /// <summary>The request that is to be answered; null if its program waits no more.</summary>
+    public required ClientCall? Call { get; set; }
+
+    /// <summary>It does not want to wait for others.</summary>
+    public bool IsTry { get; init; } = Patience == TimeSpan.Zero;
+
+    /// <summary>The master of this view knows of it.</summary>
+    public bool IsGiven => _pausedSince is null;
+
+    /// <summary>Other programs may have read the value that it leaves, so it cannot be withdrawn.</summary>
+    public bool IsBinding { get; set; }
+
+    public bool WasDemoted { get; set; }
+
+    /// <summary>Why the program does not wait any longer; the master has been told that. Null while it waits.</summary>
+    public LockOutcome? Withdrawn { get; set; }
+
+    /// <summary>When the wait ends, as things stand; null for never.</summary>
+    /// <param name="least">How long a wish waits for its master that does not wait for other programs.</param>
+    public Instant? Deadline(TimeSpan least)
+    {
+        if (Patience < TimeSpan.Zero || Patience > TakeLock.MaxPatience) return null;
+        if (IsTry) return Since + least;
+        return Since + Patience + (IsGiven && _paused < LongestRecovery ? _paused : LongestRecovery);
+    }
+
+    public void Pause(Instant now) => _pausedSince ??= now;
+
+    public void Resume(Instant now)
+    {
+        Invariant.That(_pausedSince is not null && Withdrawn is null);
+        (_paused, _pausedSince) = (_paused + (now - _pausedSince.Value), null);
+    }
+}

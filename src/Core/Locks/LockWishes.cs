@@ -1,0 +1,220 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Takes what the programs on this node want to the masters, and their decisions to the programs (paper 4.5). A new
+/// master is asked again for what was not answered.
+/// </summary>
+/// <param name="patience">How long a program waits for a master if it does not want to wait for others.</param>
+internal sealed class LockWishes(
+    OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, TimeSpan patience)
+{
+    /// <summary>A transaction that has waited for so long may wait for ever.</summary>
+    public static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
+
+    private View? _view;
+    private ulong _turn;
+
+    /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
+    public long Grants { get; private set; }
+
+    public void Want(OwnLock own, LockWish wish, Effects effects)
+    {
+        Invariant.That(own is { Wish: null, IsOrphan: false });
+        (own.Wish, wish.Turn) = (wish, ++_turn);
+        if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
+        if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
+        Give(own, wish.Since, effects);
+    }
+
+    /// <summary>The program waits no longer. A master that knows of the wish may be granting it just now.</summary>
+    public void Withdraw(OwnLock own, LockOutcome why, Effects effects)
+    {
+        if (own.Wish is not { Withdrawn: null, IsBinding: false } wish) return;
+        wish.Withdrawn = why;
+        if (wish.IsGiven) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
+        else Answer(own, why, effects);
+    }
+
+    /// <summary>Ends the calls of the lock, which is an orphan then.</summary>
+    /// <param name="outcome">The last answer to the call that took it; null if that call has ended.</param>
+    public void Detach(OwnLock own, LockOutcome? outcome, Effects effects)
+    {
+        if (own.IsOrphan) return;
+        own.IsOrphan = true;
+        locks.Unbind(own.Taken.Call);
+        if (outcome is { } last) effects.Answer(own.Taken.Call, own.Told(last));
+        if (own.Wish is not { Call: { } call } wish) return;
+        wish.Call = null;
+        if (call == own.Taken.Call) return;
+        locks.Unbind(call);
+        effects.Answer(call, own.Told(outcome ?? LockOutcome.Lost));
+    }
+
+    /// <summary>Gives up a lock and its descendants, whatever they wait for.</summary>
+    /// <param name="isClean">The program wants that, and leaves nothing half changed.</param>
+    public void Drop(OwnLock own, bool isClean, Effects effects)
+    {
+        foreach (var child in own.CopyChildren()) Drop(child, isClean && !child.IsOrphan, effects);
+        if (own.IsOver) return; // It was kept only for its children.
+        var unclean = own.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
+        Detach(own, isClean ? LockOutcome.Released : unclean, effects);
+        var parent = own.Parent;
+        locks.Remove(own);
+        var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
+        Order(own, new LockOrder(kind, own.Number, own.Key), effects);
+        DropIfUnneeded(parent, effects);
+    }
+
+    /// <summary>The parent of a persistent lock outlives its program for as long as that lock needs it.</summary>
+    public void DropIfUnneeded(OwnLock? parent, Effects effects)
+    {
+        if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false }) Drop(parent, false, effects);
+    }
+
+    public void OnPatienceOver(LockPatienceOver over, Effects effects)
+    {
+        if (Waiting(over.Number, over.Turn) is not { Wish: { } wish } own) return;
+        if (wish.Deadline(patience) != over.Deadline) return; // A recovery has moved it.
+        Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
+    }
+
+    /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
+    public void OnLongWait(LongWaitDue due, Effects effects)
+    {
+        if (Waiting(due.Number, due.Turn) is null) return;
+        if (_view is not null) effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
+        effects.After(LongWait, due);
+    }
+
+    /// <summary>The lock, if its program still waits for that wish.</summary>
+    public OwnLock? Waiting(ulong number, ulong turn)
+    {
+        Invariant.That(turn <= _turn);
+        return locks.Find(number) is { Wish.Withdrawn: null } own && own.Wish.Turn == turn ? own : null;
+    }
+
+    /// <summary>Other nodes are the masters now. They are looked for where something is wanted of them.</summary>
+    public void Begin(View view, Instant now, Effects effects)
+    {
+        _view = view;
+        foreach (var own in locks.All.ToArray())
+        {
+            own.Master = LockPlace.MasterOf(own.Key, view);
+            own.GiveWay();
+            GiveAgain(own, now, effects);
+        }
+    }
+
+    /// <summary>This node decides about that key from now on. The master ignores what was under way to it.</summary>
+    public void Follow(string key, Instant now, Effects effects)
+    {
+        foreach (var own in locks.Of(key)) GiveAgain(own, now, effects);
+    }
+
+    /// <summary>A master takes orders from now on.</summary>
+    public void OnMasterOpen(NodeId master, Instant now, Effects effects)
+    {
+        Invariant.That(masters.IsOpen(master));
+        var waiting = locks.All.Where(own => own.Master == master && own.Wish is { IsGiven: false });
+        foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Wish?.Turn))) Give(own, now, effects);
+    }
+
+    public void OnNews(LockNews news, Effects effects)
+    {
+        if (locks.Find(news.Number) is not { } own) return;
+        switch (news.Outcome)
+        {
+            case LockOutcome.Granted when own is { IsSpace: true, IsPrivileged: false }
+                && new SpaceTerms(news.Value.Text).IsRestricted:
+                Detach(own, LockOutcome.Forbidden, effects);
+                Drop(own, isClean: true, effects);
+                break;
+            case LockOutcome.Granted:
+                own.Grant(news);
+                Grants++;
+                Answer(own, LockOutcome.Granted, effects);
+                break;
+            case LockOutcome.Wanted:
+                own.Blocked = news.Mode;
+                Notify(own, effects);
+                break;
+            case LockOutcome.Demoted:
+                own.Demote(LockMode.Null);
+                break;
+            case LockOutcome.Lost:
+                Drop(own, isClean: false, effects);
+                break;
+            default:
+                Answer(own, own.Wish?.Withdrawn ?? news.Outcome, effects);
+                break;
+        }
+    }
+
+    /// <summary>Tells the program if its lock keeps another request waiting.</summary>
+    public static void Notify(OwnLock own, Effects effects)
+    {
+        if (own is { IsOrphan: false, Blocked: { } mode })
+            effects.Answer(own.Taken.Call, own.Told(LockOutcome.Wanted) with { Mode = mode }, isLast: false);
+    }
+
+    private void GiveAgain(OwnLock own, Instant now, Effects effects)
+    {
+        if (own.Wish is not { } wish) return;
+        wish.Pause(now);
+        if (wish.Withdrawn is { } why) Answer(own, why, effects);
+        else Give(own, now, effects);
+    }
+
+    /// <summary>Tells the master what is wanted, or has it get ready first.</summary>
+    private void Give(OwnLock own, Instant now, Effects effects)
+    {
+        var wish = own.Wish;
+        Invariant.That(wish is { IsGiven: false });
+        if (own.Master is { } master && !masters.IsOpen(master) && !delegated.Contains(own.Key))
+        {
+            masters.Want(master, effects);
+        }
+        else if (own.Master is not null)
+        {
+            wish.Resume(now);
+            wish.IsBinding = !own.IsSpace && (wish.Value is not null || wish.Flags.HasAny(LockFlags.InvalidateValue));
+            var order = new LockOrder(
+                LockOrderKind.Ask, own.Number, own.Key, wish.Mode, wish.IsTry, wish.Value, (uint)wish.Flags,
+                own.Taken.Range);
+            Order(own, order, effects);
+        }
+
+        if (wish.Deadline(patience) is { } end)
+            effects.After(end > now ? end - now : TimeSpan.Zero, new LockPatienceOver(own.Number, wish.Turn, end));
+    }
+
+    private void Order(OwnLock own, in LockOrder order, Effects effects)
+    {
+        if (own.Master is { } master) post.Add(delegated.Contains(own.Key) ? post.Self : master, order, effects);
+    }
+
+    /// <summary>The wish has ended. A program that does not get what it wants keeps what it has.</summary>
+    private void Answer(OwnLock own, LockOutcome outcome, Effects effects)
+    {
+        var wish = own.Wish;
+        Invariant.That(wish is not null);
+        own.Wish = null;
+        if (own.Mode is null)
+        {
+            Detach(own, outcome, effects);
+            locks.Remove(own);
+        }
+        else if (wish.Call == own.Taken.Call)
+        {
+            effects.Answer(own.Taken.Call, own.Told(outcome), isLast: false);
+        }
+        else if (wish.Call is { } conversion)
+        {
+            locks.Unbind(conversion);
+            effects.Answer(conversion, own.Told(outcome) with { WasDemoted = wish.WasDemoted });
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>The locks that programs on this node have or want, by number, by key and by call.</summary>
+internal sealed class OwnLocks
+{
+    private static readonly Comparer<(string? Key, ulong Number)> ByKey = Comparer<(string? Key, ulong Number)>.Create(
+        static (left, right) => Compare(left.Key, right.Key) is not 0 and var order
+            ? order
+            : left.Number.CompareTo(right.Number));
+
+    private readonly SortedDictionary<ulong, OwnLock> _locks = [];
+    private readonly SortedDictionary<(ulong Session, ulong Number), OwnLock> _byCall = [];
+    private readonly SortedSet<(string? Key, ulong Number)> _byKey = new(ByKey);
+    private ulong _last;
+
+    public int Count => _locks.Count;
+
+    /// <summary>In the order in which they were taken.</summary>
+    public IEnumerable<OwnLock> All => _locks.Values;
+
+    public OwnLock? Find(ulong number) => _locks.GetValueOrDefault(number);
+
+    /// <summary>The lock that a call has taken, or converts.</summary>
+    public OwnLock? Find(ClientCall call) => _byCall.GetValueOrDefault((call.Session, call.Number));
+
+    /// <summary>The lock that an earlier call of the same program has taken.</summary>
+    public OwnLock? TakenBy(ClientRequest asked, ulong call) =>
+        Find(asked.Call with { Number = call }) is { } own && own.Taken.Call.Number == call ? own : null;
+
+    public OwnLock[] Of(string key) => [.. Between((key, 0), (key, ulong.MaxValue))];
+
+    /// <summary>Those with a greater key, in the order of their keys.</summary>
+    public IEnumerable<OwnLock> After(string key) => Between((key, ulong.MaxValue), (null, 0));
+
+    public OwnLock Add(string key, TakeLock taken, OwnLock? parent)
+    {
+        var own = new OwnLock(++_last, key, taken);
+        own.MoveBelow(parent);
+        _locks.Add(own.Number, own);
+        _byKey.Add((key, own.Number));
+        Bind(taken.Call, own);
+        return own;
+    }
+
+    public void Remove(OwnLock own)
+    {
+        var isKnown = _locks.Remove(own.Number) && _byKey.Remove((own.Key, own.Number));
+        Invariant.That(isKnown && own is { IsOrphan: true, HasChildren: false });
+        own.MoveBelow(null);
+        own.IsOver = true;
+    }
+
+    public void Bind(ClientCall call, OwnLock own) => _byCall.Add((call.Session, call.Number), own);
+
+    public void Unbind(ClientCall call) => _byCall.Remove((call.Session, call.Number));
+
+    private IEnumerable<OwnLock> Between((string?, ulong) first, (string?, ulong) last) =>
+        _byKey.GetViewBetween(first, last).Select(each => _locks[each.Number]);
+
+    /// <summary>Null comes after all keys.</summary>
+    private static int Compare(string? left, string? right) =>
+        left is null || right is null ? string.CompareOrdinal(right, left) : string.CompareOrdinal(left, right);
+}

@@ -1,0 +1,44 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// The <see cref="LockspaceRules"/> as a short text. This text is the value of the lock that each user of the lockspace
+/// has, so the rules outlive a master as every value does.
+/// </summary>
+internal readonly record struct SpaceTerms(string Text)
+{
+    /// <summary>Each number is one letter, counted from this one.</summary>
+    private const char Zero = '0';
+
+    public static SpaceTerms Default { get; } = Of(LockLimits.Value, false, false, []);
+
+    public int ValueLength => Text[0] - Zero;
+
+    public bool IsFair => Text[1] != Zero;
+
+    public bool IsRestricted => Text[2] != Zero;
+
+    /// <summary>A letter for each share of the names (<see cref="NodeOf"/>).</summary>
+    public string Masters => Text[3..];
+
+    public static NodeId NodeOf(char master) => new((byte)(master - Zero));
+
+    /// <returns>Null if a master is no node of the cluster.</returns>
+    public static SpaceTerms? Of(LockspaceRules rules, ClusterConfiguration cluster)
+    {
+        var masters = new List<int>();
+        foreach (var node in cluster.AllNodes)
+            masters.AddRange(rules.Masters.Where(name => name == cluster.NameOf(node)).Select(_ => (int)node.Index));
+        return masters.Count == rules.Masters.Count
+            ? Of(rules.ValueLength, rules.IsFair, rules.IsRestricted, masters)
+            : null;
+    }
+
+    private static SpaceTerms Of(int valueLength, bool isFair, bool isRestricted, List<int> masters)
+    {
+        int[] numbers = [valueLength, isFair ? 1 : 0, isRestricted ? 1 : 0, .. masters];
+        return new SpaceTerms(string.Concat(numbers.Select(number => (char)(Zero + number))));
+    }
+}

@@ -1,0 +1,39 @@
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Which lock a <see cref="LockProgram"/> takes, and what it has to take before.</summary>
+/// <param name="Path">What the ledger calls it. The rules of its lockspace are no part of that.</param>
+/// <param name="Space">The rules with which the program opens the lockspace; null for the default lockspace.</param>
+/// <param name="HasParent">It lies below a lock that all programs share.</param>
+internal sealed record LockPlan(
+    string Name, string Path, LockspaceRules? Space, bool HasParent, LockRange? Range, bool IsPersistent)
+{
+    public static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
+
+    /// <summary>How many locks are above it, counting the lockspace.</summary>
+    public int Depth => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
+
+    /// <summary>Each rare kind of lock has a single name, so that its few programs meet.</summary>
+    /// <param name="node">The node of the program, which may want to be the master of the lockspace.</param>
+    public static LockPlan Draw(string name, string node, Dice dice)
+    {
+        var plain = new LockPlan(name, name, null, false, null, dice.Below(4) == 0);
+        var rules = new LockspaceRules(LockLimits.Value, IsFair: true, false, dice.Below(4) == 0 ? [node] : []);
+        var first = (ulong)dice.Below(4);
+        return dice.Below(10) switch
+        {
+            0 => plain with { Name = "l0", Path = "space:l0", Space = rules },
+            1 => plain with { Name = "l0", Path = "space:parent > l0", Space = rules, HasParent = true },
+            2 => plain with { Name = "file", Path = "file", Range = new(first, first + (ulong)dice.Below(3)) },
+            _ => plain,
+        };
+    }
+
+    /// <summary>The request for what lies above the lock. The number of the call counts the levels from 1.</summary>
+    public LockRequest Above(ClientCall call, string program) => Space is not null && call.Number == 1
+        ? new OpenLockspace("space", Space, false, false, program) { Call = call }
+        : new TakeLock("parent", LockMode.ConcurrentWrite, Forever, program, "", 0, call.Number - 1) { Call = call };
+}
