@@ -1,0 +1,67 @@
+namespace Ocf.Client;
+
+/// <summary>The result of a request to a <see cref="SafResource"/>.</summary>
+public sealed class SafLock : IAsyncDisposable
+{
+    private readonly LockHold? _hold;
+
+    internal SafLock(SafLockStatus status, LockHold? hold = null) => (Status, _hold) = (status, hold);
+
+    /// <summary>Whether the program has the lock, or why not.</summary>
+    public SafLockStatus Status { get; }
+
+    /// <summary>See <see cref="LockHold.Token"/>; zero if the lock was not granted.</summary>
+    public ulong Token => _hold?.Token ?? 0;
+
+    /// <summary>Cancelled when the program does not have the lock, or has it no more.</summary>
+    public CancellationToken Lost => _hold?.Lost ?? new CancellationToken(canceled: true);
+
+    /// <summary><c>saLckResourceUnlock</c>.</summary>
+    public ValueTask DisposeAsync() => _hold?.DisposeAsync() ?? ValueTask.CompletedTask;
+}
+
+/// <summary><c>SaLckLockModeT</c>.</summary>
+public enum SafLockMode
+{
+    /// <summary>Shared with other readers.</summary>
+    ProtectedRead = 1,
+
+    /// <summary>Shared with no other lock.</summary>
+    Exclusive = 2,
+}
+
+/// <summary><c>SaLckLockFlagsT</c>.</summary>
+[Flags]
+public enum SafLockFlags
+{
+    /// <summary>The request waits, and the lock ends with its program.</summary>
+    None = 0,
+
+    /// <summary>The request does not wait.</summary>
+    NoQueue = 1,
+
+    /// <summary>If the program dies or closes the resource, the lock stays until it is purged.</summary>
+    Orphan = 2,
+}
+
+/// <summary><c>SaLckLockStatusT</c>.</summary>
+public enum SafLockStatus
+{
+    /// <summary>The program has the lock.</summary>
+    Granted = 1,
+
+    /// <summary>The program would wait for programs that wait for it.</summary>
+    Deadlock = 2,
+
+    /// <summary>The request would have to wait, and has <see cref="SafLockFlags.NoQueue"/>.</summary>
+    NotQueued = 3,
+
+    /// <summary>An orphan is in the way.</summary>
+    Orphaned = 4,
+
+    /// <summary>The node has as many locks as it can.</summary>
+    NoMore = 5,
+
+    /// <summary>The program has or wants an exclusive lock of this resource already.</summary>
+    DuplicateExclusive = 6,
+}

@@ -1,0 +1,31 @@
+using System.Collections.Concurrent;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// The locks of a cluster as the lock service of the Service Availability Forum has them (SAI-AIS-LCK; paper 4.5). To
+/// make one is <c>saLckInitialize</c>: all its locks count as those of one process.
+/// </summary>
+/// <param name="cluster">The cluster whose locks these are.</param>
+public sealed class SafLockService(Cluster cluster)
+{
+    internal ClusterLocks Locks => cluster.Locks;
+
+    internal string Owner { get; } = $"saf/{Guid.NewGuid():N}";
+
+    /// <summary>By lockspace: the exclusive lock that the process has; null while the process waits for it.</summary>
+    internal ConcurrentDictionary<string, SafLock?> Exclusive { get; } = [];
+
+    /// <summary><c>saLckResourceOpen</c>. A resource exists while a program has it open, or it has an orphan.</summary>
+    /// <param name="name">Up to 60 bytes. The resource is the lockspace <c>saf/NAME</c>.</param>
+    /// <param name="create"><c>SA_LCK_RESOURCE_CREATE</c>.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    /// <returns>Null if it does not exist, and is not to be created.</returns>
+    public async Task<SafResource?> OpenAsync(string name, bool create, CancellationToken cancellation = default)
+    {
+        var space = create
+            ? await Locks.OpenSpaceAsync($"saf/{name}", cancellation: cancellation).ConfigureAwait(false)
+            : await Locks.TryOpenSpaceAsync($"saf/{name}", cancellation: cancellation).ConfigureAwait(false);
+        return space is null ? null : new SafResource(this, space);
+    }
+}

@@ -1,0 +1,110 @@
+using Ocf.Locks;
+
+namespace Ocf.Client;
+
+/// <summary>A resource of the <see cref="SafLockService"/> that this program has open.</summary>
+public sealed class SafResource : IAsyncDisposable
+{
+    private const string Name = "lock";
+
+    /// <summary>A request that waits looks so often whether a holder has become an orphan.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private readonly SafLockService _service;
+    private readonly Lockspace _space;
+
+    internal SafResource(SafLockService service, Lockspace space) => (_service, _space) = (service, space);
+
+    /// <summary><c>saLckResourceLock</c> and <c>saLckResourceLockAsync</c>.</summary>
+    /// <param name="mode">What the program does with the resource.</param>
+    /// <param name="flags">Whether the request waits, and the lock outlives the program.</param>
+    /// <param name="onWaiter">
+    /// <c>SaLckLockWaiterCallbackT</c>: called when this lock blocks a request, once for each stronger mode.
+    /// </param>
+    /// <param name="cancellation">Ends the wait, as a timeout does there.</param>
+    /// <exception cref="NodeUnavailableException">The resource is lost with the node.</exception>
+    public async Task<SafLock> LockAsync(
+        SafLockMode mode, SafLockFlags flags = SafLockFlags.None, Action<SafLockMode>? onWaiter = null,
+        CancellationToken cancellation = default)
+    {
+        if (!Enum.IsDefined(mode)) throw new ArgumentOutOfRangeException(nameof(mode));
+        var options = new LockOptions
+        {
+            Owner = _service.Owner,
+            Flags = flags.HasFlag(SafLockFlags.Orphan) ? LockFlags.Persistent : LockFlags.None,
+            OnBlocking = (_, wanted) =>
+                onWaiter?.Invoke(wanted == LockMode.Exclusive ? SafLockMode.Exclusive : SafLockMode.ProtectedRead),
+        };
+        var mayWait = !flags.HasFlag(SafLockFlags.NoQueue);
+        if (mode == SafLockMode.ProtectedRead)
+            return await TakeAsync(LockMode.ProtectedRead, mayWait, options, cancellation).ConfigureAwait(false);
+        var (all, key) = (_service.Exclusive, _space.Name);
+        if (all.GetValueOrDefault(key) is { Lost.IsCancellationRequested: true } old) all.TryRemove(new(key, old));
+        if (!all.TryAdd(key, null)) return new SafLock(SafLockStatus.DuplicateExclusive);
+        try
+        {
+            var taken = await TakeAsync(LockMode.Exclusive, mayWait, options, cancellation).ConfigureAwait(false);
+            all[key] = taken;
+            taken.Lost.Register(() => all.TryRemove(new(key, taken)));
+            return taken;
+        }
+        catch
+        {
+            all.TryRemove(key, out _);
+            throw;
+        }
+    }
+
+    /// <summary><c>saLckLockPurge</c>: releases the orphans of the resource, and no other lock.</summary>
+    public Task PurgeAsync(CancellationToken cancellation = default) => _space.PurgeAsync(cancellation: cancellation);
+
+    /// <summary><c>saLckResourceClose</c>: its locks are released, or become orphans.</summary>
+    public ValueTask DisposeAsync() => _space.DisposeAsync();
+
+    private async Task<SafLock> TakeAsync(
+        LockMode mode, bool mayWait, LockOptions options, CancellationToken cancellation)
+    {
+        try
+        {
+            if (await _space.TryAcquireAsync(Name, mode, default, options, cancellation).ConfigureAwait(false)
+                is { } hold)
+                return new SafLock(SafLockStatus.Granted, hold);
+            if (await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false)) return new(SafLockStatus.Orphaned);
+            return mayWait
+                ? await WaitAsync(mode, options, cancellation).ConfigureAwait(false)
+                : new SafLock(SafLockStatus.NotQueued);
+        }
+        catch (Exception fault) when (fault is DeadlockException or TooManyLocksException)
+        {
+            return new SafLock(fault is DeadlockException ? SafLockStatus.Deadlock : SafLockStatus.NoMore);
+        }
+    }
+
+    private async Task<SafLock> WaitAsync(LockMode mode, LockOptions options, CancellationToken cancellation)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        var taking = _space.AcquireAsync(Name, mode, options, end.Token);
+        var watching = UntilOrphanedAsync(mode, end.Token);
+        await Task.WhenAny(taking, watching).ConfigureAwait(false);
+        await end.CancelAsync().ConfigureAwait(false);
+        try
+        {
+            return new SafLock(SafLockStatus.Granted, await taking.ConfigureAwait(false));
+        }
+        catch (OperationCanceledException)
+        {
+            await watching.ConfigureAwait(false);
+            return new SafLock(SafLockStatus.Orphaned);
+        }
+    }
+
+    private async Task UntilOrphanedAsync(LockMode mode, CancellationToken cancellation)
+    {
+        do await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+        while (!await IsOrphanedAsync(mode, cancellation).ConfigureAwait(false));
+    }
+
+    private async Task<bool> IsOrphanedAsync(LockMode mode, CancellationToken cancellation) =>
+        (await _service.Locks.FindAsync(new LockFilter(Space: _space.Name), cancellation).ConfigureAwait(false))
+        .Entries.Any(each => each.IsOrphan && each.Mode?.Allows(mode) == false);
+}

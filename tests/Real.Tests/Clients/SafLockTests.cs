@@ -1,0 +1,46 @@
+using Ocf.Client;
+using static Ocf.Client.SafLockMode;
+
+namespace Ocf.Tests;
+
+/// <summary>LK24: the lock service of the Service Availability Forum.</summary>
+public sealed class SafLockTests : IDisposable
+{
+    private readonly LocalNode _local = new LocalNode().Start();
+
+    public void Dispose() => _local.Dispose();
+
+    [Fact]
+    public async Task Each_lock_that_blocks_a_request_is_told_so()
+    {
+        Assert.Null(await new SafLockService(new Cluster(_local.Socket)).OpenAsync("disk", create: false));
+        var (one, other) = (await OpenAsync(), await OpenAsync());
+        using var told = new SemaphoreSlim(0);
+        var readers = await Task.WhenAll(
+            Enumerable.Range(0, 3).Select(_ => one.LockAsync(ProtectedRead, onWaiter: _ => told.Release())));
+        Assert.Equal(SafLockStatus.NotQueued, (await other.LockAsync(Exclusive, SafLockFlags.NoQueue)).Status);
+        var writing = other.LockAsync(Exclusive);
+        Assert.Equal(SafLockStatus.DuplicateExclusive, (await other.LockAsync(Exclusive)).Status);
+        foreach (var _ in readers) Assert.True(await told.WaitAsync(TimeSpan.FromSeconds(30)));
+        foreach (var reader in readers) await reader.DisposeAsync();
+        await (await writing).DisposeAsync();
+        Assert.Equal((SafLockStatus.Granted, 0), ((await other.LockAsync(Exclusive)).Status, told.CurrentCount));
+        Assert.Equal(SafLockStatus.Deadlock, (await other.LockAsync(ProtectedRead)).Status);
+    }
+
+    [Fact]
+    public async Task An_orphan_refuses_requests_until_it_is_purged()
+    {
+        var (one, other, third) = (await OpenAsync(), await OpenAsync(), await OpenAsync());
+        await one.LockAsync(ProtectedRead, SafLockFlags.Orphan, _ => one.DisposeAsync().AsTask());
+        Assert.Equal(SafLockStatus.Orphaned, (await other.LockAsync(Exclusive)).Status);
+        var reader = await third.LockAsync(ProtectedRead, SafLockFlags.Orphan);
+        await other.PurgeAsync();
+        Assert.Equal(SafLockStatus.NotQueued, (await other.LockAsync(Exclusive, SafLockFlags.NoQueue)).Status);
+        await reader.DisposeAsync();
+        Assert.Equal(SafLockStatus.Granted, (await other.LockAsync(Exclusive)).Status);
+    }
+
+    private async Task<SafResource> OpenAsync() =>
+        (await new SafLockService(new Cluster(_local.Socket)).OpenAsync("disk", create: true))!;
+}
