@@ -81,7 +81,7 @@ public sealed class ClusterLocks : LockScope
 
     private async Task<Lockspace?> OpenAsync(OpenLockspace open, CancellationToken cancellation)
     {
-        CheckLength(open.Name, LockLimits.Space, "the name of a lockspace", "name");
+        TextLimit.Check(open.Name, LockLimits.Space, "the name of a lockspace", "name");
         while (true)
         {
             var hold = new LockHold(await ConnectAsync(cancellation).ConfigureAwait(false), open.Name, null);

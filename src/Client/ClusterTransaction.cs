@@ -20,11 +20,20 @@ public sealed class ClusterTransaction : IAsyncDisposable
     private ulong _call = Place;
     private bool _isAsked;
     private bool _isInScope;
+    private bool _isEnded;
+    private BranchReport[] _prepared = [];
+    private string? _refusal;
 
     internal ClusterTransaction(Connection connection, string id) => (_connection, Id) = (connection, id);
 
     /// <summary>What the names of its branches begin with.</summary>
     public string Id { get; }
+
+    /// <summary>A superior coordinator decides about it, and ends it.</summary>
+    internal bool IsSubordinate { get; set; }
+
+    /// <summary>Its branches wait for the decision of that superior.</summary>
+    internal bool IsPrepared => _prepared.Length > 0;
 
     /// <summary>Begins to work in a store. The transaction ends the branch, and disposes it.</summary>
     public async Task<ITransactionBranch> JoinAsync(ITransactionStore store, CancellationToken cancellation = default)
@@ -59,12 +68,31 @@ public sealed class ClusterTransaction : IAsyncDisposable
     public async Task<NodeStoreBranch> OpenAsync(NodeStore store, CancellationToken cancellation = default) =>
         (NodeStoreBranch)await JoinAsync(store, cancellation).ConfigureAwait(false);
 
+    /// <summary>Begins to work in a resource manager of X/Open XA, on the connection that is returned.</summary>
+    public async Task<IXaResource> OpenAsync(XaStore store, CancellationToken cancellation = default) =>
+        ((XaBranch)await JoinAsync(store, cancellation).ConfigureAwait(false)).Resource;
+
+    /// <summary>Begins a subordinate transaction, which commits or rolls back with this one.</summary>
+    public async Task<ClusterTransaction> OpenAsync(SubordinateStore store, CancellationToken cancellation = default) =>
+        ((SubordinateBranch)await JoinAsync(store, cancellation).ConfigureAwait(false)).Transaction;
+
     /// <summary>Commits in all stores. When it returns, all have committed that answer.</summary>
     /// <param name="cancellation">Ends the wait. The transaction is committed or rolled back nevertheless.</param>
     /// <exception cref="TransactionRolledBackException">No store has committed.</exception>
     /// <exception cref="TransactionMixedException">A store had ended its branch otherwise.</exception>
     /// <exception cref="OutcomeUnknownException">All stores will commit, or all will roll back.</exception>
-    public async Task CommitAsync(CancellationToken cancellation = default)
+    public Task CommitAsync(CancellationToken cancellation = default) => IsSubordinate
+        ? throw new InvalidOperationException("the superior transaction decides about this one")
+        : RunAsync(null, cancellation);
+
+    /// <summary>
+    /// Ends the transaction. What was not committed is rolled back. If a scope or a superior decides about it, that one
+    /// ends it.
+    /// </summary>
+    public ValueTask DisposeAsync() => _isInScope || IsSubordinate ? ValueTask.CompletedTask : EndAsync();
+
+    /// <summary>Follows the orders of the monitor until all is committed, or prepared for a superior.</summary>
+    internal async Task<TransactionOutcome> RunAsync(SuperiorBranch? superior, CancellationToken cancellation)
     {
         if (_isAsked) throw new InvalidOperationException("the transaction has ended");
         _isAsked = true;
@@ -72,25 +100,27 @@ public sealed class ClusterTransaction : IAsyncDisposable
             .Select(each => new BranchReport(each.Value.Store, each.Key, BranchState.Worked)).ToArray();
         while (true)
         {
-            await _connection.AskAsync(new ReportBranches(Place, reports), cancellation, ++_call).ConfigureAwait(false);
-            var told = await _connection.ReadAsync(cancellation).ConfigureAwait(false);
-            if (told?.Answer is not TransactionTold answer)
+            var answer = await ReportAsync(reports, superior, cancellation).ConfigureAwait(false);
+            if (answer is null)
                 throw new OutcomeUnknownException("the node has ended; all stores will commit, or all will roll back");
-            if (answer.Orders.Count == 0)
-            {
-                Judge(answer.Outcome);
-                return;
-            }
-
+            if (answer.Outcome == TransactionOutcome.Prepared)
+                _prepared = Array.FindAll(reports, each => each.State == BranchState.Prepared);
+            if (answer.Orders.Count == 0) return Judge(answer.Outcome);
             reports = await Task.WhenAll(answer.Orders.Select(order => CarryOutAsync(order, cancellation)))
                 .ConfigureAwait(false);
         }
     }
 
-    /// <summary>
-    /// Ends the transaction. What was not committed is rolled back. If a scope decides about it, that scope ends it.
-    /// </summary>
-    public ValueTask DisposeAsync() => _isInScope ? ValueTask.CompletedTask : EndAsync();
+    /// <summary>Carries out the decision of the superior, which the cluster knows by now.</summary>
+    /// <returns>False if a store has contradicted it.</returns>
+    internal async Task<bool> FinishAsync(BranchAction action, CancellationToken cancellation)
+    {
+        var orders = Array.ConvertAll(_prepared, each => new BranchOrder(each.Participant, each.Branch, action));
+        _prepared = [];
+        var done = await Task.WhenAll(orders.Select(order => CarryOutAsync(order, cancellation))).ConfigureAwait(false);
+        await ReportAsync(done, null, cancellation).ConfigureAwait(false);
+        return done.All(each => each.State != BranchState.Contradicted);
+    }
 
     /// <exception cref="InvalidOperationException">Something else decides about the scope.</exception>
     internal void Follow(Transaction scope)
@@ -102,6 +132,7 @@ public sealed class ClusterTransaction : IAsyncDisposable
 
     internal async ValueTask EndAsync()
     {
+        if (Interlocked.Exchange(ref _isEnded, true)) return;
         // A scope that takes too long ends it while the program may be opening another store.
         lock (_branches) _isAsked = true;
         foreach (var (_, branch) in _branches.Values)
@@ -117,12 +148,20 @@ public sealed class ClusterTransaction : IAsyncDisposable
         _connection.Dispose();
     }
 
-    private static void Judge(TransactionOutcome outcome)
+    private async Task<TransactionTold?> ReportAsync(
+        BranchReport[] reports, SuperiorBranch? superior, CancellationToken cancellation)
+    {
+        var report = new ReportBranches(Place, reports, superior);
+        await _connection.AskAsync(report, cancellation, ++_call).ConfigureAwait(false);
+        return (await _connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as TransactionTold;
+    }
+
+    private TransactionOutcome Judge(TransactionOutcome outcome)
     {
         switch (outcome)
         {
-            case TransactionOutcome.Committed:
-                return;
+            case TransactionOutcome.Committed or TransactionOutcome.Prepared:
+                return outcome;
             case TransactionOutcome.TimedOut:
                 throw new TransactionRolledBackException("the transaction took too long, and is rolled back");
             case TransactionOutcome.Mixed:
@@ -131,7 +170,8 @@ public sealed class ClusterTransaction : IAsyncDisposable
             case TransactionOutcome.Unknown:
                 throw new OutcomeUnknownException("all stores will commit, or all will roll back");
             default:
-                throw new TransactionRolledBackException("a store could not commit, or the node was cut off");
+                throw new TransactionRolledBackException(
+                    _refusal ?? "a store could not commit, or the node was cut off");
         }
     }
 
@@ -149,8 +189,13 @@ public sealed class ClusterTransaction : IAsyncDisposable
             };
             return new BranchReport(order.Participant, order.Branch, state);
         }
-        catch (TransactionRolledBackException)
+        catch (TransactionMixedException) when (order.Action != BranchAction.Prepare)
         {
+            return new BranchReport(order.Participant, order.Branch, BranchState.Contradicted);
+        }
+        catch (TransactionRolledBackException refusal)
+        {
+            _refusal = $"'{order.Participant}' could not commit: {refusal.Message}";
             return new BranchReport(order.Participant, order.Branch, BranchState.Refused);
         }
         catch (Exception fault) when (fault is not OperationCanceledException)

@@ -21,6 +21,16 @@ public sealed class ClusterTransactions
     public async Task<NodeStore> OpenNodeStoreAsync(CancellationToken cancellation = default) =>
         new(_cluster, (await _cluster.GetMembershipAsync(cancellation).ConfigureAwait(false)).Node);
 
+    /// <summary>This cluster as a store in the transactions of a superior coordinator.</summary>
+    /// <param name="name">1 to 60 bytes without a slash. Each superior uses another name.</param>
+    public SubordinateStore AsStore(string name)
+    {
+        TextLimit.Check(name, TransactionLimits.Participant, "the name of a store", nameof(name));
+        return TransactionEntries.IsParticipant(name)
+            ? new SubordinateStore(_cluster, name)
+            : throw new ArgumentException($"'{name}' has a slash, or is empty", nameof(name));
+    }
+
     /// <summary>Begins a transaction. Without quorum it waits until there is one.</summary>
     /// <param name="patience">The time within which it is committed, or rolled back; null for a minute.</param>
     /// <param name="text">What an administrator can read about it; null for the name of this program.</param>
@@ -143,17 +153,29 @@ public sealed class ClusterTransactions
             await _cluster.State.ListAsync(TransactionEntries.Prefix, cancellation).ConfigureAwait(false));
 
     /// <summary>
-    /// Rolls an open transaction back, or forgets what its stores have contradicted. Only an administrator may do so.
+    /// Rolls an open transaction back, or forgets its heuristic outcome. Only an administrator may do so.
     /// </summary>
-    /// <returns>False if it is neither open nor contradicted.</returns>
+    /// <returns>False if it is neither open, nor contradicted, nor decided by hand.</returns>
     public async Task<bool> ResolveAsync(string id, CancellationToken cancellation = default)
     {
         var known = (await ListAsync(cancellation).ConfigureAwait(false))
-            .Where(each => each.Id == id && each.Progress != TransactionProgress.Committing).ToArray();
+            .Where(each => each.Id == id)
+            .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt)).ToArray();
         foreach (var key in known.SelectMany(each => each.Keys))
             await _cluster.State.RemoveAsync(key, cancellation).ConfigureAwait(false);
         return known.Length > 0;
     }
+
+    /// <summary>
+    /// Decides about a transaction that waits for its superior (a heuristic decision). The superior is told if it
+    /// decides otherwise. Only an administrator may do so.
+    /// </summary>
+    /// <returns>False if it does not wait for a superior.</returns>
+    public async Task<bool> ForceAsync(string id, bool isCommit, CancellationToken cancellation = default) =>
+        (await ListAsync(cancellation).ConfigureAwait(false))
+            .FirstOrDefault(each => each.Id == id && each.Progress == TransactionProgress.InDoubt)?.Superior is { } own
+        && await AsStore(own.Participant).DecideAsync(own.Branch, isCommit, isHeuristic: true, cancellation)
+            .ConfigureAwait(false);
 
     /// <summary>Null if the branch has to be tried again later: its program may still have it.</summary>
     private static async Task<BranchReport?> TryEndAsync(

@@ -78,7 +78,7 @@ public sealed class LockHold : IAsyncDisposable
         LockMode mode, string? value = null, TimeSpan? wait = null, LockFlags flags = LockFlags.None,
         CancellationToken cancellation = default)
     {
-        LockScope.CheckLength(value ?? "", LockLimits.Value, "a value", nameof(value));
+        TextLimit.Check(value ?? "", LockLimits.Value, "a value", nameof(value));
         CheckKnown(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
         var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);

@@ -1,4 +1,3 @@
-using System.Text;
 using Ocf.Locks;
 
 namespace Ocf.Client;
@@ -79,20 +78,13 @@ public abstract class LockScope
     public async Task<int> PurgeAsync(
         string name = "", string node = "", string program = "", CancellationToken cancellation = default)
     {
-        CheckLength(name, LockLimits.Name, "the name of a lock", nameof(name));
+        TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
         var line = await ConnectAsync(cancellation).ConfigureAwait(false);
         var call = await line.AskAsync(new PurgeLocks(Root?.Call ?? 0, name, node, program)).ConfigureAwait(false);
         var told = await call.First.WaitAsync(cancellation).ConfigureAwait(false);
         if (told?.Answer is LocksPurged purged) return purged.Count;
         LockCall.OutcomeOf(told, node == "" ? name : node);
         throw new OutcomeUnknownException("the members have changed, and some orphans may be left: purge again");
-    }
-
-    /// <summary>A longer text would be cut on its way, and then mean something else.</summary>
-    internal static void CheckLength(string text, int most, string what, string parameter)
-    {
-        if (Encoding.UTF8.GetByteCount(text) > most)
-            throw new ArgumentException($"{what} has at most {most} bytes", parameter);
     }
 
     private protected abstract ValueTask<LockLine> ConnectAsync(CancellationToken cancellation);
@@ -102,8 +94,8 @@ public abstract class LockScope
     {
         options ??= LockOptions.Default;
         ArgumentException.ThrowIfNullOrEmpty(name);
-        CheckLength(name, LockLimits.Name, "the name of a lock", nameof(name));
-        CheckLength(options.Owner, LockLimits.Text, "an owner", nameof(options));
+        TextLimit.Check(name, LockLimits.Name, "the name of a lock", nameof(name));
+        TextLimit.Check(options.Owner, LockLimits.Text, "an owner", nameof(options));
         LockHold.CheckKnown(mode, options.Flags);
         var parent = options.Parent ?? Root;
         var take = new TakeLock(

@@ -11,4 +11,11 @@ internal static class TextLimit
         if (Encoding.UTF8.GetByteCount(text ?? "") is var bytes && bytes > most)
             throw new RequestRefusedException($"{what} has {bytes} bytes, and may have {most}");
     }
+
+    /// <exception cref="ArgumentException">The text in that parameter has more bytes than it may.</exception>
+    public static void Check(string text, int most, string what, string parameter)
+    {
+        if (Encoding.UTF8.GetByteCount(text) > most)
+            throw new ArgumentException($"{what} has at most {most} bytes", parameter);
+    }
 }

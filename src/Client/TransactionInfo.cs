@@ -14,6 +14,15 @@ public enum TransactionProgress
 
     /// <summary>Some stores had ended their branch otherwise than was decided.</summary>
     Contradicted,
+
+    /// <summary>It is prepared, and waits for the decision of a superior coordinator.</summary>
+    InDoubt,
+
+    /// <summary>An administrator has committed it, and its superior has yet to decide.</summary>
+    CommittedByHand,
+
+    /// <summary>An administrator has rolled it back, and its superior has yet to decide.</summary>
+    RolledBackByHand,
 }
 
 /// <summary>A transaction that the cluster has not done with.</summary>
@@ -31,6 +40,9 @@ public sealed record TransactionInfo(
     string Node,
     IReadOnlyList<string> Stores)
 {
+    /// <summary>The branch of a superior transaction for which it stands; null if it waits for none.</summary>
+    public SuperiorBranch? Superior { get; init; }
+
     /// <summary>The entries of the replicated state that say so.</summary>
     internal IReadOnlyList<string> Keys { get; private init; } = [];
 
@@ -41,15 +53,40 @@ public sealed record TransactionInfo(
     internal static IReadOnlyList<TransactionInfo> Read(IReadOnlyList<Entry> entries)
     {
         var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
+        TransactionInfo[] subordinates = [.. ReadSubordinates(entries, domain)];
+        var inDoubt = subordinates.Where(each => each.Progress == TransactionProgress.InDoubt).Select(each => each.Id);
         return
         [
+            .. subordinates,
             .. from entry in entries
                where entry.Key.StartsWith(TransactionEntries.OpenPrefix, StringComparison.Ordinal)
                let id = TransactionEntries.BranchPrefixOf(domain) + entry.Key[TransactionEntries.OpenPrefix.Length..]
                select Of(id, TransactionProgress.Open, [entry], []),
-            .. ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing),
+            .. ReadBranches(entries, TransactionEntries.CommitPrefix, TransactionProgress.Committing)
+                .ExceptBy(inDoubt, each => each.Id),
             .. ReadBranches(entries, TransactionEntries.ContradictedPrefix, TransactionProgress.Contradicted),
         ];
+    }
+
+    private static IEnumerable<TransactionInfo> ReadSubordinates(IReadOnlyList<Entry> entries, string domain)
+    {
+        foreach (var entry in entries)
+        {
+            if (SubordinateEntry.Read(entry.Key, entry.Value) is not { } known) continue;
+            var progress = known.State switch
+            {
+                SubordinateState.Prepared => TransactionProgress.InDoubt,
+                SubordinateState.Committed => TransactionProgress.CommittedByHand,
+                SubordinateState.RolledBack => TransactionProgress.RolledBackByHand,
+                _ => TransactionProgress.Contradicted,
+            };
+            var id = TransactionEntries.BranchPrefixOf(domain) + known.Name;
+            var parts = entry.Key[TransactionEntries.SubordinatePrefix.Length..].Split(TransactionEntries.Separator, 2);
+            yield return Of(id, progress, [entry with { Value = known.Text }], []) with
+            {
+                Superior = new SuperiorBranch(parts[0], parts[^1]),
+            };
+        }
     }
 
     private static IEnumerable<TransactionInfo> ReadBranches(

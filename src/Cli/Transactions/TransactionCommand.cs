@@ -9,6 +9,8 @@ internal static class TransactionCommand
     public static Command Create(Terminal terminal)
     {
         var id = new Argument<string>("TRANSACTION") { Description = "Its id, as 'list' prints it" };
+        var decision = new Argument<string>("DECISION") { Description = "What its superior has decided, or would" };
+        decision.AcceptOnlyFromAmong("commit", "rollback");
         return new Command("transaction", "Show transactions over several stores, and end what hangs")
         {
             CrashTestCommand.Create(terminal),
@@ -26,6 +28,15 @@ internal static class TransactionCommand
                     if (!await cluster.Transactions.ResolveAsync(wanted, stop))
                         throw new CommandFailure(
                             ExitCode.Unsatisfied, $"'{wanted}' is neither open nor contradicted");
+                }),
+            ClientCommand.Create(
+                "force", "Decide about a prepared transaction whose superior coordinator is lost", [id, decision],
+                async (parsed, cluster, stop) =>
+                {
+                    var wanted = parsed.GetRequiredValue(id);
+                    if (!await cluster.Transactions.ForceAsync(wanted, parsed.GetValue(decision) == "commit", stop))
+                        throw new CommandFailure(
+                            ExitCode.Unsatisfied, $"'{wanted}' waits for no superior: see 'ocf transaction list'");
                 }),
         };
     }

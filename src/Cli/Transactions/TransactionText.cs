@@ -8,11 +8,15 @@ internal static class TransactionText
     public static string Line(TransactionInfo transaction, DateTimeOffset now)
     {
         var stores = string.Join(" and ", transaction.Stores);
+        var superior = $"the superior of branch {transaction.Superior?.Branch}";
         var state = transaction.Progress switch
         {
             TransactionProgress.Open => $"open on {transaction.Node}",
             TransactionProgress.Committing => $"committed, but not yet in {stores}",
-            _ => $"contradicted by {stores}",
+            TransactionProgress.InDoubt => $"prepared, and waits for {superior}",
+            TransactionProgress.CommittedByHand => $"committed by hand, without {superior}",
+            TransactionProgress.RolledBackByHand => $"rolled back by hand, without {superior}",
+            _ => $"contradicted by {(transaction.Superior is null ? stores : superior)}",
         };
         var age = transaction.Began is { } began ? $", begun {Words.Span(now - began)} ago" : "";
         return $"{transaction.Id}: {state}{age} by {transaction.Program}";

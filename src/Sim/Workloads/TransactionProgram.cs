@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// One program of a <see cref="TransactionWorkload"/>: works in some stores, and then does what the monitor orders, one
 /// store after the other. It may die before each of these steps. When its node ends it still does what it was ordered,
-/// and asks for no more.
+/// and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
 internal sealed class TransactionProgram(
     TransactionWorkload workload, SimNode node, Dice dice, IReadOnlyList<SimStore> stores) : IWorkingProgram
@@ -15,6 +15,7 @@ internal sealed class TransactionProgram(
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
     private readonly List<SimStore> _working = [];
+    private readonly bool _isSubordinate = dice.Below(5) == 0;
     private long _steps = dice.Below(30);
     private ClientCall _call;
     private ulong _lastCall;
@@ -43,6 +44,7 @@ internal sealed class TransactionProgram(
             return;
         }
 
+        if (told.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: dice.Below(2) == 0);
         workload.World.Transactions.Told(_id, told.Outcome);
         workload.World.Truth.Changed |= Aspect.Operators;
         foreach (var order in told.Orders) _orders.Enqueue(order);
@@ -82,8 +84,9 @@ internal sealed class TransactionProgram(
     private void Report()
     {
         var call = _call with { Number = ++_lastCall };
+        var superior = _isSubordinate ? new SuperiorBranch(SimSuperior.Name, _id) : null;
         node.Schedule(
-            0, NodeInput.Command, 0, new ReportBranches(_call.Number, [.. _reports]) { Call = call });
+            0, NodeInput.Command, 0, new ReportBranches(_call.Number, [.. _reports], superior) { Call = call });
         _reports.Clear();
     }
 

@@ -15,6 +15,8 @@ internal sealed class TransactionWorkload : ProgramWorkload
         : base(world, workload) =>
         _stores = [.. Enumerable.Range(0, Keys).Select(number => new SimStore(world, $"s{number}"))];
 
+    public SimSuperior Superior => field ??= new SimSuperior(World);
+
     protected internal override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
 
     /// <summary>A transaction has ended, and its client begins another one.</summary>
@@ -28,7 +30,8 @@ internal sealed class TransactionWorkload : ProgramWorkload
     {
         if (!base.HasMore || dice.Below(3) == 0)
         {
-            new StoreKeeper(this, node, dice, _stores[dice.Below(_stores.Length)]).Begin();
+            if (dice.Below(3) == 0) Superior.Recover(node, () => BeginAnother(dice));
+            else new StoreKeeper(this, node, dice, _stores[dice.Below(_stores.Length)]).Begin();
             return;
         }
 

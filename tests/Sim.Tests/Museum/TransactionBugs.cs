@@ -38,6 +38,11 @@ internal static class TransactionBugs
             {
                 Branches = [.. asked.Branches.Where(branch => branch.State != BranchState.Prepared)],
             })),
+        Bug("a-subordinate-commits-without-its-superior", "Recovery overlooks that the decision is suspended.",
+            Planting.Hears<ComponentCommandDone>("transactions", done => done with
+            {
+                Seen = [.. done.Seen.Where(entry => !entry.Key.StartsWith(TransactionEntries.SubordinatePrefix))],
+            })),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>

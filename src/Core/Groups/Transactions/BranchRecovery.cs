@@ -17,8 +17,10 @@ internal static class BranchRecovery
             return []; // There never was a transaction.
         var own = TransactionEntries.Commit(asked.Participant, "");
         var orders = new List<BranchOrder>();
+        var inDoubt = new SortedSet<string?>(Subordinates.InDoubt(entries), StringComparer.Ordinal);
         foreach (var entry in entries)
-            if (entry.Key.StartsWith(own, StringComparison.Ordinal))
+            if (entry.Key.StartsWith(own, StringComparison.Ordinal)
+                && !inDoubt.Contains(TransactionEntries.TransactionOf(entry.Key[own.Length..], domain)))
                 orders.Add(new BranchOrder(asked.Participant, entry.Key[own.Length..], BranchAction.Commit));
         foreach (var (_, branch, state) in asked.Branches)
             if (state == BranchState.Prepared && TransactionEntries.TransactionOf(branch, domain) is { } transaction

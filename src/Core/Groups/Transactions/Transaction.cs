@@ -16,6 +16,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     private TransactionOutcome _outcome;
     private IReadOnlyList<BranchReport> _branches = [];
     private ClientCall? _asks;
+    private SuperiorBranch? _superior;
 
     public TransactionPhase Phase { get; private set; }
 
@@ -23,6 +24,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     public ClientCall Call => begun.Call;
 
     public string Name => name;
+
+    public bool IsCommitted => _outcome == TransactionOutcome.Committed;
 
     /// <summary>The program has ended its request, and will hear nothing more.</summary>
     public bool IsLeft { get; private set; }
@@ -38,7 +41,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     public void OnReport(ReportBranches report, Effects effects)
     {
-        if (_asks is not null || !CanReport(report.Branches))
+        var isNamed = report.Superior is null || TransactionEntries.IsParticipant(report.Superior.Participant);
+        if (_asks is not null || !isNamed || !CanReport(report.Branches))
         {
             effects.Answer(report.Call, new TransactionTold(TransactionOutcome.Invalid, _id, []));
             return;
@@ -52,6 +56,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         }
 
         _branches = report.Branches;
+        if (Phase == TransactionPhase.Working) _superior = report.Superior;
         var isSound = _branches.All(each => each.State is not (BranchState.Refused or BranchState.Unreachable));
         if (Phase == TransactionPhase.Single) EndSingle(_branches[0].State, effects);
         else if (!isSound) RollBack(TransactionOutcome.RolledBack, effects);
@@ -73,6 +78,10 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         Invariant.That(Phase == TransactionPhase.Deciding);
         switch (outcome)
         {
+            case StateOutcome.Done when _superior is not null:
+                (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Prepared);
+                Tell(null, effects);
+                break;
             case StateOutcome.Done:
                 (Phase, _outcome) = (TransactionPhase.Over, TransactionOutcome.Committed);
                 Tell(BranchAction.Commit, effects);
@@ -121,7 +130,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             TransactionPhase.Preparing => names.SequenceEqual(known) && branches.All(each => each.State
                 is BranchState.Prepared or BranchState.ReadOnly or BranchState.Refused or BranchState.Unreachable),
             TransactionPhase.Single => names.SequenceEqual(known) && branches[0].State
-                is BranchState.Done or BranchState.Refused or BranchState.Unreachable,
+                is BranchState.Done or BranchState.Refused or BranchState.Contradicted or BranchState.Unreachable,
             TransactionPhase.Over => branches.All(IsOwn),
             _ => false,
         };
@@ -139,7 +148,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             return;
         }
 
-        var isSingle = _branches.Count == 1;
+        var isSingle = _branches.Count == 1 && _superior is null;
         Phase = isSingle ? TransactionPhase.Single : TransactionPhase.Preparing;
         Tell(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
@@ -154,17 +163,22 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         }
 
         Phase = TransactionPhase.Deciding;
-        effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun.Text));
+        effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun.Text, _superior));
     }
 
-    private void EndSingle(BranchState state, Effects effects) => End(
-        state switch
+    private void EndSingle(BranchState state, Effects effects)
+    {
+        if (state == BranchState.Contradicted)
+            effects.Raise(new ComponentCommand(TransactionCommands.Finish(_branches, begun.Text)));
+        var outcome = state switch
         {
             BranchState.Done => TransactionOutcome.Committed,
             BranchState.Refused => TransactionOutcome.RolledBack,
+            BranchState.Contradicted => TransactionOutcome.Mixed,
             _ => TransactionOutcome.Unknown,
-        },
-        effects);
+        };
+        End(outcome, effects);
+    }
 
     private void RollBack(TransactionOutcome outcome, Effects effects)
     {

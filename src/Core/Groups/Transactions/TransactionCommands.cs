@@ -18,18 +18,26 @@ internal static class TransactionCommands
         new Naming(number, revision), TransactionEntries.Domain);
 
     /// <summary>The transaction is to be committed in these branches, if it is still open.</summary>
+    /// <param name="superior">Has the last word; null if the transaction is no branch of another.</param>
     public static ComponentCommand Decide(
-        ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, string text)
+        ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, string text,
+        SuperiorBranch? superior)
     {
         var open = TransactionEntries.Open(name);
         Invariant.That(branches.All(branch => branch.State == BranchState.Prepared));
         var commits = branches.Select(branch => new StateAction(
             StateActionKind.Set, TransactionEntries.Commit(branch.Participant, branch.Branch), text));
-        return new ComponentCommand(
-            new StateCommand(
-                [new StateCondition(open, revision)], [new StateAction(StateActionKind.Remove, open), .. commits],
-                Once: open),
-            new Decision(number));
+        List<StateCondition> conditions = [new(open, revision)];
+        List<StateAction> actions = [new(StateActionKind.Remove, open), .. commits];
+        if (superior is not null)
+        {
+            var key = TransactionEntries.Subordinate(superior.Participant, superior.Branch);
+            var entry = new SubordinateEntry(SubordinateState.Prepared, name, text);
+            conditions.Add(new StateCondition(key, 0));
+            actions.Add(new StateAction(StateActionKind.Set, key, entry.Value));
+        }
+
+        return new ComponentCommand(new StateCommand(conditions, actions, Once: open), new Decision(number));
     }
 
     /// <summary>Nothing can be decided of the transaction any more.</summary>

@@ -24,6 +24,9 @@ public static class TransactionEntries
     /// <summary>Branches that ended otherwise than was decided, until an administrator has forgotten them.</summary>
     public const string ContradictedPrefix = Prefix + "contradicted/";
 
+    /// <summary>Branches of superior transactions (<see cref="SubordinateEntry"/>).</summary>
+    public const string SubordinatePrefix = Prefix + "subordinate/";
+
     /// <summary>Between the id of a transaction and what tells its branches apart.</summary>
     public const char Separator = '/';
 
@@ -46,6 +49,9 @@ public static class TransactionEntries
 
     internal static string Commit(string participant, string branch) =>
         $"{CommitPrefix}{participant}{Separator}{branch}";
+
+    internal static string Subordinate(string participant, string branch) =>
+        $"{SubordinatePrefix}{participant}{Separator}{branch}";
 
     internal static string Contradicted(string participant, string branch) =>
         $"{ContradictedPrefix}{participant}{Separator}{branch}";

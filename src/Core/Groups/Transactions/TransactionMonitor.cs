@@ -29,10 +29,18 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     public static ComponentKind Kind { get; } = new("transactions", "replicated", 14)
     {
         Create = node => new TransactionMonitor(node.Self),
-        Messages = [BeginTransaction.Wire, ReportBranches.Wire, RecoverBranches.Wire, TransactionTold.Wire],
+        Messages =
+        [
+            BeginTransaction.Wire, ReportBranches.Wire, RecoverBranches.Wire, TransactionTold.Wire,
+            DecideSubordinate.Wire, ListSubordinates.Wire, SubordinatesListed.Wire,
+        ],
         Hears = [typeof(QuorumDecided), typeof(ComponentCommandDone), typeof(CallEnded)],
         Raises = [typeof(ComponentCommand)],
-        Commands = [typeof(BeginTransaction), typeof(ReportBranches), typeof(RecoverBranches), typeof(CallEnded)],
+        Commands =
+        [
+            typeof(BeginTransaction), typeof(ReportBranches), typeof(RecoverBranches), typeof(DecideSubordinate),
+            typeof(ListSubordinates), typeof(CallEnded),
+        ],
     };
 
     /// <summary>How many transactions programs on this node have under way.</summary>
@@ -57,15 +65,15 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 if (reported is not null) reported.OnReport(report, effects);
                 else Refuse(report, TransactionOutcome.Invalid, effects);
                 break;
-            case RecoverBranches recover when !TransactionEntries.IsParticipant(recover.Participant):
-                Refuse(recover, TransactionOutcome.Invalid, effects);
-                break;
-            case RecoverBranches recover when !_isQuorate:
-                Refuse(recover, TransactionOutcome.Unavailable, effects);
-                break;
-            case RecoverBranches recover:
+            case RecoverBranches recover when Admit(recover, recover.Participant, effects):
                 var finished = TransactionCommands.Finish(recover.Branches, "");
                 effects.Raise(new ComponentCommand(finished, recover, TransactionEntries.Prefix));
+                break;
+            case DecideSubordinate decide when Admit(decide, decide.Participant, effects):
+                effects.Raise(Subordinates.Look(decide));
+                break;
+            case ListSubordinates list when Admit(list, list.Participant, effects):
+                effects.Raise(Subordinates.Look(list));
                 break;
             case ComponentCommandDone done:
                 OnDone(done, effects);
@@ -100,6 +108,15 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private static void Refuse(ClientRequest asked, TransactionOutcome outcome, Effects effects) =>
         effects.Answer(asked.Call, new TransactionTold(outcome, "", []));
+
+    /// <returns>False if the request is refused.</returns>
+    private bool Admit(ClientRequest asked, string participant, Effects effects)
+    {
+        var isSound = TransactionEntries.IsParticipant(participant);
+        if (isSound && _isQuorate) return true;
+        Refuse(asked, isSound ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
+        return false;
+    }
 
     private void Begin(BeginTransaction begin, Effects effects)
     {
@@ -138,8 +155,14 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
             case Decision decision:
                 var decided = _transactions[decision.Number];
                 decided.OnDecided(outcome, effects);
-                if (outcome == StateOutcome.Done) _committed++;
+                if (decided.IsCommitted) _committed++;
                 ForgetIfOver(decision.Number, decided);
+                break;
+            case DecideSubordinate decide:
+                Subordinates.Decide(decide, done, effects);
+                break;
+            case ListSubordinates list:
+                effects.Answer(list.Call, Subordinates.List(list, done.Seen));
                 break;
             case RecoverBranches recover:
                 var orders = BranchRecovery.Judge(recover, done.Seen);

@@ -23,9 +23,12 @@ public sealed partial record BeginTransaction(
 /// </summary>
 /// <param name="Transaction">The number of the call that began it.</param>
 /// <param name="Branches">Those that it has orders for; at first all of them.</param>
+/// <param name="Superior">In the first report: the transaction is only prepared, and this superior decides.</param>
 [Wire(14, 17), Since(2)]
 public sealed partial record ReportBranches(
-    ulong Transaction, [Max(TransactionLimits.Branches)] IReadOnlyList<BranchReport> Branches) : ClientRequest
+    ulong Transaction,
+    [Max(TransactionLimits.Branches)] IReadOnlyList<BranchReport> Branches,
+    SuperiorBranch? Superior = null) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -80,6 +83,9 @@ public enum TransactionOutcome
 
     /// <summary>The request makes no sense at this point: nothing was done.</summary>
     Invalid,
+
+    /// <summary>All its branches are prepared, and wait for the decision of its superior.</summary>
+    Prepared,
 }
 
 /// <summary>One branch of a transaction: what it does in one store.</summary>

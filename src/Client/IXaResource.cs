@@ -1,0 +1,52 @@
+namespace Ocf.Client;
+
+/// <summary>
+/// One connection to a resource manager that speaks X/Open XA (paper 4.3.6). To dispose it is <c>xa_close</c>. An
+/// exception counts as <see cref="XaCode.ResourceUnavailable"/>.
+/// </summary>
+public interface IXaResource : IAsyncDisposable
+{
+    /// <summary><c>xa_start</c>: the work on this connection belongs to a new branch from now on.</summary>
+    Task<XaCode> StartAsync(Xid xid, CancellationToken cancellation);
+
+    /// <summary><c>xa_end</c>, with <c>TMSUCCESS</c> or <c>TMFAIL</c>.</summary>
+    Task<XaCode> EndAsync(Xid xid, bool isSuccess, CancellationToken cancellation);
+
+    /// <summary><c>xa_prepare</c>.</summary>
+    Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation);
+
+    /// <summary><c>xa_commit</c>, with or without <c>TMONEPHASE</c>.</summary>
+    Task<XaCode> CommitAsync(Xid xid, bool isOnePhase, CancellationToken cancellation);
+
+    /// <summary><c>xa_rollback</c>.</summary>
+    Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation);
+
+    /// <summary><c>xa_forget</c>: the heuristic outcome of the branch need not be kept any longer.</summary>
+    Task<XaCode> ForgetAsync(Xid xid, CancellationToken cancellation);
+
+    /// <summary>A whole scan with <c>xa_recover</c>: branches that are prepared, or ended heuristically.</summary>
+    Task<IReadOnlyList<Xid>> RecoverAsync(CancellationToken cancellation);
+}
+
+/// <summary>The id of a branch in X/Open XA.</summary>
+/// <param name="Format">Its <c>formatID</c>. Branches of other formats than that of Ocf are never touched.</param>
+/// <param name="Transaction">Its <c>gtrid</c>, of 1 to 64 bytes.</param>
+/// <param name="Qualifier">Its <c>bqual</c>, of 1 to 64 bytes.</param>
+public sealed record Xid(int Format, string Transaction, string Qualifier)
+{
+    /// <summary>The letters "Ocf".</summary>
+    public const int OcfFormat = 0x4f6366;
+
+    internal static Xid Of(string branch) => branch.Split('/', 2) is [var transaction, var qualifier]
+        ? new Xid(OcfFormat, transaction, qualifier)
+        : throw new ArgumentException($"'{branch}' is no branch of a cluster", nameof(branch));
+}
+
+/// <summary>A resource manager has returned a code that leaves the branch as it was, or in an unknown state.</summary>
+/// <param name="call">Its name in X/Open XA.</param>
+/// <param name="code">What it has returned.</param>
+public sealed class XaException(string call, XaCode code) : IOException($"{call} has returned {code} ({code:D})")
+{
+    /// <summary>What the resource manager has returned.</summary>
+    public XaCode Code => code;
+}

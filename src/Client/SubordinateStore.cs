@@ -1,0 +1,59 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A cluster as one store of a superior coordinator (paper 4.3.6): each branch is a whole transaction here, with stores
+/// that the superior knows nothing of. The superior can be another cluster, this one, or another transaction manager.
+/// </summary>
+public sealed class SubordinateStore : ITransactionStore
+{
+    private readonly Cluster _cluster;
+
+    internal SubordinateStore(Cluster cluster, string name) => (_cluster, Name) = (cluster, name);
+
+    /// <inheritdoc/>
+    public string Name { get; }
+
+    /// <summary>Begins a transaction that stands for a branch of the superior. It has a minute to prepare.</summary>
+    /// <param name="branch">The superior's name for it, of 1 to 100 bytes.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    public async Task<SubordinateBranch> BeginAsync(string branch, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(branch, TransactionLimits.Branch, "the name of a branch", nameof(branch));
+        ArgumentException.ThrowIfNullOrEmpty(branch);
+        var transaction = await _cluster.Transactions.BeginAsync(cancellation: cancellation).ConfigureAwait(false);
+        return new SubordinateBranch(this, branch, transaction);
+    }
+
+    /// <inheritdoc/>
+    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation) =>
+        ((SubordinatesListed)await AskAsync(new ListSubordinates(Name), cancellation).ConfigureAwait(false)).Branches;
+
+    /// <inheritdoc/>
+    public Task<bool> CommitAsync(string branch, CancellationToken cancellation) =>
+        DecideAsync(branch, isCommit: true, isHeuristic: false, cancellation);
+
+    /// <inheritdoc/>
+    public Task<bool> RollbackAsync(string branch, CancellationToken cancellation) =>
+        DecideAsync(branch, isCommit: false, isHeuristic: false, cancellation);
+
+    async Task<ITransactionBranch> ITransactionStore.BeginAsync(string branch, CancellationToken cancellation) =>
+        await BeginAsync(branch, cancellation).ConfigureAwait(false);
+
+    internal async Task<bool> DecideAsync(
+        string branch, bool isCommit, bool isHeuristic, CancellationToken cancellation) =>
+        await AskAsync(new DecideSubordinate(Name, branch, isCommit, isHeuristic), cancellation).ConfigureAwait(false)
+            is TransactionTold { Outcome: TransactionOutcome.Committed or TransactionOutcome.RolledBack };
+
+    private async Task<Message> AskAsync(ClientRequest request, CancellationToken cancellation)
+    {
+        using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
+        return answer is null or TransactionTold { Outcome: TransactionOutcome.Unavailable }
+            ? throw new NodeUnavailableException("the node has no quorum, or has ended")
+            : answer;
+    }
+}

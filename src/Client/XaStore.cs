@@ -1,0 +1,52 @@
+namespace Ocf.Client;
+
+/// <summary>A resource manager of X/Open XA as a store (paper 4.3.6).</summary>
+/// <param name="name">See <see cref="ITransactionStore.Name"/>.</param>
+/// <param name="open"><c>xa_open</c>: makes a new connection.</param>
+public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResource>> open) : ITransactionStore
+{
+    /// <inheritdoc/>
+    public string Name => name;
+
+    /// <inheritdoc/>
+    public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation)
+    {
+        var begun = await OpenAsync(branch, cancellation).ConfigureAwait(false);
+        try
+        {
+            await begun.StartAsync(cancellation).ConfigureAwait(false);
+            return begun;
+        }
+        catch
+        {
+            await begun.DisposeAsync().ConfigureAwait(false);
+            throw;
+        }
+    }
+
+    /// <inheritdoc/>
+    public async Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation)
+    {
+        var resource = await open(cancellation).ConfigureAwait(false);
+        await using var closing = resource.ConfigureAwait(false);
+        var found = await resource.RecoverAsync(cancellation).ConfigureAwait(false);
+        return [.. found.Where(xid => xid.Format == Xid.OcfFormat).Select(xid => $"{xid.Transaction}/{xid.Qualifier}")];
+    }
+
+    /// <inheritdoc/>
+    public async Task<bool> CommitAsync(string branch, CancellationToken cancellation)
+    {
+        var found = await OpenAsync(branch, cancellation).ConfigureAwait(false);
+        await using (found.ConfigureAwait(false)) return await found.CommitAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async Task<bool> RollbackAsync(string branch, CancellationToken cancellation)
+    {
+        var found = await OpenAsync(branch, cancellation).ConfigureAwait(false);
+        await using (found.ConfigureAwait(false)) return await found.RollbackAsync(cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<XaBranch> OpenAsync(string branch, CancellationToken cancellation) =>
+        new(Xid.Of(branch), await open(cancellation).ConfigureAwait(false));
+}

@@ -1,0 +1,40 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The branch of a superior transaction for which a transaction of this cluster stands.</summary>
+/// <param name="Participant">What the superior coordinator calls this cluster. No other superior uses the name.</param>
+[Wire]
+public sealed partial record SuperiorBranch(
+    [Max(TransactionLimits.Participant)] string Participant, [Max(TransactionLimits.Branch)] string Branch);
+
+/// <summary>
+/// A program on any node brings the decision of a superior coordinator about a prepared transaction (paper 4.3.6). The
+/// outcome is <see cref="TransactionOutcome.Mixed"/> if an administrator has decided otherwise before. A transaction
+/// that is not prepared has heard the same decision before, or was rolled back.
+/// </summary>
+/// <param name="IsHeuristic">An administrator decides, because the superior does not. It must be prepared.</param>
+[Wire(14, 20), Since(2)]
+public sealed partial record DecideSubordinate(
+    [Max(TransactionLimits.Participant)] string Participant,
+    [Max(TransactionLimits.Branch)] string Branch,
+    bool IsCommit,
+    bool IsHeuristic) : ClientRequest
+{
+    public override ClientAccess Needs => IsHeuristic ? ClientAccess.Administer : ClientAccess.Use;
+}
+
+/// <summary>A superior coordinator recovers: which of its branches wait for its decision?</summary>
+[Wire(14, 21), Since(2)]
+public sealed partial record ListSubordinates([Max(TransactionLimits.Participant)] string Participant) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>Branches of the superior. If there are more, they are told once these are decided.</summary>
+[Wire(14, 22), Since(2)]
+public sealed partial record SubordinatesListed(
+    [Max(SubordinatesListed.Most, TransactionLimits.Branch)] IReadOnlyList<string> Branches) : ClientAnswer
+{
+    public const int Most = 5000;
+}

@@ -1,0 +1,80 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Transactions that are a branch of a superior one (paper 4.3.6; interposition in X/Open). Such a transaction writes
+/// its decision to commit as usual, and with it an entry that suspends this decision. The superior's commit removes
+/// that entry. Its rollback removes the decision too, so the branches are rolled back by presumed abort.
+/// </summary>
+internal static class Subordinates
+{
+    /// <summary>Looks at the state, so that the request can be answered.</summary>
+    public static ComponentCommand Look(ClientRequest asked) =>
+        new(StateCommand.Nothing, asked, TransactionEntries.Prefix);
+
+    /// <summary>The names of the transactions whose decision is suspended.</summary>
+    public static IEnumerable<string> InDoubt(IReadOnlyList<StateEntry> entries) =>
+        entries.Select(entry => SubordinateEntry.Read(entry.Key, entry.Value)).OfType<SubordinateEntry>()
+            .Where(known => known.State == SubordinateState.Prepared).Select(known => known.Name);
+
+    /// <summary>Heuristic decisions are listed too, so that the superior learns whether they were wrong.</summary>
+    public static SubordinatesListed List(ListSubordinates asked, IReadOnlyList<StateEntry> entries)
+    {
+        var prefix = TransactionEntries.Subordinate(asked.Participant, "");
+        var branches =
+            from entry in entries
+            where entry.Key.StartsWith(prefix, StringComparison.Ordinal)
+            where SubordinateEntry.Read(entry.Key, entry.Value) is { State: not SubordinateState.Contradicted }
+            select entry.Key[prefix.Length..];
+        return new SubordinatesListed([.. branches.Take(SubordinatesListed.Most)]);
+    }
+
+    /// <summary>
+    /// Answers if the state says what was decided. Otherwise changes the state, and is called again with the result:
+    /// at most three times, since an entry changes only so often.
+    /// </summary>
+    public static void Decide(DecideSubordinate asked, ComponentCommandDone done, Effects effects)
+    {
+        var key = TransactionEntries.Subordinate(asked.Participant, asked.Branch);
+        var entry = done.Seen.FirstOrDefault(each => each.Key == key);
+        var known = entry is null ? null : SubordinateEntry.Read(key, entry.Value);
+        var wanted = asked.IsCommit ? SubordinateState.Committed : SubordinateState.RolledBack;
+        var meant = asked.IsCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack;
+        TransactionOutcome? outcome = known?.State switch
+        {
+            _ when done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Conflict or StateOutcome.Unknown) =>
+                TransactionOutcome.Unavailable,
+            SubordinateState.Prepared => null,
+            var state when asked.IsHeuristic => state == wanted ? meant : TransactionOutcome.Invalid,
+            null => meant,
+            SubordinateState.Contradicted => TransactionOutcome.Mixed,
+            _ => null,
+        };
+        if (outcome is { } answer)
+        {
+            effects.Answer(asked.Call, new TransactionTold(answer, "", []));
+            return;
+        }
+
+        Invariant.That(entry is not null && known is not null);
+        var isPrepared = known.State == SubordinateState.Prepared;
+        var kept = known with { State = asked.IsHeuristic ? wanted : SubordinateState.Contradicted };
+        var own = asked.IsHeuristic || !isPrepared && known.State != wanted
+            ? new StateAction(StateActionKind.Set, key, kept.Value)
+            : new StateAction(StateActionKind.Remove, key);
+        StateAction[] actions = [own, .. isPrepared && !asked.IsCommit ? Revoke(known.Name, done.Seen) : []];
+        effects.Raise(Look(asked) with { Command = new([new StateCondition(key, entry.Changed)], actions) });
+    }
+
+    private static IEnumerable<StateAction> Revoke(string name, IReadOnlyList<StateEntry> entries)
+    {
+        var domain = entries.FirstOrDefault(entry => entry.Key == TransactionEntries.Domain)?.Value ?? "";
+        return
+            from entry in entries
+            where entry.Key.StartsWith(TransactionEntries.CommitPrefix, StringComparison.Ordinal)
+            let branch = entry.Key[TransactionEntries.CommitPrefix.Length..].Split(TransactionEntries.Separator, 2)[^1]
+            where TransactionEntries.TransactionOf(branch, domain) == name
+            select new StateAction(StateActionKind.Remove, entry.Key);
+    }
+}

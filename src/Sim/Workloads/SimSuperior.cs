@@ -1,0 +1,31 @@
+using Ocf.Groups;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// A coordinator outside the cluster, whose branches are transactions of the cluster. MODEL: it never forgets a
+/// decision, and tells it only when it recovers, over any node. It rolls back a branch whose vote it has not heard.
+/// </summary>
+internal sealed class SimSuperior(World world)
+{
+    public const string Name = "superior";
+
+    private readonly Dictionary<string, bool> _decisions = [];
+
+    /// <summary>The first decision about a transaction stays.</summary>
+    public bool Decide(string transaction, bool isCommit)
+    {
+        if (!_decisions.TryAdd(transaction, isCommit)) return _decisions[transaction];
+        world.Transactions.Told(transaction, isCommit ? TransactionOutcome.Committed : TransactionOutcome.RolledBack);
+        world.Truth.Changed |= Aspect.Operators;
+        return isCommit;
+    }
+
+    public void Recover(SimNode node, Action then) => new SimCall(node, answer =>
+    {
+        foreach (var branch in (answer as SubordinatesListed)?.Branches ?? [])
+            new SimCall(node, _ => { }).Ask(new DecideSubordinate(Name, branch, Decide(branch, false), false));
+        then();
+    }).Ask(new ListSubordinates(Name));
+}
