@@ -19,6 +19,7 @@ internal static class LockCommand
             LockQueries.Deadlocks(terminal),
             LockQueries.Spaces(terminal),
             Purge(terminal),
+            MountCommand.Create(terminal),
         };
 
     private static Command Run()

@@ -29,20 +29,32 @@ internal static class LockSpeedCommand
             HelpName = "N",
             DefaultValueFactory = _ => 10,
         };
+        var locks = new Option<int>("--recover")
+        {
+            Description = "How many locks the node masters that is killed in the end",
+            HelpName = "N",
+            DefaultValueFactory = _ => 100_000,
+        };
         var command = new Command("locks", "Measure how fast programs get locks, beside PostgreSQL")
         {
-            folder, rounds,
+            folder, rounds, locks,
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var rows = await MeasureAsync(parsed.GetValue(rounds), stop);
-            RequestsReport.WriteTable(rows, terminal.Output);
-            TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "locks.md"), page => WritePage(rows, page));
+            var (times, many) = (parsed.GetValue(rounds), parsed.GetValue(locks));
+            if (times < 1 || many is < 0 or > LockLimits.OnNode)
+                throw new CommandFailure(
+                    ExitCode.Usage, $"--rounds is at least 1, and --recover is from 0 to {LockLimits.OnNode}");
+            var (rows, recovery) = await MeasureAsync(times, many, stop);
+            WriteResults(rows, recovery, terminal.Output);
+            TextFile.Save(
+                Path.Combine(parsed.GetValue(folder) ?? ".", "locks.md"), page => WritePage(rows, recovery, page));
         });
         return command;
     }
 
-    private static async Task<IReadOnlyList<RequestsRow>> MeasureAsync(int rounds, CancellationToken stop)
+    private static async Task<(RequestsRow[] Rows, string Recovery)> MeasureAsync(
+        int rounds, int locks, CancellationToken stop)
     {
         var folder = Directory.CreateTempSubdirectory("ocf-locks-");
         var nodes = new List<PinnedProcess>();
@@ -61,13 +73,18 @@ internal static class LockSpeedCommand
                 nodes.Add(new PinnedProcess(
                     At($"s{i}"), "node", "run", "--config", At("cluster.yaml"), "--node", $"n{i}", "--data",
                     At($"d{i}"), "--socket", At($"s{i}"), "--no-realtime"));
-            var (here, there) = (new Cluster(At("s1")).Locks, new Cluster(At("s2")).Locks);
-            return
+            Cluster[] clusters = [.. Enumerable.Range(1, Nodes).Select(i => new Cluster(At($"s{i}")))];
+            var inside = new InProcessLocks();
+            RequestsRow[] rows =
             [
-                .. Measure(here, there, rounds),
+                RequestsRow.Of(
+                    "taken and released, inside the lock manager", rounds,
+                    () => [.. Enumerable.Range(0, Turns).Select(_ => inside.Turn())]),
+                .. Measure(clusters[0].Locks, clusters[1].Locks, rounds),
                 RequestsRow.Of("taken and released, by a program that blocks", rounds, () => TurnBlocking(At("s1"))),
                 .. PostgreSqlLocks.Measure(rounds, Turns),
             ];
+            return (rows, await LockRecoveryTime.MeasureAsync(clusters, locks, nodes[^1].Kill, stop));
         }
         finally
         {
@@ -146,7 +163,7 @@ internal static class LockSpeedCommand
         return took;
     }
 
-    private static void WritePage(IReadOnlyList<RequestsRow> rows, TextWriter page)
+    private static void WritePage(RequestsRow[] rows, string recovery, TextWriter page)
     {
         page.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
             # How fast programs get locks
@@ -155,6 +172,12 @@ internal static class LockSpeedCommand
             PostgreSQL, where it is installed, runs on one machine alone, and its advisory locks end with it.
 
             """));
-        RequestsReport.WriteTable(rows, page);
+        WriteResults(rows, recovery, page);
+    }
+
+    private static void WriteResults(RequestsRow[] rows, string recovery, TextWriter writer)
+    {
+        RequestsReport.WriteTable(rows, writer);
+        writer.WriteLine($"\n{recovery}");
     }
 }

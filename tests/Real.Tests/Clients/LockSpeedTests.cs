@@ -1,6 +1,6 @@
 namespace Ocf.Tests;
 
-/// <summary>LK23: what a lock costs, beside PostgreSQL.</summary>
+/// <summary>LK18, LK23: what a lock costs, beside PostgreSQL, and what a recovery does.</summary>
 [Collection(typeof(AloneCollection))]
 public sealed class LockSpeedTests
 {
@@ -8,9 +8,11 @@ public sealed class LockSpeedTests
     public async Task The_command_measures_every_kind_and_writes_the_page()
     {
         using var folder = new TemporaryFolder();
-        using var ocf = await OcfProgram.RunAsync(60, "real", "locks", "--rounds", "1", "--to", folder.Path);
+        using var ocf = await OcfProgram.RunAsync(
+            120, "real", "locks", "--rounds", "1", "--recover", "2000", "--to", folder.Path);
         Assert.True(File.Exists(folder.At("locks.md")), $"{ocf}");
         var rows = File.ReadLines(folder.At("locks.md")).Count(line => line.EndsWith(" us |"));
-        Assert.Equal(5, rows);
+        Assert.Equal(6, rows);
+        Assert.Contains("The master of 2,000 locks was killed", ocf.Output);
     }
 }

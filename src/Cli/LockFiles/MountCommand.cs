@@ -1,0 +1,40 @@
+using System.CommandLine;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf lock mount</c>: serves a <see cref="LockFileSystem"/> until it is stopped or unmounted.</summary>
+internal static class MountCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var folder = new Argument<string>("DIR") { Description = "An empty folder" };
+        var dlmfs = new Option<bool>("--dlmfs") { Description = "To open a file takes its lock, as in dlmfs" };
+        var command = ClientCommand.CreateEndless(
+            "mount", "Serve a folder in which flock and fcntl exclude processes on all nodes", [folder],
+            async (parsed, cluster, stop) =>
+            {
+                using var device = Mount(parsed.GetRequiredValue(folder));
+                var session = new FuseSession(device);
+                var files = new LockFileSystem(cluster.Locks, session, parsed.GetValue(dlmfs));
+                terminal.Error.WriteLine($"serving {parsed.GetValue(folder)}; its locks end with this command");
+                await session.ServeAsync(files.AnswerAsync).WaitAsync(stop);
+                return ExitCode.Success;
+            });
+        command.Add(dlmfs);
+        return command;
+    }
+
+    private static FuseDevice Mount(string folder)
+    {
+        try
+        {
+            return new FuseDevice(folder, "ocf-locks");
+        }
+        catch (IOException fault)
+        {
+            throw new CommandFailure(
+                ExitCode.Unavailable, $"{fault.Message}; a mount needs root, FUSE and a folder that exists");
+        }
+    }
+}

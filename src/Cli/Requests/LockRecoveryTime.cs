@@ -1,0 +1,46 @@
+using System.Diagnostics;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary>How long two nodes need to take over the locks that a third one has mastered.</summary>
+internal static class LockRecoveryTime
+{
+    /// <summary>So many locks of the lost node are awaited, which fall to both new masters.</summary>
+    private const int Awaited = 16;
+
+    /// <param name="nodes">The last one, n3, is the master of all locks. Programs on the others have them.</param>
+    /// <param name="kill">Kills that node.</param>
+    /// <returns>A sentence for the report.</returns>
+    public static async Task<string> MeasureAsync(Cluster[] nodes, int locks, Action kill, CancellationToken stop)
+    {
+        var rules = new LockspaceOptions { Masters = ["n3"] };
+        var spaces = await Task.WhenAll(nodes.Select(node => node.Locks.OpenSpaceAsync("many", rules, false, stop)));
+        Task<LockHold[]> TakeAsync(IEnumerable<int> numbers, Func<int, int> node) =>
+            Task.WhenAll(numbers.Select(i => spaces[node(i)].AcquireAsync($"orders/{i}", cancellation: stop)));
+
+        var held = new List<LockHold>();
+        foreach (var some in Enumerable.Range(0, locks).Chunk(1000)) held.AddRange(await TakeAsync(some, i => i % 2));
+        await TakeAsync(Enumerable.Range(locks, Awaited), _ => 2);
+        var waiting = TakeAsync(Enumerable.Range(locks, Awaited), _ => 0);
+        await Task.Delay(TimeSpan.FromSeconds(1), stop);
+        await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
+        await views.MoveNextAsync();
+        var clock = Stopwatch.StartNew();
+        kill();
+        while (views.Current.Members.Count == nodes.Length) await views.MoveNextAsync();
+        var noticed = clock.Elapsed;
+        await waiting;
+        var granted = clock.Elapsed;
+        foreach (var some in held.Chunk(1000))
+        {
+            var stolen = await Task.WhenAll(some.Select(hold => spaces[0].TryAcquireAsync(hold.Name)));
+            if (stolen.Any(hold => hold is not null) || some.Any(hold => hold.Lost.IsCancellationRequested))
+                throw new CommandFailure(ExitCode.ClaimFailed, "a lock of a surviving node was lost in the recovery");
+        }
+
+        return $"The master of {Words.Number(locks)} locks was killed. The other nodes had a new view after "
+            + $"{Words.Span(noticed)}, and granted\nlocks again {Words.Span(granted - noticed)} later. "
+            + "No lock was lost. This is without the time of fencing.";
+    }
+}
