@@ -160,7 +160,8 @@ public sealed class ClusterTransactions
     {
         var known = (await ListAsync(cancellation).ConfigureAwait(false))
             .Where(each => each.Id == id)
-            .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt)).ToArray();
+            .Where(each => each.Progress is not (TransactionProgress.Committing or TransactionProgress.InDoubt))
+            .ToArray();
         foreach (var key in known.SelectMany(each => each.Keys))
             await _cluster.State.RemoveAsync(key, cancellation).ConfigureAwait(false);
         return known.Length > 0;

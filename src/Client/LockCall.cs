@@ -26,8 +26,8 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
         {
             LockOutcome.Deadlock =>
                 throw new DeadlockException($"'{name}' and other locks would wait for each other for ever"),
-            LockOutcome.Full =>
-                throw new TooManyLocksException($"the programs on this node have {LockLimits.OnNode} locks already"),
+            LockOutcome.Full => throw new TooManyLocksException(
+                $"'{name}': a node has at most {LockLimits.OnNode} locks, and {LockLimits.OnName} of one name"),
             LockOutcome.Invalid => answer.Why,
             LockOutcome.InProgress => "a conversion is under way",
             LockOutcome.ParentNotGranted => "the parent lock or the lockspace was released, or is lost",

@@ -12,13 +12,16 @@ internal static class MountCommand
         var dlmfs = new Option<bool>("--dlmfs") { Description = "To open a file takes its lock, as in dlmfs" };
         var command = ClientCommand.CreateEndless(
             "mount", "Serve a folder in which flock and fcntl exclude processes on all nodes", [folder],
-            async (parsed, cluster, stop) =>
+            async (parsed, cluster, _) =>
             {
+                using var signals = new HeldSignals(terminal, "unmounting");
                 using var device = Mount(parsed.GetRequiredValue(folder));
                 var session = new FuseSession(device);
                 var files = new LockFileSystem(cluster.Locks, session, parsed.GetValue(dlmfs));
                 terminal.Error.WriteLine($"serving {parsed.GetValue(folder)}; its locks end with this command");
-                await session.ServeAsync(files.AnswerAsync).WaitAsync(stop);
+                var serving = session.ServeAsync(files.AnswerAsync);
+                await Task.WhenAny(serving, Task.Delay(Timeout.Infinite, signals.First));
+                if (serving.IsCompleted) await serving;
                 return ExitCode.Success;
             });
         command.Add(dlmfs);

@@ -10,9 +10,10 @@ internal static class LockRecoveryTime
     private const int Awaited = 16;
 
     /// <param name="nodes">The last one, n3, is the master of all locks. Programs on the others have them.</param>
-    /// <param name="kill">Kills that node.</param>
+    /// <param name="processes">Of the nodes.</param>
     /// <returns>A sentence for the report.</returns>
-    public static async Task<string> MeasureAsync(Cluster[] nodes, int locks, Action kill, CancellationToken stop)
+    public static async Task<string> MeasureAsync(
+        Cluster[] nodes, IReadOnlyList<PinnedProcess> processes, int locks, CancellationToken stop)
     {
         var rules = new LockspaceOptions { Masters = ["n3"] };
         var spaces = await Task.WhenAll(nodes.Select(node => node.Locks.OpenSpaceAsync("many", rules, false, stop)));
@@ -26,12 +27,13 @@ internal static class LockRecoveryTime
         await Task.Delay(TimeSpan.FromSeconds(1), stop);
         await using var views = nodes[0].WatchMembershipAsync(stop).GetAsyncEnumerator(stop);
         await views.MoveNextAsync();
-        var clock = Stopwatch.StartNew();
-        kill();
+        TimeSpan Used() => processes[0].ProcessorTime + processes[1].ProcessorTime;
+        var (before, clock) = (Used(), Stopwatch.StartNew());
+        processes[^1].Kill();
         while (views.Current.Members.Count == nodes.Length) await views.MoveNextAsync();
         var noticed = clock.Elapsed;
         await waiting;
-        var granted = clock.Elapsed;
+        var (granted, used) = (clock.Elapsed, Used() - before);
         foreach (var some in held.Chunk(1000))
         {
             var stolen = await Task.WhenAll(some.Select(hold => spaces[0].TryAcquireAsync(hold.Name)));
@@ -40,7 +42,7 @@ internal static class LockRecoveryTime
         }
 
         return $"The master of {Words.Number(locks)} locks was killed. The other nodes had a new view after "
-            + $"{Words.Span(noticed)}, and granted\nlocks again {Words.Span(granted - noticed)} later. "
-            + "No lock was lost. This is without the time of fencing.";
+            + $"{Words.Span(noticed)}, and granted\nlocks again {Words.Span(granted - noticed)} later, with "
+            + $"{Words.Span(used)} of processor time. No lock was lost. Fencing is not included.";
     }
 }

@@ -84,7 +84,7 @@ internal static class LockSpeedCommand
                 RequestsRow.Of("taken and released, by a program that blocks", rounds, () => TurnBlocking(At("s1"))),
                 .. PostgreSqlLocks.Measure(rounds, Turns),
             ];
-            return (rows, await LockRecoveryTime.MeasureAsync(clusters, locks, nodes[^1].Kill, stop));
+            return (rows, await LockRecoveryTime.MeasureAsync(clusters, nodes, locks, stop));
         }
         finally
         {

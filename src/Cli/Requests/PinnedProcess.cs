@@ -31,6 +31,8 @@ internal sealed class PinnedProcess : IDisposable
                 throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {said}");
     }
 
+    public TimeSpan ProcessorTime => _process.TotalProcessorTime;
+
     public void Kill() => _process.Kill();
 
     public void Dispose()

@@ -60,7 +60,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
         var (key, flags) = (LockKey.Below(parent?.Stem, take.Name), (LockFlags)take.Flags);
         if (LockRules.FaultOf(take, key) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
         if (flags.HasAny(LockFlags.Adopt)) return Adopt(take, key, parent, effects);
-        if (locks.Count == LockLimits.OnNode) return LockTold.Of(LockOutcome.Full);
+        if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
         var wish = new LockWish(take.Mode, flags, take.Patience, null, now) { Call = take.Call };
         wishes.Want(locks.Add(key, take, parent), wish, effects);
         return null;
@@ -85,9 +85,10 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
     {
         var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, cluster) : null;
         if (LockRules.FaultOf(open, terms) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
-        if (locks.Count == LockLimits.OnNode) return LockTold.Of(LockOutcome.Full);
+        var key = LockKey.OfSpace(open.Name);
+        if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
         var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, "") { Call = open.Call };
-        var own = locks.Add(LockKey.OfSpace(open.Name), take, null);
+        var own = locks.Add(key, take, null);
         own.IsPrivileged = open.Needs == ClientAccess.Administer;
         var wish = new LockWish(take.Mode, default, Forever, terms?.Text, now) { Call = open.Call, IsTry = open.IsNew };
         wishes.Want(own, wish, effects);

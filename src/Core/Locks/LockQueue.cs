@@ -9,7 +9,7 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class LockQueue
 {
-    private readonly List<LockClaim> _granted = [];
+    private readonly List<LockClaim> _granted = new(1);
     private readonly List<LockClaim> _converting = [];
     private readonly List<LockClaim> _waiting = [];
 
@@ -52,8 +52,7 @@ internal sealed class LockQueue
     /// <summary>The one that is granted next; null if nothing waits.</summary>
     private LockClaim? Next => _converting.Count > 0 ? _converting[0] : _waiting.Count > 0 ? _waiting[0] : null;
 
-    public LockClaim? Find(ProgramCall id) =>
-        _granted.Find(each => each.Id == id) ?? _waiting.Find(each => each.Id == id);
+    public LockClaim? Find(ProgramCall id) => Find(_granted, id) ?? Find(_waiting, id);
 
     /// <summary>
     /// A claim wants a mode. If it has one already this is a conversion, which passes whatever waits if the other
@@ -140,6 +139,14 @@ internal sealed class LockQueue
         if (!isDeadlock || !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock)) return LockVerdict.Waiting;
         claim.Demote();
         return LockVerdict.Demoted;
+    }
+
+    private static LockClaim? Find(List<LockClaim> claims, ProgramCall id)
+    {
+        foreach (var claim in claims)
+            if (claim.Id == id)
+                return claim;
+        return null;
     }
 
     private bool IsDue(LockClaim claim) =>

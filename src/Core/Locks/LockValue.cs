@@ -50,6 +50,9 @@ public static class LockLimits
     /// <summary>The most locks that the programs on one node have or want.</summary>
     public const int OnNode = 250_000;
 
+    /// <summary>The same for one name. A master goes through all locks of a name for each request.</summary>
+    public const int OnName = 1024;
+
     /// <summary>All <see cref="LockFlags"/> together.</summary>
     public const uint Flags = 2 * (uint)LockFlags.InvalidateValue - 1;
 

@@ -34,6 +34,9 @@ internal sealed class OwnLocks
     /// <summary>Those with a greater key, in the order of their keys.</summary>
     public IEnumerable<OwnLock> After(string key) => Between((key, ulong.MaxValue), (null, 0));
 
+    public bool HasRoomFor(string key) => Count < LockLimits.OnName || Count < LockLimits.OnNode
+        && _byKey.GetViewBetween((key, 0), (key, ulong.MaxValue)).Count < LockLimits.OnName;
+
     public OwnLock Add(string key, TakeLock taken, OwnLock? parent)
     {
         var own = new OwnLock(++_last, key, taken);

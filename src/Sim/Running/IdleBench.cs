@@ -57,7 +57,7 @@ public static class IdleBench
         }
     }
 
-    internal static ClusterConfiguration Cluster(int nodes)
+    public static ClusterConfiguration Cluster(int nodes)
     {
         var groups = new ResourceGroup[nodes];
         var patience = TimeSpan.FromSeconds(20);

@@ -64,7 +64,7 @@ internal sealed class LocalNode : IDisposable
 
     private async Task ServeAsync(Socket program, ClientAccess? access)
     {
-        using (program) await Node.Clients.ServeAsync(program, access, () => { }, default);
+        using (program) await Node.Clients.ServeAsync(program, access, _ => { }, default);
     }
 
     public async Task<RawClient> ConnectAsync()

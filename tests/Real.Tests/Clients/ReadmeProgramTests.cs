@@ -37,6 +37,9 @@ public sealed partial class ReadmeProgramTests : IDisposable
     [InlineData("docs/PROGRAMS.md", 9, "nodes: only")]
     [InlineData("docs/TRANSACTIONS.md", 2, "committed")]
     [InlineData("docs/TRANSACTIONS.md", 3, "committed")]
+    [InlineData("docs/TRANSACTIONS.md", 4, "committed")]
+    [InlineData("docs/LOCKS.md", 0, "changing order 17")]
+    [InlineData("docs/LOCKS.md", 1, "Granted")]
     public async Task Does_what_the_page_says(string page, int place, string says)
     {
         Compile(Programs().Matches(File.ReadAllText(Path.Combine(Root(), page)))[place].Groups[1].Value);

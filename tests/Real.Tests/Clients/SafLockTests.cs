@@ -41,6 +41,15 @@ public sealed class SafLockTests : IDisposable
         Assert.Equal(SafLockStatus.Granted, (await other.LockAsync(Exclusive)).Status);
     }
 
+    [Fact]
+    public async Task A_resource_has_so_many_locks_and_no_more()
+    {
+        var resource = await OpenAsync();
+        var all = await Task.WhenAll(
+            Enumerable.Range(0, Locks.LockLimits.OnName + 1).Select(_ => resource.LockAsync(ProtectedRead)));
+        Assert.Single(all, each => each.Status == SafLockStatus.NoMore);
+    }
+
     private async Task<SafResource> OpenAsync() =>
         (await new SafLockService(new Cluster(_local.Socket)).OpenAsync("disk", create: true))!;
 }

@@ -71,7 +71,7 @@ public sealed class XaTests : IDisposable
         var resource = new ScriptedResource(call, code);
         var other = new ScriptedResource("prepare", call == "rollback" ? XaCode.RolledBack : XaCode.Ok);
         var transaction = await Transactions.BeginAsync();
-        var fault = await Record.ExceptionAsync(async () =>
+        var fault = await Xunit.Record.ExceptionAsync(async () =>
         {
             await using var ending = transaction;
             await transaction.OpenAsync(resource.As("tested"));
