@@ -19,7 +19,7 @@ workload:
   - {id: committers, kind: transactions, clients: 4, keys: 2, think: exp(300ms), from: 2s, until: 20s}
 
 steps:
-  - {at: 4s, id: swarm, for: 12s, chaos: {mean-gap: 3s, then: heal-all}}
+  - {at: 4s, id: swarm, for: 12s, chaos: {mean-gap: 3s, then: heal-core}}
 
 expect:
   always:
