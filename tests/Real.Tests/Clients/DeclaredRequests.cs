@@ -1,3 +1,4 @@
+using System.Reflection;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -7,7 +8,10 @@ namespace Ocf.Tests;
 internal static class DeclaredRequests
 {
     private static readonly Type[] All =
-        [.. typeof(ClientRequest).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(ClientRequest)))];
+    [
+        .. typeof(ClientRequest).Assembly.GetTypes()
+            .Where(type => type.IsSubclassOf(typeof(ClientRequest)) && !type.IsAbstract),
+    ];
 
     public static TheoryData<string> Names => [.. All.Select(type => type.Name)];
 
@@ -17,8 +21,11 @@ internal static class DeclaredRequests
     {
         var constructor = type.GetConstructors()[0];
         return constructor.Invoke([.. constructor.GetParameters().Select(parameter =>
-            EmptyOf(parameter.ParameterType))]);
+            IsOptional(parameter) ? null : EmptyOf(parameter.ParameterType))]);
     }
+
+    private static bool IsOptional(ParameterInfo parameter) =>
+        new NullabilityInfoContext().Create(parameter).ReadState == NullabilityState.Nullable;
 
     private static object? EmptyOf(Type type)
     {

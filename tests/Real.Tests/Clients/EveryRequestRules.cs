@@ -84,6 +84,7 @@ public abstract class EveryRequestRules
         const int calls = 3000;
         using var program = await ConnectAsync(ClientAccess.Administer);
         for (var call = 1UL; call <= calls; call++) await program.AskAsync(call, DeclaredRequests.Of(name));
+        LetNodeWork();
         var (known, lost) = (new HashSet<ulong>(), 0);
         while (known.Count < calls)
         {
@@ -105,6 +106,11 @@ public abstract class EveryRequestRules
 
     /// <summary>How much the node keeps for programs.</summary>
     protected abstract Task<int> CountKeptAsync();
+
+    /// <summary>The node takes its requests while no program reads. A real node does that by itself.</summary>
+    protected virtual void LetNodeWork()
+    {
+    }
 
     /// <summary>Lets a moment pass.</summary>
     protected abstract Task PauseAsync();

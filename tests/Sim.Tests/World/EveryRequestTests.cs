@@ -40,6 +40,11 @@ public sealed class EveryRequestTests : EveryRequestRules
             + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs);
     }
 
+    protected override void LetNodeWork()
+    {
+        for (var end = _world.Simulation.Now + TimeSpan.TicksPerSecond; _world.Simulation.Now < end;) Step();
+    }
+
     protected override Task PauseAsync()
     {
         Step();
