@@ -98,7 +98,7 @@ public sealed class NodeHost
         if (ReaderOf(message) is >= 0 and var reader) Run(reader, from, message);
     }
 
-    public void OnAlarm(int component, Alarm alarm) => Run(component, Self, alarm);
+    public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));
 
     public void OnReply(int component, Reply reply) => Run(component, Self, reply);
 

@@ -9,6 +9,8 @@ namespace Ocf.Hosting;
 public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients)
 {
+    internal Alarm Dated(Alarm alarm) => alarm is DatedAlarm dated ? dated with { Date = Clock.Date } : alarm;
+
     /// <summary>Hands what leaves the node, and is no message to others, to the port that takes it.</summary>
     internal void Pass(int component, Event leaving, Standing standing)
     {
@@ -34,6 +36,9 @@ public sealed record Ports(
 public interface IClock
 {
     Instant Now { get; }
+
+    /// <summary>The wall clock in seconds since 1970, for a <see cref="DatedAlarm"/>.</summary>
+    long Date { get; }
 
     /// <summary>Calls <see cref="NodeHost.OnAlarm"/> when the delay has passed on this clock.</summary>
     void WakeAfter(TimeSpan delay, int component, Alarm alarm);

@@ -26,6 +26,13 @@ public abstract record Message : Event
 /// </summary>
 public abstract record Alarm : Event;
 
+/// <summary>An alarm into which the host writes the wall clock when the alarm rings.</summary>
+public abstract record DatedAlarm : Alarm
+{
+    /// <summary>In seconds since 1970. The wall clock can be set forward and back.</summary>
+    public long Date { get; init; }
+}
+
 /// <summary>
 /// A fact that outlives a crash, declared with <see cref="WireAttribute"/>. The store keeps the last record for each
 /// (<see cref="Tag"/>, <see cref="Key"/>) until it is deleted, and gives all back in <see cref="Started"/>, in the

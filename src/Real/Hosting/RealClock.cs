@@ -15,6 +15,8 @@ public sealed class RealClock : IClock
 
     public Instant Now => new(Stopwatch.GetElapsedTime(_began).Ticks);
 
+    public long Date => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
+
     /// <summary>The longest that an alarm came late: how starved this node has been, for its status.</summary>
     public TimeSpan WorstLateness { get; private set; }
 

@@ -3,7 +3,7 @@ namespace Ocf.Sim;
 /// <summary>
 /// One node's clocks as views of virtual time. The monotonic one has an offset (nodes did not boot together) and a
 /// drift in parts per million. It is the only clock that a protocol sees. The wall clock can be set, which moves
-/// nothing in a simulated node: of the real stack only the log's times, the date of rules at the start of a node
+/// nothing in a simulated node: of the real stack only the log's times, the date that rules see
 /// and, on a store that is new, the first incarnation come from it.
 /// <para><b>Freeze.</b> A clock that stands still (a clock source that broke, or CLOCK_MONOTONIC while the machine is
 /// suspended) shows the same moment until it goes on from there; no alarm set by it rings meanwhile.</para>

@@ -97,6 +97,8 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public Instant Now => new(Clock.Read(_world.Simulation.Now));
 
+    public long Date => Clock.Date(_world.Simulation.Now);
+
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm)
     {
         var due = Clock.Read(_world.Simulation.Now) + delay.Ticks;
@@ -167,8 +169,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var ports = new Ports(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs);
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
-        var date = Clock.Date(_world.Simulation.Now);
-        _host.Start(Disk.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", date);
+        _host.Start(Disk.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);
         new MembershipWatcher(_world, Id).Begin(_host, Programs);
         EndIfHalted(_host);
     }

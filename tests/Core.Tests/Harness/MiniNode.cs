@@ -53,6 +53,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     Instant IClock.Now => cluster.Now;
 
+    long IClock.Date => cluster.Now.Ticks / TimeSpan.TicksPerSecond;
+
     public void Boot()
     {
         Assert.False(IsOn);

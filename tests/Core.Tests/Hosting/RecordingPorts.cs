@@ -58,6 +58,8 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
 
     public Instant Now { get; set; }
 
+    public long Date => 0;
+
     public int Level { get; set; }
 
     public bool SecondHearsLate { get; init; }

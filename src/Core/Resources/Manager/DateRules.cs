@@ -10,37 +10,28 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class DateRules(ClusterConfiguration configuration)
 {
-    /// <summary>No alarm is set for later: it is looked at again then.</summary>
-    private const long Longest = 86_400;
+    /// <summary>A wall clock that was set is noticed within so many seconds.</summary>
+    private const long RecheckSeconds = 10;
 
     private readonly Rule[] _rules =
         [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
 
-    private long _start;
+    private long _nextChange;
 
     /// <summary>In seconds since 1970; zero if no rule asks.</summary>
     public long Date { get; private set; }
 
-    /// <param name="date">The date at that moment, by the clock of this machine.</param>
-    public void Begin(Instant now, long date, Effects effects)
+    /// <summary>Takes a reading of the wall clock; true if a rule may say something else now.</summary>
+    public bool Take(long date, Effects effects)
     {
-        if (_rules.Length == 0) return;
-        Invariant.That(Date == 0 && date >= 0);
-        _start = date - SecondsOf(now);
-        Look(now, effects);
+        if (_rules.Length == 0) return false;
+        Invariant.That(Date <= _nextChange);
+        var isNews = date < Date || date >= _nextChange;
+        if (isNews) (Date, _nextChange) = (date, NextChangeAfter(date));
+        Invariant.That(_nextChange > date); // Or the alarm would ring for ever.
+        effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue());
+        return isNews;
     }
 
-    public void Look(Instant now, Effects effects)
-    {
-        Invariant.That(_rules.Length > 0);
-        Date = _start + SecondsOf(now);
-        var next = Date + Longest;
-        foreach (var rule in _rules)
-            if (DateChanges.After(Date, rule) is { } change)
-                next = Math.Min(next, change);
-        Invariant.That(next > Date); // Or the alarm would ring for ever.
-        effects.After(TimeSpan.FromSeconds(next - Date), new DateDue());
-    }
-
-    private static long SecondsOf(Instant now) => now.Ticks / TimeSpan.TicksPerSecond;
+    private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.After(date, rule)) ?? long.MaxValue;
 }

@@ -10,7 +10,7 @@ public sealed record AskAgainDue(ViewId View) : Alarm;
 public sealed record DeadtimeOver : Alarm;
 
 /// <summary>A rule that asks for the date may say something else from now on.</summary>
-public sealed record DateDue : Alarm;
+public sealed record DateDue : DatedAlarm;
 
 /// <summary>
 /// The departure of a node has had time to reach the others' fencing. If it has not, the node that leaves is fenced for

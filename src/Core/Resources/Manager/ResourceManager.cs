@@ -130,10 +130,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         {
             case Started started:
                 _decisions.Restore(started.Records, effects);
-                _coordinator.Dates.Begin(input.Now, started.Date, effects);
+                _coordinator.Dates.Take(started.Date, effects);
                 break;
-            case DateDue:
-                _coordinator.Dates.Look(input.Now, effects);
+            case DateDue due when _coordinator.Dates.Take(due.Date, effects):
                 _coordinator.Replan(effects);
                 break;
             case QuorumDecided decided:
