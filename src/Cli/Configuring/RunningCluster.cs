@@ -73,7 +73,10 @@ internal sealed class RunningCluster(string? socket, TimeSpan patience, Cancella
             (each.Group == "" ? each.Id : each.Group) == group && each.State != "stopped");
         if (left is not null)
             throw new CommandFailure(
-                ExitCode.Unsatisfied, $"nothing was changed: '{left.Id}' does not stop on {left.Node}: {left.Reason}");
+                ExitCode.Unsatisfied,
+                $"nothing was changed: '{left.Id}' does not stop on {left.Node}"
+                + $"{(left.Reason == "" ? "" : $" ({left.Reason})")}. Run 'ocf resource unmanage {group}', stop it by "
+                + $"hand, run 'ocf resource refresh {left.Id}', and give this command again");
     }
 
     /// <summary>Returns when the agents of a resource have taken up its new parameters, or could not.</summary>

@@ -15,12 +15,10 @@ internal sealed class Coordinator
     private readonly ClusterConfiguration _configuration;
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
-    private readonly NodeId?[] _lastTargets;
+    private readonly LastTargets _lastTargets;
     private readonly LostNodes _lost;
     private readonly WhatIsSaid _said;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
-    private bool _deadtimeRuns;
-    private bool _deadtimeOver;
     private ViewId _askAgainFor;
     private bool _askAgainArmed;
     private NodeSet _condemned;
@@ -39,7 +37,7 @@ internal sealed class Coordinator
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, Reports, Actions);
         Requests = new OperatorRequests(view, Reports, decisions);
-        _lastTargets = new NodeId?[_configuration.Groups.Count];
+        _lastTargets = new LastTargets(_configuration.Groups.Count);
         Plan = new Plan(_configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
     }
@@ -83,22 +81,6 @@ internal sealed class Coordinator
         if (!_view.IsHead) return;
         MemberReports.AskFor(view.Nodes, view, effects);
         ArmAskAgain(effects);
-    }
-
-    /// <summary>The view may act: nodes that were never seen get their time from now on.</summary>
-    public void OnQuorate(Effects effects)
-    {
-        Invariant.That(_view.IsQuorate);
-        if (_deadtimeRuns) return;
-        _deadtimeRuns = true;
-        effects.After(_configuration.Properties.DcDeadtime, new DeadtimeOver());
-    }
-
-    public void OnDeadtimeOver(Effects effects)
-    {
-        Invariant.That(_deadtimeRuns && !_deadtimeOver);
-        _deadtimeOver = true;
-        Replan(effects);
     }
 
     public void OnFencingChanged(FencingChanged changed, Effects effects)
@@ -204,7 +186,7 @@ internal sealed class Coordinator
 
         var situation = Observe(Reports);
         Planner.Make(situation, Plan);
-        for (var i = 0; i < _lastTargets.Length; i++) _lastTargets[i] = Plan.Targets[i] ?? _lastTargets[i];
+        _lastTargets.Take(situation, Plan);
         // A node that was lost and is back is asked first what it runs.
         _condemned = Plan.Fence & view.Nodes;
         if (Plan.Fence != FencingWanted) Want(Plan.Fence, FencingNeed.Describe(situation, Plan.Fence), effects);
@@ -238,7 +220,7 @@ internal sealed class Coordinator
         KnownOff = _fencing.KnownOff, Unsteady = _fencing.Unsteady,
         Seen = reports.Seen,
         Missed = Missing.Missed,
-        DeadtimeOver = _deadtimeOver,
+        DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
         Standby = _decisions.State.Standby,
         Maintenance = _decisions.State.Maintenance,
         IsManaged = _decisions.IsManaged,
@@ -248,7 +230,7 @@ internal sealed class Coordinator
         Banned = _decisions.Banned,
         Pending = Actions.Pending,
         Condemned = _condemned,
-        LastTargets = _lastTargets,
+        LastTargets = _lastTargets.All,
         MayRun = _lost.MayRun,
         MayMigrate = _view.Current is { Level: >= ExpectedRecord.Level },
         PromotionScores = _said.Scores.All,

@@ -71,6 +71,7 @@ internal static class Foresight
         var steps = new List<PlannedAction>();
         var places = next.LastTargets.ToArray();
         next = next with { Table = table, Pending = new PendingAction?[next.Pending.Count], LastTargets = places };
+        next = next with { IsRegrouping = false };
         for (var round = 0; round < MaxRounds; round++)
         {
             var plan = Planner.Make(next);

@@ -14,6 +14,13 @@ internal sealed class MissingNodes(ManagerView view)
     private bool _hasLasted;
     private bool _isPatienceOver;
     private Instant _patientUntil;
+    private bool _deadtimeRuns;
+
+    /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
+    public bool IsDeadtimeOver { get; private set; }
+
+    /// <summary>See <see cref="Situation.IsRegrouping"/>. It ends with the first quorate view that lasts.</summary>
+    public bool IsRegrouping { get; private set; } = view.Configuration.Agreed.Number > 0;
 
     /// <summary>
     /// Nodes that have been out of the view for longer than a view that is only in between would last.
@@ -38,16 +45,48 @@ internal sealed class MissingNodes(ManagerView view)
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
 
-    public void OnViewLasted(Instant now, ViewLasted lasted)
+    /// <summary>The view may act: nodes that were never seen get their time from now on.</summary>
+    public void OnQuorate(Effects effects)
+    {
+        Invariant.That(view.IsQuorate);
+        if (_deadtimeRuns) return;
+        _deadtimeRuns = true;
+        IsRegrouping &= !_isPatienceOver;
+        effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver());
+    }
+
+    /// <summary>True if a new plan is needed, also without a new <see cref="Count"/>.</summary>
+    public bool Step(in Input input, Effects effects)
+    {
+        Invariant.That(!Missed.Overlaps(view.Members));
+        switch (input.Event)
+        {
+            case ConnectivityChanged changed:
+                return OnHeard(input.Now, changed.Connectivity, effects);
+            case AgreementHeldUp:
+                return OnAgreementHeldUp(input.Now, effects);
+            case ViewLasted lasted:
+                return OnViewLasted(input.Now, lasted);
+            default:
+                Invariant.That(input.Event is DeadtimeOver && _deadtimeRuns && !IsDeadtimeOver);
+                (IsDeadtimeOver, IsRegrouping) = (true, false);
+                return true;
+        }
+    }
+
+    private bool OnViewLasted(Instant now, ViewLasted lasted)
     {
         Invariant.That(lasted.View.CompareTo(view.Id) <= 0);
-        if (lasted.View != view.Current?.Id) return;
+        if (lasted.View != view.Current?.Id) return false;
         _hasLasted = true;
         _isPatienceOver |= lasted.IsPatienceOver && now >= _patientUntil;
+        if (!IsRegrouping || !_isPatienceOver || !view.IsQuorate) return false;
+        IsRegrouping = false;
+        return true;
     }
 
     /// <summary>A node that is heard again gets the time to join, however long it was away; true if one does.</summary>
-    public bool OnHeard(Instant now, Connectivity contacts, Effects effects)
+    private bool OnHeard(Instant now, Connectivity contacts, Effects effects)
     {
         // A sick node that is no member may say for long that it hears a dead one.
         Invariant.That(contacts.Self == view.Self);
@@ -61,7 +100,7 @@ internal sealed class MissingNodes(ManagerView view)
     /// <summary>
     /// This node's own disk has held up a view: those that it hears get the time to join; true if one does.
     /// </summary>
-    public bool OnAgreementHeldUp(Instant now, Effects effects) => BePatient(now, Missed & _heard, effects);
+    private bool OnAgreementHeldUp(Instant now, Effects effects) => BePatient(now, Missed & _heard, effects);
 
     /// <summary>Counts anew; true if it has changed.</summary>
     public bool Count()

@@ -142,11 +142,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnFencingChanged(changed, effects);
                 _commands.OnFencingChanged(changed, effects);
                 break;
-            case DeadtimeOver:
-                _coordinator.OnDeadtimeOver(effects);
-                break;
-            case ViewLasted or ConnectivityChanged or AgreementHeldUp:
-                StepMissing(input, effects);
+            case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver:
+                if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
+                if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
                 StepReports(input, effects);
@@ -182,33 +180,11 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             _picture.Forget();
         }
 
-        if (_view.IsQuorate) _coordinator.OnQuorate(effects);
+        if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _coordinator.Missing.Count();
         _commands.Forward(effects);
         _coordinator.Replan(effects);
-    }
-
-    private void StepMissing(in Input input, Effects effects)
-    {
-        var missing = _coordinator.Missing;
-        var isPatient = false;
-        switch (input.Event)
-        {
-            case ConnectivityChanged changed:
-                isPatient = missing.OnHeard(input.Now, changed.Connectivity, effects);
-                break;
-            case AgreementHeldUp:
-                isPatient = missing.OnAgreementHeldUp(input.Now, effects);
-                break;
-            case ViewLasted lasted:
-                missing.OnViewLasted(input.Now, lasted);
-                break;
-        }
-
-        if (isPatient) _coordinator.Replan(effects);
-        if (missing.Count()) _coordinator.Replan(effects);
-        Invariant.That(!missing.Missed.Overlaps(_view.Members));
     }
 
     private void StepReports(in Input input, Effects effects)

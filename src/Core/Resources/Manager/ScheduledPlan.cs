@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -14,6 +15,7 @@ internal sealed class ScheduledPlan
     private readonly SchedulerModel _model;
     private readonly StepRules _rules;
     private readonly StepsAhead _steps;
+    private readonly NodeSet _awaited;
 
     // By resource: where the scheduler wants it active.
     private readonly NodeSet[] _active;
@@ -32,6 +34,7 @@ internal sealed class ScheduledPlan
         _plan = plan;
         _model = SchedulerModel.Of(situation.Configuration);
         _rules = new StepRules(_model, situation, plan);
+        _awaited = LastTargets.Awaited(situation);
         var count = situation.Configuration.Resources.Count;
         _active = new NodeSet[count];
         _isOvertaken = new bool[count];
@@ -59,6 +62,7 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(_situation.Reported.Contains(node));
         if (!_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
+        if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         _plan.Actions.Clear();
         AddNext();
         var related = _model.Related[resource];
@@ -99,6 +103,8 @@ internal sealed class ScheduledPlan
         var related = _model.Related[step.Resource];
         Invariant.That(related <= step.Resource);
         if (_isOvertaken[related]) return false;
+        if (step.Action == AgentAction.Start && !_awaited.IsEmpty
+            && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
         // What is well is not stopped for the sake of a resource that may prove to run.
         var isWell = _situation.Table[step.Node, step.Resource].State.IsRunning();
         return !(isWell && _isUnclear[related]) && _rules.MayOrder(step);

@@ -132,7 +132,7 @@ internal static class SchedulerStatus
     }
 
     /// <summary>Whether the scheduler is told that something of the group is active.</summary>
-    private static bool IsActive(in Situation situation, ResourceGroup group)
+    public static bool IsActive(in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.Members.Count > 0);
         var table = situation.Table;

@@ -29,6 +29,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
     public required bool DeadtimeOver { get; init; }
 
+    /// <summary>The nodes may just have restarted for a change of the configuration.</summary>
+    public bool IsRegrouping { get; init; }
+
     /// <summary>
     /// Members that the last plan was to have fenced. Until such a member has reported in this view, it still is to be.
     /// </summary>
