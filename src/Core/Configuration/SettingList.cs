@@ -110,6 +110,16 @@ public sealed class SettingList
             Vital("properties.node-health-strategy", properties.NodeHealthStrategy.ToString().ToLowerInvariant());
         if (!properties.StartFailureIsFatal) Lesser("properties.start-failure-is-fatal", Text(false));
         if (properties.MaintenanceMode) Vital("properties.maintenance-mode", Text(true));
+        if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));
+        if (properties.ShutdownLock) Lesser("properties.shutdown-lock", Text(true));
+        if (properties.ShutdownLockLimit > TimeSpan.Zero)
+            Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));
+        if (properties.PriorityFencingDelay > TimeSpan.Zero)
+            Lesser("properties.priority-fencing-delay", Text(properties.PriorityFencingDelay));
+        if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));
+        if (properties.MigrationLimit > 0) Lesser("properties.migration-limit", Text(properties.MigrationLimit));
+        if (properties.NodeActionLimit != ClusterProperties.Default.NodeActionLimit)
+            Lesser("properties.node-action-limit", Text(properties.NodeActionLimit));
     }
 
     private void AddNode(int index)
@@ -147,6 +157,8 @@ public sealed class SettingList
         Lesser($"{path}.resource-stickiness", Text(group.Stickiness));
         Lesser($"{path}.target-role", group.Started ? "Started" : "Stopped");
         if (group.Priority != 0) Lesser($"{path}.priority", Text(group.Priority));
+        if (group.MultipleActive != MultipleActivePolicy.StopStart)
+            Lesser($"{path}.multiple-active", group.MultipleActive.Word());
         if (!group.IsManaged) Vital($"{path}.is-managed", Text(false));
         for (var i = 0; i < group.Scores.Count; i++)
             if (group.Scores[i] != 0)
@@ -155,6 +167,7 @@ public sealed class SettingList
         if (group.CloneOptions is { } clone)
         {
             Vital($"{path}.clone.clone-max", Text(clone.Max));
+            if (clone.Min > 0) Vital($"{path}.clone.clone-min", Text(clone.Min));
             Vital($"{path}.clone.promoted-max", Text(clone.PromotedMax));
             Vital($"{path}.clone.interleave", Text(clone.IsInterleaved));
             Vital($"{path}.clone.ordered", Text(clone.IsOrdered));
@@ -169,7 +182,13 @@ public sealed class SettingList
         foreach (var each in _configuration.Locations)
             Vital($"constraints.location.{each.Id}", each.Rules[0].ScoreAttribute ?? Text(each.Rules[0].Score));
         foreach (var each in _configuration.Colocations)
-            Vital($"constraints.colocation.{each.Id}", Text(each.Score));
+        {
+            var path = $"constraints.colocation.{each.Id}";
+            Vital(path, Text(each.Score));
+            if (each.Influence == false) Vital($"{path}.influence", Text(false));
+            if (each.NodeAttribute is { } attribute) Vital($"{path}.node-attribute", attribute);
+        }
+
         foreach (var each in _configuration.Orders)
             Vital($"constraints.order.{each.Id}", $"{each.Kind} {Text(each.Symmetrical)}".ToLowerInvariant());
     }

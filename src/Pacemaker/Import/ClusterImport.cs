@@ -135,6 +135,13 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             NodeHealthStrategy = Health(options.Take("node-health-strategy")),
             StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
             MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
+            StopAllResources = options.Flag("stop-all-resources", false),
+            ShutdownLock = options.Flag("shutdown-lock", false),
+            ShutdownLockLimit = options.Time("shutdown-lock-limit", TimeSpan.Zero),
+            PriorityFencingDelay = options.Time("priority-fencing-delay", TimeSpan.Zero),
+            BatchLimit = Math.Max(0, options.Score("batch-limit", 0)),
+            NodeActionLimit = options.Score("node-action-limit", 0) is > 0 and var most ? most : usual.NodeActionLimit,
+            MigrationLimit = Math.Max(0, options.Score("migration-limit", 0)),
         };
     }
 
@@ -157,6 +164,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
     private NoQuorumPolicy Policy(string? text)
     {
         if (text is null or "stop") return NoQuorumPolicy.Stop;
+        if (text == "suicide") return NoQuorumPolicy.Fence;
         if (Enum.TryParse<NoQuorumPolicy>(text, ignoreCase: true, out var policy)) return policy;
         remarks.Add("no-quorum-policy", $"no-quorum-policy={text} became 'stop': Ocf has no '{text}' yet");
         return NoQuorumPolicy.Stop;

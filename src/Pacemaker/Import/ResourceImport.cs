@@ -47,6 +47,7 @@ internal sealed class ResourceImport(
             meta.Flag("interleave", false), meta.Flag("ordered", false))
         {
             Notifies = meta.Flag("notify", false),
+            Min = meta.Score("clone-min", 0),
         };
         // An instance on each node is what Ocf has anyway.
         if (meta.Take("clone-node-max") is { } most && most != "1")
@@ -75,26 +76,40 @@ internal sealed class ResourceImport(
         var isStarted = (outerMeta?.Take("target-role") ?? meta.Take("target-role"))?.ToLowerInvariant() != "stopped";
         var priority = meta.Score("priority", 0);
         var isManaged = meta.Flag("is-managed", true);
+        var multipleActive = MultipleActive(definition.Id, meta.Take("multiple-active") ?? "stop_start");
         var members = parts.Select(part => Part(part, part == definition ? meta : null, clone)).ToList();
         if (definition.Kind == ResourceKind.Group) meta.Refuse("the attribute", remarks);
         _groups.Add(new ResourceGroup(_groups.Count, id, members, new int[nodes.Count], stickiness, isStarted)
         {
             Priority = outerMeta?.Score("priority", priority) ?? priority,
             IsManaged = outerMeta?.Flag("is-managed", isManaged) ?? isManaged,
+            MultipleActive = multipleActive,
         });
+        if (_groups[^1].MigrationObstacle is { } why)
+        {
+            remarks.Add(definition.Id, $"allow-migrate in {definition.Id} is left out: {why}");
+            _groups[^1] = _groups[^1] with { Members = members.ConvertAll(one => one with { AllowsMigration = false }) };
+        }
+
         foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;
         _names[definition.Id] = _names[outer] = id;
         if (id != definition.Id) remarks.Add(definition.Id, $"{definition.Id} is called {id} here");
     }
 
+    private MultipleActivePolicy MultipleActive(string id, string text)
+    {
+        var (word, policy) = MultipleActivePolicies.All.FirstOrDefault(each => each.Word == text);
+        if (word != text) remarks.Add(id, $"multiple-active={text} of {id} became '{policy.Word()}'");
+        return policy;
+    }
+
     /// <param name="meta">Its attributes, if they were read already.</param>
     private Resource Part(ResourceDefinition definition, Attributes? meta, CloneOptions? clone)
     {
-        var isAlone = meta is not null && clone is null;
         meta ??= new Attributes(definition.Id, definition.Meta, remarks);
         var threshold = meta.Score("migration-threshold", _threshold);
         var failureTimeout = meta.Time("failure-timeout", _failureTimeout);
-        var allowsMigration = isAlone && meta.Flag("allow-migrate", false);
+        var allowsMigration = meta.Flag("allow-migrate", false);
         meta.Refuse("the attribute", remarks);
         var monitors = definition.Operations.Where(each => each is { Name: "monitor", IntervalMs: > 0, Enabled: true })
             .Select(each => MonitorOf(each, definition))

@@ -19,11 +19,13 @@ internal static class CloneReader
         var isInterleaved = values.Flag(clone.Take("interleave"), "'interleave'", false);
         var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
         var notifies = values.Flag(clone.Take("notify"), "'notify'", false);
-        clone.NotYet("globally-unique", "clone-node-max", "clone-min", "promoted-node-max");
+        var min = values.Number(clone.Take("clone-min"), "'clone-min'", 0, 0, max);
+        clone.NotYet("globally-unique", "clone-node-max", "promoted-node-max");
         clone.Finish();
         return new CloneOptions(max, isPromotable ? promoted : 0, isInterleaved, isOrdered)
         {
             Notifies = notifies,
+            Min = min,
         };
     }
 }

@@ -43,7 +43,7 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             else if (ticket is not null) ReadTicket(constraint, ticket);
             else if (colocation is not null) ReadColocation(constraint, colocation);
             else ReadOrder(constraint, order);
-            constraint.NotYet( "node-attribute", "influence", "require-all");
+            constraint.NotYet("require-all", "resource-discovery");
             constraint.Finish();
         }
 
@@ -96,6 +96,8 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
     private void ReadColocation(MappingReader constraint, YamlNode node)
     {
         var score = ScoreText.Read(values, constraint.Take("score"), "'score'", Score.Infinity);
+        var attribute = values.Scalar(constraint.Take("node-attribute"), "'node-attribute'")?.Value;
+        bool? influence = values.Flag(constraint.Take("influence"), "'influence'", true) ? null : false;
         if (values.Scalar(node, "'colocation'") is not { } text) return;
         var parts = Split(text, "with");
         if (parts.Length != 2)
@@ -112,8 +114,8 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
                 Codes.Contradiction,
                 $"'{primary.Id}' cannot depend on its own place; name another resource");
         _colocations.Add(new ColocationConstraint(
-            $"{dependent} with {primary}", dependent.Id, RoleOf(dependent), primary.Id, RoleOf(primary), score, null,
-            null, []));
+            $"{dependent} with {primary}", dependent.Id, RoleOf(dependent), primary.Id, RoleOf(primary), score,
+            attribute, influence, []));
     }
 
     private void ReadOrder(MappingReader constraint, YamlNode? node)

@@ -22,6 +22,8 @@ internal sealed record MetaAttributes(int MigrationThreshold, TimeSpan FailureTi
 
     public Requirement Requires { get; init; }
 
+    public MultipleActivePolicy MultipleActive { get; init; }
+
     public static MetaAttributes Usual(ClusterProperties properties) => new(
         0, TimeSpan.Zero, properties.Stickiness, true);
 }
@@ -39,6 +41,7 @@ internal static class MetaReader
             FailureTimeout = values.Time(
                 meta.Take("failure-timeout"), "'failure-timeout'", usual.FailureTimeout, zeroAllowed: true),
             Requires = ReadRequires(values, meta.Take("requires"), usual.Requires),
+            AllowsMigration = values.Flag(meta.Take("allow-migrate"), "'allow-migrate'", usual.AllowsMigration),
         };
         if (scope == MetaScope.Member) RefuseOfMember(values, meta);
         else
@@ -49,12 +52,11 @@ internal static class MetaReader
                 Started = ReadRole(values, meta.Take("target-role"), usual.Started),
                 Priority = ScoreText.Read(values, meta.Take("priority"), "'priority'", usual.Priority),
                 IsManaged = values.Flag(meta.Take("is-managed"), "'is-managed'", usual.IsManaged),
+                MultipleActive = values.Word(
+                    meta.Take("multiple-active"), "'multiple-active'", usual.MultipleActive,
+                    [.. MultipleActivePolicies.All]),
             };
-        if (scope == MetaScope.Alone)
-            read = read with { AllowsMigration = values.Flag(meta.Take("allow-migrate"), "'allow-migrate'", false) };
-        meta.NotYet(
-            "maintenance", "critical", "multiple-active", "allow-migrate",
-            "allow-unhealthy-nodes", "container-attribute-target");
+        meta.NotYet("maintenance", "critical", "allow-unhealthy-nodes", "container-attribute-target");
         meta.Finish();
         return read;
     }
@@ -82,7 +84,8 @@ internal static class MetaReader
 
     private static void RefuseOfMember(ValueReader values, MappingReader meta)
     {
-        foreach (var key in (ReadOnlySpan<string>)["resource-stickiness", "target-role", "priority", "is-managed"])
+        string[] keys = ["resource-stickiness", "target-role", "priority", "is-managed", "multiple-active"];
+        foreach (var key in keys)
             if (meta.Take(key) is { } node)
                 values.Diagnostics.Error(
                     node.Place,

@@ -92,7 +92,7 @@ internal sealed class OptionsReader(ValueReader values)
                 "without fencing a lost node counts as off, and nothing keeps a resource from running twice");
         var read = new ClusterProperties(
             fencing,
-            ReadPolicy(properties.Take("no-quorum-policy")),
+            ReadPolicy(properties.Take("no-quorum-policy"), fencing),
             values.Time(properties.Take("fencing-timeout"), "'fencing-timeout'", usual.FencingTimeout),
             values.Flag(properties.Take("startup-fencing"), "'startup-fencing'", usual.StartupFencing),
             values.Time(properties.Take("dc-deadtime"), "'dc-deadtime'", usual.DcDeadtime),
@@ -104,13 +104,22 @@ internal sealed class OptionsReader(ValueReader values)
                 properties.Take("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
                 properties.Take("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
+            StopAllResources = values.Flag(properties.Take("stop-all-resources"), "'stop-all-resources'", false),
+            ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
+            ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
+            PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
+            BatchLimit = Limit("batch-limit", 0, least: 0),
+            NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
+            MigrationLimit = Limit("migration-limit", 0, least: 0),
         };
-        properties.NotYet(
-            "symmetric-cluster", "cluster-recheck-interval", "priority-fencing-delay", "stop-all-resources",
-            "shutdown-lock", "migration-limit", "batch-limit", "concurrent-fencing",
-            "fencing-action");
+        properties.NotYet("symmetric-cluster", "cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
         return read;
+
+        TimeSpan TimeOrZero(string key) => values.Time(properties.Take(key), $"'{key}'", default, zeroAllowed: true);
+
+        int Limit(string key, int otherwise, int least) =>
+            values.Number(properties.Take(key), $"'{key}'", otherwise, least, 1000);
     }
 
     private PlacementStrategy ReadStrategy(YamlNode? node) => values.Word(
@@ -134,9 +143,11 @@ internal sealed class OptionsReader(ValueReader values)
             ("only-green", NodeHealthStrategy.OnlyGreen));
     }
 
-    private NoQuorumPolicy ReadPolicy(YamlNode? node)
+    private NoQuorumPolicy ReadPolicy(YamlNode? node, bool hasFencing)
     {
-        if (values.IsLater(node, "'no-quorum-policy'", "suicide", "fence")) return NoQuorumPolicy.Stop;
+        if (!hasFencing && node is YamlScalar { Value: "fence" or "suicide" })
+            values.Diagnostics.Error(
+                node.Place, Codes.Contradiction, "this 'no-quorum-policy' needs fencing; enable it, or write 'stop'");
         return values.Word(
             node,
             "'no-quorum-policy'",
@@ -144,6 +155,8 @@ internal sealed class OptionsReader(ValueReader values)
             ("stop", NoQuorumPolicy.Stop),
             ("freeze", NoQuorumPolicy.Freeze),
             ("demote", NoQuorumPolicy.Demote),
-            ("ignore", NoQuorumPolicy.Ignore));
+            ("ignore", NoQuorumPolicy.Ignore),
+            ("fence", NoQuorumPolicy.Fence),
+            ("suicide", NoQuorumPolicy.Fence));
     }
 }

@@ -73,17 +73,16 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
                 reader.Mapping.Place,
                 Codes.Contradiction,
                 $"nothing of {where} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
-        if (clone is not null && meta.AllowsMigration)
-            values.Diagnostics.Error(
-                reader.Mapping.Place,
-                Codes.NotSupportedYet,
-                $"'allow-migrate' of {where} is not supported yet for a clone");
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
         _groups.Add(new ResourceGroup(_groups.Count, id, resources, scores, meta.Stickiness, meta.Started)
         {
             Priority = meta.Priority,
             IsManaged = meta.IsManaged,
+            MultipleActive = meta.MultipleActive,
         });
+        if (_groups[^1].MigrationObstacle is { } why)
+            values.Diagnostics.Error(
+                reader.Mapping.Place, Codes.Contradiction, $"remove 'allow-migrate' from {where}: {why}");
     }
 
     private Resource ReadMember(MappingReader reader, MetaAttributes groupMeta)

@@ -109,7 +109,14 @@ internal sealed class ClusterWriter(Scenario scenario)
                 given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
                 given.NodeHealthStrategy == NodeHealthStrategy.OnlyGreen ? "only-green" : "migrate-on-red")
             .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
-            .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode);
+            .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode)
+            .AddFlag("stop-all-resources", given.StopAllResources)
+            .AddFlag("shutdown-lock", given.ShutdownLock)
+            .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
+            .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
+            .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
+            .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
+            .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
     }
 
     private YamlMapping Device(FencingDevice device)
@@ -152,6 +159,7 @@ internal sealed class ClusterWriter(Scenario scenario)
                 ScoreText.Write(group.Stickiness))
             .AddUnless(group.Started, "target-role", "Stopped")
             .AddUnless(group.Priority == 0, "priority", ScoreText.Write(group.Priority))
+            .AddUnless(group.MultipleActive == default, "multiple-active", group.MultipleActive.Word())
             .AddFlag("is-managed", group.IsManaged, true);
         var text = new MappingBuilder().Add("id", group.Id);
         if (isAlone) AddPrimitive(text, group.Members[0], meta);
@@ -166,6 +174,7 @@ internal sealed class ClusterWriter(Scenario scenario)
 
     private MappingBuilder Clone(CloneOptions clone) => new MappingBuilder()
         .AddUnless(clone.Max == _cluster.AllNodes.Count, "clone-max", $"{clone.Max}")
+        .AddUnless(clone.Min == 0, "clone-min", $"{clone.Min}")
         .AddFlag("promotable", clone.IsPromotable)
         .AddUnless(clone.PromotedMax <= 1, "promoted-max", $"{clone.PromotedMax}")
         .AddFlag("interleave", clone.IsInterleaved)

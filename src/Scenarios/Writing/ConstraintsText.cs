@@ -29,6 +29,8 @@ internal static class ConstraintsText
     private static YamlMapping Write(ColocationConstraint colocation) => new MappingBuilder()
         .Add("colocation", colocation.Id)
         .AddUnless(colocation.Score == Score.Infinity, "score", ScoreText.Write(colocation.Score))
+        .AddUnless(colocation.NodeAttribute is null, "node-attribute", colocation.NodeAttribute ?? "")
+        .AddFlag("influence", colocation.Influence ?? true, true)
         .Mapping;
 
     private static YamlMapping Write(OrderConstraint order) => new MappingBuilder()

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
+using System.Text;
 
 namespace Ocf.Tests;
 
@@ -11,7 +13,22 @@ internal static class CrmSimulate
         .Any(folder => File.Exists(Path.Combine(folder, "crm_simulate")));
 
     /// <summary>What the program prints; null if it refuses the cluster.</summary>
+    /// <remarks>Answers are kept in the folder that <c>OCF_ORACLE_CACHE</c> names, if it names one.</remarks>
     public static string? Ask(string cluster)
+    {
+        if (Environment.GetEnvironmentVariable("OCF_ORACLE_CACHE") is not { Length: > 0 } folder) return Run(cluster);
+        var path = Path.Combine(folder, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(cluster))));
+        if (!File.Exists(path))
+        {
+            var draft = Path.Combine(Directory.CreateDirectory(folder).FullName, Path.GetRandomFileName());
+            File.WriteAllText(draft, Run(cluster));
+            File.Move(draft, path, overwrite: true);
+        }
+
+        return File.ReadAllText(path) is { Length: > 0 } answer ? answer : null;
+    }
+
+    private static string? Run(string cluster)
     {
         var path = Path.GetTempFileName();
         try

@@ -22,6 +22,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private readonly NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
+    private TimeSpan _delay;
 
     /// <summary>The nodes that the resource manager wants gone.</summary>
     public NodeSet Wanted { get; private set; }
@@ -57,6 +58,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(wanted.Targets.IsEmpty || off.View is not null);
         Wanted = wanted.Targets;
         Reason = wanted.Reason;
+        _delay = wanted.Delay;
         Reconcile(now, effects);
     }
 
@@ -136,7 +138,10 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var knownOff = off.KnownOff;
         Invariant.That(!knownOff.Overlaps(off.View.Nodes));
         Invariant.That(off.View.Id.CompareTo(Told.View) >= 0);
-        var changed = new FencingChanged(off.View.Id, knownOff, pending) { Unsteady = rate.Unsteady };
+        var changed = new FencingChanged(off.View.Id, knownOff, pending)
+        {
+            Unsteady = rate.Unsteady, Fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty,
+        };
         if (Told == changed) return;
         var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff;
         Told = changed;
@@ -164,6 +169,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var attempt = new FenceAttempt(target, NextId());
         _attempts[target.Index] = attempt;
         var delay = attempt.LevelAmong(configuration.LevelsOf(target))?.DelayOf(off.Self) ?? TimeSpan.Zero;
+        if (Wanted.Contains(target)) delay += _delay;
         if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));
         else Execute(now, attempt, effects);
     }

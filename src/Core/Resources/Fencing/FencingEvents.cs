@@ -8,7 +8,11 @@ namespace Ocf.Resources;
 /// Told by the resource manager of the coordinator: which nodes must be fenced, the whole set each time. A node that is
 /// no longer in the set is left alone, unless its power switch is already at work.
 /// </summary>
-public sealed record FenceWanted(NodeSet Targets, string Reason) : Event;
+public sealed record FenceWanted(NodeSet Targets, string Reason) : Event
+{
+    /// <summary>The head start of targets that run more important resources than the members.</summary>
+    internal TimeSpan Delay { get; init; }
+}
 
 /// <summary>
 /// Told by the resource manager of the coordinator: this member has stopped all that it ran, and leaves. From the next
@@ -26,6 +30,9 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
 {
     /// <summary>Nodes that were cut off so often of late that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
+
+    /// <summary>Those of <see cref="KnownOff"/> that did not leave cleanly, if there are shutdown locks.</summary>
+    internal NodeSet Fenced { get; init; }
 }
 
 /// <summary>How an attempt to fence ended. Only <see cref="Confirmed"/> releases recovery.</summary>

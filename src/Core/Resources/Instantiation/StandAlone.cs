@@ -39,7 +39,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private bool StopsAlone =>
         StopsEverything
         || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain
-            && resources.Configuration.Properties.NoQuorumPolicy is NoQuorumPolicy.Stop or NoQuorumPolicy.Demote);
+            && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
 
     private bool IsCutOff => resources.Storage == StorageAccess.Cut;
 

@@ -78,6 +78,7 @@ internal sealed class ConfigurationForesight(
             FailedBefore = known.Failures.Bans,
             Tickets = known.Tickets.All,
             Date = date,
+            Locks = known.Locks.All,
         };
     }
 

@@ -56,6 +56,8 @@ internal sealed class Coordinator
 
     public DateRules Dates { get; }
 
+    public PlacementLocks Locks => _said.Locks;
+
     /// <summary>The last plan; what it says of groups is true on the coordinator only.</summary>
     public Plan Plan { get; }
 
@@ -143,6 +145,7 @@ internal sealed class Coordinator
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
+        if (_view.IsReportFor(from, request.View) && Locks.MustReleaseFor(request, effects)) return;
         if (!Requests.TryTake(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) Spread(effects);
@@ -162,6 +165,7 @@ internal sealed class Coordinator
     {
         var isNews = _said.Take(changed);
         Invariant.That(_said.Facts.All.Count == _configuration.Nodes.Count);
+        Locks.ArmLimits(effects);
         if (isNews) Replan(effects);
     }
 
@@ -172,7 +176,7 @@ internal sealed class Coordinator
             _condemned = NodeSet.Empty;
             Plan.Clear();
             Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
-            Want(NodeSet.Empty, "", effects);
+            if (!FencingWanted.IsEmpty) Want(NodeSet.Empty, Observe(Reports), effects);
             return;
         }
 
@@ -189,7 +193,8 @@ internal sealed class Coordinator
         _lastTargets.Take(situation, Plan);
         // A node that was lost and is back is asked first what it runs.
         _condemned = Plan.Fence & view.Nodes;
-        if (Plan.Fence != FencingWanted) Want(Plan.Fence, FencingNeed.Describe(situation, Plan.Fence), effects);
+        if (Plan.Fence != FencingWanted) Want(Plan.Fence, situation, effects);
+        Locks.Update(situation, _fencing.Fenced, effects);
         Order(effects);
     }
 
@@ -238,6 +243,7 @@ internal sealed class Coordinator
         Tickets = _said.Tickets.All,
         AreTicketsKnown = _said.Tickets.AreKnown,
         Date = Dates.Date,
+        Locks = Locks.All,
     };
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
@@ -262,13 +268,13 @@ internal sealed class Coordinator
         if (_view.Current is { } view && _decisions.Spread(view, effects)) ArmAskAgain(effects);
     }
 
-    private void Want(NodeSet targets, string reason, Effects effects)
+    private void Want(NodeSet targets, in Situation situation, Effects effects)
     {
-        if (targets == FencingWanted) return;
+        var reason = FencingNeed.Describe(situation, targets);
         Invariant.That(targets.IsEmpty || (_view.IsCoordinator && _configuration.Properties.FencingEnabled));
         Invariant.That(targets.IsEmpty == (reason == "")); // The history tells an operator why a node was to go.
         FencingWanted = targets;
-        effects.Raise(new FenceWanted(targets, reason));
+        effects.Raise(new FenceWanted(targets, reason) { Delay = FencingNeed.DelayOf(situation, targets) });
     }
 
     private void ArmAskAgain(Effects effects)

@@ -34,6 +34,26 @@ public static class FencingNeed
         Invariant.That(situation.Members.IsEmpty || !plan.Fence.Contains(situation.Members)); // One has to do it.
     }
 
+    /// <summary>
+    /// The <c>priority-fencing-delay</c> if the lost nodes may fence back and run the more important resources. A group
+    /// that should run, and does so on no member, counts for the lost nodes.
+    /// </summary>
+    public static TimeSpan DelayOf(in Situation situation, NodeSet nodes)
+    {
+        var configuration = situation.Configuration;
+        Invariant.That(configuration.AllNodes.Contains(nodes));
+        if (nodes.Overlaps(situation.Members) || !MayAct(configuration, nodes)) return TimeSpan.Zero;
+        var lead = 0L;
+        foreach (var group in configuration.Groups)
+        {
+            if (!situation.IsWanted[group.Index] || group.CloneOptions is { IsPromotable: false }) continue;
+            var role = group.CloneOptions is null ? ResourceState.Started : ResourceState.Promoted;
+            lead += situation.Table.In(group.Members[0].Index, role).IsEmpty ? -group.Priority : group.Priority;
+        }
+
+        return lead < 0 ? configuration.Properties.PriorityFencingDelay : TimeSpan.Zero;
+    }
+
     /// <summary>For people: every node of the set with its reason.</summary>
     public static string Describe(in Situation situation, NodeSet nodes)
     {

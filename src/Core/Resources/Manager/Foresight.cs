@@ -33,6 +33,9 @@ internal static class Foresight
         return Play(now with
         {
             Standby = decided.Standby,
+            Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
+                ? [.. now.Locks.Where(each => groups[each.Group].Members.All(member => member.Index != subject))]
+                : now.Locks,
             Leaving = command.Action == OperatorAction.Leave ? now.Leaving + node : now.Leaving,
             Maintenance = decided.Maintenance,
             IsWanted = [.. groups.Select(decided.IsWanted)],
@@ -74,6 +77,7 @@ internal static class Foresight
         next = next with { IsRegrouping = false };
         for (var round = 0; round < MaxRounds; round++)
         {
+            next = next with { Locks = PlacementLock.Foresee(next) };
             var plan = Planner.Make(next);
             if (plan.Actions.Count == 0) break;
             foreach (var step in plan.Actions) Finish(table, step.Node, step.Resource, step.Action);

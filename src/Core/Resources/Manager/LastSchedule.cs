@@ -11,17 +11,17 @@ internal sealed class LastSchedule
 {
     private List<ulong> _facts = [];
     private List<ulong> _lastFacts = [];
-    private (object? Facts, object Tickets) _said;
+    private (object? Facts, object Tickets, object Locks) _said;
     private Schedule? _schedule;
 
     public Schedule For(SchedulerModel model, in Situation situation, Plan plan)
     {
         _facts.Clear();
         AddFacts(situation, plan, _facts);
-        var isSaid = _said == (situation.Facts, situation.Tickets);
+        var isSaid = _said == (situation.Facts, situation.Tickets, situation.Locks);
         if (_schedule is { } last && isSaid && _facts.SequenceEqual(_lastFacts)) return last;
         (_facts, _lastFacts) = (_lastFacts, _facts);
-        _said = (situation.Facts, situation.Tickets);
+        _said = (situation.Facts, situation.Tickets, situation.Locks);
         return _schedule = Scheduler.Plan(SchedulerStatus.Describe(model, situation, plan));
     }
 

@@ -9,13 +9,31 @@ namespace Ocf.Resources;
 /// </summary>
 internal static class LiveMigration
 {
+    /// <summary>A group moves alive only while all its migrating members are well: each needs those before.</summary>
+    public static bool IsAllowed(ResourceGroup group, in Situation situation)
+    {
+        if (!situation.MayMigrate || !group.Members[0].AllowsMigration) return false;
+        Invariant.That(group.CloneOptions is null || group.Members.Count == 1);
+        var table = situation.Table;
+        for (var i = 1; i < group.Members.Count && group.Members[i].AllowsMigration; i++)
+        {
+            var before = group.Members[i - 1].Index;
+            var alive = table.RunningOn(before) | table.In(before, ResourceState.Departing)
+                | table.In(before, ResourceState.Departed);
+            if (alive.IsEmpty) return false;
+        }
+
+        return true;
+    }
+
     public static void Complete(List<PlannedAction> next, in Situation situation, StepsAhead steps)
     {
         Invariant.That(situation.Reported == situation.Members); // Else what may arrive somewhere would be overlooked.
         for (var i = 0; i < next.Count; i++)
         {
             var step = next[i];
-            if (step.Action == AgentAction.MigrateTo) next[i] = Leave(step, situation, steps);
+            if (step.Action == AgentAction.MigrateTo && !IsItsTurn(step, situation, steps)) next.RemoveAt(i--);
+            else if (step.Action == AgentAction.MigrateTo) next[i] = Leave(step, situation, steps);
             else if (step.Action == AgentAction.MigrateFrom)
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
         }
@@ -28,9 +46,23 @@ internal static class LiveMigration
         }
     }
 
+    /// <summary>Instances of a clone move one at a time: no report says which source belongs to which target.</summary>
+    private static bool IsItsTurn(in PlannedAction step, in Situation situation, StepsAhead steps)
+    {
+        Invariant.That(steps.DeparturesOf(step.Resource).Contains(step.Node));
+        if (situation.Configuration.Resources[step.Resource].CloneOptions is null) return true;
+        var (table, resource) = (situation.Table, step.Resource);
+        foreach (var node in situation.Members)
+            if (situation.UnderWay(resource, node) is not null)
+                return false;
+        return table.In(resource, ResourceState.Departed).IsEmpty && steps.DeparturesOf(resource).Lowest == step.Node;
+    }
+
     private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
-        var target = steps.ArrivalsOf(step.Resource).Lowest;
+        var arrivals = steps.ArrivalsOf(step.Resource);
+        var expecting = arrivals & situation.Table.In(step.Resource, ResourceState.Expected);
+        var target = (expecting.IsEmpty ? arrivals : expecting).Lowest;
         Invariant.That(target != step.Node);
         return situation.Table[target, step.Resource].State == ResourceState.Expected
             ? step with { Peer = target }

@@ -18,6 +18,12 @@ public sealed record DateDue : DatedAlarm;
 /// </summary>
 public sealed record DepartureKnown(ViewId View, NodeId Node) : Alarm;
 
+/// <summary>The <c>shutdown-lock-limit</c> of the lock with that number is over.</summary>
+public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
+
+/// <summary>This node is to switch itself off, if its loss of quorum with that number still lasts.</summary>
+public sealed record SelfFenceDue(long Loss, int Attempt) : Alarm;
+
 /// <summary>Time to pass on again the commands that no coordinator has confirmed.</summary>
 public sealed record ForwardAgainDue : Alarm;
 

@@ -26,6 +26,9 @@ internal sealed class NodeFacts
         _all = [.. configuration.Nodes.Select(_ => new SortedDictionary<(string, string), string>())];
         All = [.. configuration.Nodes.Select(_ => new List<(string, string)>())];
         foreach (var rule in configuration.Locations.SelectMany(location => location.Rules)) Ask(rule);
+        for (var i = 0; i < configuration.Colocations.Count; i++)
+            if (configuration.Colocations[i].NodeAttribute is { } attribute)
+                _askedFor.Add(attribute);
     }
 
     /// <summary>By node; another list after each change.</summary>

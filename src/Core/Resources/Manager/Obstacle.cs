@@ -24,6 +24,10 @@ public enum ObstacleKind
     Blocked,
     KeptDown,
     NoTicket,
+    AllStopped,
+    RunsTwice,
+    RanTwice,
+    ShutdownLock,
 }
 
 /// <summary>Why a group does not run in full: kept as values, made a sentence only on request.</summary>
@@ -61,6 +65,11 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.Blocked => $"{what} failed on {where} ({Detail}) and is left as it is: clean it up",
             ObstacleKind.KeptDown => $"{what} failed on {where} ({Detail}) and stays stopped: clean it up",
             ObstacleKind.NoTicket => $"this cluster does not hold the ticket {Detail}",
+            ObstacleKind.AllStopped => "the cluster has the property stop-all-resources",
+            ObstacleKind.RunsTwice => $"it runs on {where}, and is left so: stop all but one by hand, then refresh it",
+            ObstacleKind.RanTwice => $"it ran on several nodes: check its data, then 'ocf resource cleanup {what}'",
+            ObstacleKind.ShutdownLock =>
+                $"it is locked to {where}, which has left: start that node, or 'ocf resource refresh {what}'",
             ObstacleKind.Unmanaged => "it is unmanaged: nothing is started or stopped",
             ObstacleKind.Invalid => $"{what} cannot run anywhere ({Detail}): correct its parameters, then clean it up",
             ObstacleKind.NoNodeMayRunIt => $"no node may run it{Detail}",

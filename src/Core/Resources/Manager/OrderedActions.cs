@@ -10,9 +10,6 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class OrderedActions
 {
-    /// <summary>Actions that one node is given at once, so that a thousand agents do not start together.</summary>
-    public const int ActionsAtOnce = 32;
-
     private readonly ManagerView _view;
     private readonly int _width;
     private readonly PendingAction?[] _pending;
@@ -40,13 +37,17 @@ internal sealed class OrderedActions
         Count = 0;
     }
 
-    /// <summary>True if it was ordered; else the node has enough to do, and the rest is planned again later.</summary>
+    /// <summary>True if it was ordered; else a limit is reached, and the rest is planned again later.</summary>
     public bool TryOrder(in PlannedAction action, Effects effects, PeerNews? news = null)
     {
         var place = PlaceOf(action.Resource, action.Node);
         Invariant.That(_pending[place] is null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
-        if (_pendingOn[action.Node.Index] >= ActionsAtOnce) return false;
+        var limits = _view.Configuration.Properties;
+        if (_pendingOn[action.Node.Index] >= limits.NodeActionLimit) return false;
+        if (limits.BatchLimit > 0 && Count >= limits.BatchLimit) return false;
+        if (limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
+            && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit) return false;
         _pending[place] = new PendingAction(++_lastActionId, action.Node, action.Action, Progress.Ordered)
         {
             News = news,
@@ -54,7 +55,7 @@ internal sealed class OrderedActions
         };
         Count++;
         _pendingOn[action.Node.Index]++;
-        Invariant.That(_pendingOn[action.Node.Index] <= ActionsAtOnce);
+        Invariant.That(_pendingOn[action.Node.Index] <= limits.NodeActionLimit);
         Invariant.That(_pendingOn[action.Node.Index] <= Count);
         Send(place, effects);
         return true;
@@ -105,6 +106,9 @@ internal sealed class OrderedActions
     }
 
     public bool HasOn(int resource, NodeId node) => _pending[PlaceOf(resource, node)]?.Node == node;
+
+    private int MigrationsOf(NodeId node) =>
+        _pending.Count(each => each is { Action: AgentAction.MigrateTo } && (each.Node == node || each.Peer == node));
 
     private int PlaceOf(int resource, NodeId node) => resource * _width + node.Index;
 

@@ -43,6 +43,9 @@ public static class Refusals
         if (situation.StandbyByFailure.Contains(node)) return "is in standby after a failure";
         if (group.Scores[node.Index] < 0) return "is forbidden by its score";
         if (situation.Banned[group.Index].Contains(node)) return "is banned by an operator, until 'unmove'";
+        if (situation.Configuration.Properties.StopAllResources) return "is ruled out by stop-all-resources";
+        if (situation.LockOn(group) is { } held && held.Forbids(situation))
+            return $"is ruled out by {(held.Node is null ? "multiple-active" : "shutdown-lock")}";
         if (MissingTicket(situation, group) is { } ticket) return $"may run it only with the ticket {ticket}";
         foreach (var member in group.Members)
         {

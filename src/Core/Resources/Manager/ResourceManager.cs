@@ -37,6 +37,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
+            typeof(ComponentCommand),
         ],
         Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted)],
@@ -49,6 +50,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly Coordinator _coordinator;
     private readonly ClusterPicture _picture;
     private readonly StatusCalls _status;
+    private readonly QuorumLoss? _quorumLoss;
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
@@ -59,6 +61,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _coordinator = new Coordinator(_view, _decisions);
         _picture = new ClusterPicture(_view, _coordinator);
         _status = new StatusCalls(_view, _picture, this);
+        if (configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence) _quorumLoss = new QuorumLoss(_view);
     }
 
     public bool IsCoordinator => _view.IsCoordinator;
@@ -132,6 +135,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _decisions.Restore(started.Records, effects);
                 _coordinator.Dates.Take(started.Date, effects);
                 break;
+            case SelfFenceDue lost when !IsLeaving && !Maintenance.Contains(_view.Self):
+                _quorumLoss?.OnDue(lost, effects);
+                break;
+            case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
             case DateDue due when _coordinator.Dates.Take(due.Date, effects):
                 _coordinator.Replan(effects);
                 break;
@@ -182,6 +189,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
         if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
         _coordinator.Departure.OnQuorumDecided(effects);
+        _quorumLoss?.OnQuorumDecided(effects);
         _coordinator.Missing.Count();
         _commands.Forward(effects);
         _coordinator.Replan(effects);

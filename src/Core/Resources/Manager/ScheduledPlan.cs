@@ -63,6 +63,7 @@ internal sealed class ScheduledPlan
         Invariant.That(_situation.Reported.Contains(node));
         if (!_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
+        if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         _plan.Actions.Clear();
         AddNext();
         var related = _model.Related[resource];
@@ -102,7 +103,7 @@ internal sealed class ScheduledPlan
     {
         var related = _model.Related[step.Resource];
         Invariant.That(related <= step.Resource);
-        if (_isOvertaken[related]) return false;
+        if (_isOvertaken[related] || PlacementLock.Delays(_model.GroupOf(step.Resource), _situation)) return false;
         if (step.Action == AgentAction.Start && !_awaited.IsEmpty
             && _situation.LastTargets[_model.GroupOf(step.Resource).Index] is null) return false;
         // What is well is not stopped for the sake of a resource that may prove to run.
@@ -124,6 +125,13 @@ internal sealed class ScheduledPlan
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
         if (!_situation.IsWanted[group.Index]) return Obstacle.Of(ObstacleKind.Disabled);
+        if (_situation.Configuration.Properties.StopAllResources) return Obstacle.Of(ObstacleKind.AllStopped);
+        if (_situation.RunsTwiceOn(group) is { IsEmpty: false } twice)
+            return Obstacle.Of(ObstacleKind.RunsTwice, twice);
+        if (_situation.LockOn(group) is { } held && held.Forbids(_situation))
+            return held.Node is { } node
+                ? Obstacle.Of(ObstacleKind.ShutdownLock, NodeSet.Of(node), group.Members[0].Index)
+                : Obstacle.Of(ObstacleKind.RanTwice, resource: group.Members[0].Index);
         foreach (var member in group.Members)
             if (Demanding(member.Index, OnFail.Stop) is { IsEmpty: false } down)
                 return After(ObstacleKind.KeptDown, down, member.Index);

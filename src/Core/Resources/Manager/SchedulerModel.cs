@@ -133,6 +133,7 @@ internal sealed class SchedulerModel
         ("stonith-enabled", "false"), ("no-quorum-policy", "ignore"),
         ("placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant()),
         ("maintenance-mode", Text(properties.MaintenanceMode)),
+        ("stop-all-resources", Text(properties.StopAllResources)),
         ("node-health-strategy", properties.NodeHealthStrategy switch
         {
             NodeHealthStrategy.MigrateOnRed => "migrate-on-red",
@@ -200,6 +201,10 @@ internal sealed class SchedulerModel
         // The stickiness of a group is that of its first member, which the others follow. At equal scores a resource
         // stays where it is.
         var members = group.Members.Select((member, i) => Define(member, i == 0 ? Math.Max(1, group.Stickiness) : 0));
+        // The group as a whole is allowed to migrate, whenever the situation is right.
+        if (group.Members[0].AllowsMigration)
+            members = members.Select(
+                (member, i) => group.Members[i].AllowsMigration ? member : With(member, "allow-migrate", "false"));
         var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
         var inner = isAlone
             ? members.First()
@@ -218,7 +223,7 @@ internal sealed class SchedulerModel
                 Block(
                     ("clone-max", Text(clone.Max)), ("promotable", Text(clone.IsPromotable)),
                     ("promoted-max", Text(clone.PromotedMax)), ("interleave", Text(clone.IsInterleaved)),
-                    ("ordered", Text(clone.IsOrdered))),
+                    ("ordered", Text(clone.IsOrdered)), ("clone-min", Text(clone.Min))),
             ],
         };
     }

@@ -49,8 +49,10 @@ internal static class SchedulerStatus
             ref var definition = ref resources[group.Index];
             if (!situation.IsWanted[group.Index] || !situation.KeptDownOn(group).IsEmpty)
                 definition = SchedulerModel.With(definition, "target-role", "Stopped");
-            if (!situation.IsManaged[group.Index]) definition = SchedulerModel.With(definition, "is-managed", "false");
-            if (situation.MayMigrate && group.Members[0].AllowsMigration)
+            if (!situation.IsManaged[group.Index]
+                || (group.MultipleActive == MultipleActivePolicy.Block && !situation.RunsTwiceOn(group).IsEmpty))
+                definition = SchedulerModel.With(definition, "is-managed", "false");
+            if (LiveMigration.IsAllowed(group, situation))
                 definition = SchedulerModel.With(definition, "allow-migrate", "true");
             foreach (var node in BannedFor(situation, group))
                 locations.Add(Location(situation, group, node, Score.MinusInfinity));
@@ -93,6 +95,7 @@ internal static class SchedulerStatus
     private static NodeSet BannedFor(in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.Members.Count > 0);
+        if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
         var nodes = situation.Banned[group.Index];
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
         for (var i = 0; i < group.Members.Count; i++)
@@ -119,6 +122,7 @@ internal static class SchedulerStatus
         if (place is { } here && !(plan.NotKnownOff.IsEmpty && situation.AreTicketsKnown))
             return (here, Score.Infinity);
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
+        if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
         // Between its stop and its start a group keeps the place that was chosen for it.
         return place is { } last && !IsActive(situation, group) ? (last, Math.Max(1, group.Stickiness)) : null;
     }
@@ -247,9 +251,12 @@ internal static class SchedulerStatus
         var sources = table.In(index, ResourceState.Departed) & situation.Members;
         var running = table.In(index, ResourceState.Started) | table.In(index, ResourceState.Departing);
         Invariant.That(!sources.IsEmpty);
-        return sources.Count > 1 || running.Overlaps(situation.Members)
-            ? NodeSet.Empty
-            : situation.Members & (table.In(index, ResourceState.Expected) | table.In(index, ResourceState.Starting));
+        if (sources.Count > 1 || (running & situation.Members).Count >= resource.MaxActive) return NodeSet.Empty;
+        var expecting = situation.Members & table.In(index, ResourceState.Expected);
+        // Other instances of a clone may start meanwhile.
+        return resource.CloneOptions is not null && !expecting.IsEmpty
+            ? expecting
+            : expecting | (situation.Members & table.In(index, ResourceState.Starting));
     }
 
     private static OperationRecord Departure(string to) =>

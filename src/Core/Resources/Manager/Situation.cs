@@ -91,6 +91,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>By node: what agents and operators say of it, as far as rules ask for it.</summary>
     public IReadOnlyList<IReadOnlyList<(string Name, string Value)>>? Facts { get; init; }
 
+    /// <summary>The locks that the replicated state has; another list after each change.</summary>
+    public IReadOnlyList<PlacementLock> Locks { get; init; } = [];
+
     /// <summary>Members that run nothing because something failed there (<c>on-fail: standby</c>).</summary>
     public NodeSet StandbyByFailure
     {
@@ -100,6 +103,25 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
             for (var i = 0; i < Configuration.Resources.Count; i++) nodes |= Table.Demanding(i, OnFail.Standby);
             return nodes & Members;
         }
+    }
+
+    public PlacementLock? LockOn(ResourceGroup group)
+    {
+        Invariant.That(Locks.Count <= Configuration.Groups.Count);
+        for (var i = 0; i < Locks.Count; i++)
+            if (Locks[i].Group == group.Index)
+                return Locks[i];
+        return null;
+    }
+
+    /// <summary>The members that run one unique resource of the group, if there are several.</summary>
+    public NodeSet RunsTwiceOn(ResourceGroup group)
+    {
+        Invariant.That(group.Members.Count > 0);
+        for (var i = 0; i < group.Members.Count && group.CloneOptions is null; i++)
+            if (Table.RunningOn(group.Members[i].Index) is { Count: > 1 } nodes)
+                return nodes;
+        return NodeSet.Empty;
     }
 
     /// <summary>The members whose failures of a group keep it stopped everywhere (<c>on-fail: stop</c>).</summary>

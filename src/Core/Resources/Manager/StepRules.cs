@@ -32,11 +32,12 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
                 IsItsTurn(resource, node, action),
             (AgentAction.Demote, ResourceState.Promoted) => true,
             (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
-                !MeetsForbidden(resource, node) && HasRoom(resource, node, 1, NotStopped(resource) - SourceOf(step)),
+                !MeetsForbidden(resource, node)
+                && HasRoom(resource, node, definition.MaxActive, NotStopped(resource) - SourceOf(step)),
             (AgentAction.MigrateTo, ResourceState.Started) => step.Peer is { } target
                 && situation.Table[target, resource].State == ResourceState.Expected
                 && !situation.IsPending(resource, target)
-                && HasRoom(resource, target, 1, NotStopped(resource) - node),
+                && HasRoom(resource, target, definition.MaxActive, NotStopped(resource) - node),
             (AgentAction.Monitor, ResourceState.Expected) => HasRoom(resource, node, 1, MayStillSend(resource)),
             _ => false,
         };

@@ -54,6 +54,9 @@ internal sealed class StepsAhead
     /// <summary>Where the resource is to arrive alive; empty if it is not to move so.</summary>
     public NodeSet ArrivalsOf(int resource) => _open[(int)AgentAction.MigrateFrom, resource];
 
+    /// <summary>The nodes that the resource is to leave alive.</summary>
+    public NodeSet DeparturesOf(int resource) => _open[(int)AgentAction.MigrateTo, resource];
+
     /// <summary>True if the change is a part of these steps.</summary>
     public bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {

@@ -17,10 +17,13 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration)
 
     public EarlierFailures Failures { get; } = new(configuration);
 
+    public PlacementLocks Locks { get; } = new(configuration);
+
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)
     {
         Invariant.That(changed.IsWhole || changed.Changes.Count > 0);
-        return Scores.Take(changed) | Facts.Take(changed) | Tickets.Take(changed) | Failures.Take(changed);
+        return Scores.Take(changed) | Facts.Take(changed) | Tickets.Take(changed) | Failures.Take(changed)
+            | Locks.Take(changed);
     }
 }

@@ -19,4 +19,7 @@ public sealed record CloneOptions(int Max, int PromotedMax, bool IsInterleaved, 
 
     /// <summary>The agents are told before instances change, and when they have (<c>notify</c>).</summary>
     public bool Notifies { get; init; }
+
+    /// <summary>So many instances must run before what is ordered after the clone starts (<c>clone-min</c>).</summary>
+    public int Min { get; init; }
 }

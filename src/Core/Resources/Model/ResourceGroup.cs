@@ -21,6 +21,19 @@ public sealed record ResourceGroup(
     /// <summary>False leaves it as it is: it is neither started nor stopped, but watched.</summary>
     public bool IsManaged { get; init; } = true;
 
+    public MultipleActivePolicy MultipleActive { get; init; }
+
     /// <summary>Null if the group runs on one node only.</summary>
     public CloneOptions? CloneOptions => Members is [var first, ..] ? first.CloneOptions : null;
+
+    /// <summary>Why a member cannot move alive although it has <c>allow-migrate</c>; null if all such can.</summary>
+    public string? MigrationObstacle => this switch
+    {
+        _ when !Members.Any(member => member.AllowsMigration) => null,
+        { CloneOptions: { IsPromotable: true } or { Notifies: true } } or { CloneOptions: { }, Members.Count: > 1 } =>
+            "an instance moves alive only if its clone is of one resource, without roles and without 'notify'",
+        _ when Members.SkipWhile(member => member.AllowsMigration).Any(member => member.AllowsMigration) =>
+            "a member moves alive only if all members before it do",
+        _ => null,
+    };
 }

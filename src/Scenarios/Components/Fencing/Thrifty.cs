@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
@@ -54,6 +55,8 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
             return $"{by} has {target} cut off again and again, though it was told that {target} is off";
         if (_heardOff[entry.By.Index].Contains(entry.Target)) _repeating[entry.By.Index] += entry.Target;
 
+        var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
+        if (fencesItself && !truth.Quorate(entry.By)) return null;
         if (!HasLasted(truth.WellSince(entry.Target)) || truth.HasFailedAction(entry.Target)) return null;
         // An operator that takes such a ticket away wants just that.
         if (truth.Cluster.Tickets.Any(ticket => ticket.LossPolicy == TicketConstraint.Fences)) return null;

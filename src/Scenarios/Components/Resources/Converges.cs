@@ -142,9 +142,13 @@ internal sealed class Converges(ITruth truth) : IChecker
     private bool MustRun(ResourceGroup group, NodeSet core)
     {
         if (!truth.IsWanted(group.Index) || !CanBeFenced(truth.Cluster.AllNodes - core)) return false;
-        if (MayWaitForOperator(group)) return false;
+        if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
+        // The group may be locked to a node that has left.
+        if (truth.Cluster.Properties.ShutdownLock && group.CloneOptions is null && core != truth.Cluster.AllNodes)
+            return false;
         // What is said of the nodes may leave none for it, and the cluster may not hold its ticket.
         if (truth.Cluster.Locations.Any(each => each.Resources.Any(id => Concerns(group, id)))
+            || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && Concerns(group, each.Dependent))
             || truth.Cluster.Tickets.Any(each => Concerns(group, each.Resource))
             || truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None)
             return false;
@@ -181,6 +185,8 @@ internal sealed class Converges(ITruth truth) : IChecker
         {
             if (!Concerns(group, order.Then) || order.Kind != OrderKind.Mandatory) continue;
             var places = Places(order.First, order.FirstAction == "promote" ? Role.Promoted : Role.Started);
+            var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
+            if (places.Count < first.CloneOptions?.Min) return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.
             if (places.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= places;
         }

@@ -184,8 +184,8 @@ public sealed class CoordinatorTests : CoordinatorBench
             bench.Tell(node, TestResources.Report(First.Id, 240, part[..60]));
         }
 
-        Assert.Equal(3 * OrderedActions.ActionsAtOnce, bench.Take<RunAction>().Length);
-        Assert.Equal(3 * OrderedActions.ActionsAtOnce, manager.PendingActions);
+        Assert.Equal(3 * ClusterProperties.Default.NodeActionLimit, bench.Take<RunAction>().Length);
+        Assert.Equal(3 * ClusterProperties.Default.NodeActionLimit, manager.PendingActions);
     }
 
     private RunAction Ordered()

@@ -40,6 +40,12 @@ public sealed class CrashEverywhereTests
         StrikeEverywhere(cluster, victim, blow, movesLate: true);
     }
 
+    [Fact]
+    public void Nothing_runs_twice_wherever_the_coordinator_of_a_migrating_group_dies() => StrikeEverywhere(
+        TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { AllowsMigration = each.Index < 2 }, group => group, 3),
+        victim: 0, Blow.ProcessDies);
+
     [Theory]
     [MemberData(nameof(AllBlows))]
     public void Nothing_runs_twice_wherever_it_strikes_two_nodes(int victim, Blow blow)

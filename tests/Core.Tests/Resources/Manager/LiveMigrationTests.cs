@@ -57,6 +57,21 @@ public sealed class LiveMigrationTests
     }
 
     [Fact]
+    public void In_a_group_what_cannot_migrate_stops_first_and_starts_last()
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { AllowsMigration = each.Index < 2 }, group => group, 3));
+        cluster.Agents.Calls.Clear();
+        cluster.Command(0, OperatorAction.Standby, cluster.Where(0).Index);
+        cluster.Run(3).AssertAllRun();
+        Assert.Equal(
+            ["Stop 2", "MigrateTo 0", "MigrateFrom 0", "MigrateTo 1", "MigrateFrom 1", "Stop 1", "Stop 0", "Start 2"],
+            from each in cluster.Agents.Calls
+            where each.Call.Action != AgentAction.Monitor
+            select $"{each.Call.Action} {each.Call.Resource}");
+    }
+
+    [Fact]
     public void What_may_still_come_from_a_lost_node_is_waited_for()
     {
         var table = new PlannerTable(Three, "-", "e", ".").Lost(0);

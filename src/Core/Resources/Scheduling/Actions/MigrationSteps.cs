@@ -5,6 +5,9 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>A live migration takes the place of a stop and a start: out of one node, and into the other.</summary>
 internal sealed class MigrationSteps(ActionGraph graph)
 {
+    // By the index of the instance; null if nothing migrates.
+    private SortedDictionary<int, Move>? _moves;
+
     public static bool IsPossible(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
@@ -23,6 +26,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
             if (steps is { Start: { IsPlanned: true, IsMigration: true } start } && !IsAwaited(steps))
                 Add(steps, start);
         }
+
+        if (_moves is null) return;
+        foreach (var move in _moves.Values) Order(move);
     }
 
     /// <summary>Something else may only end once this resource has stopped, and ends.</summary>
@@ -44,12 +50,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
         var source = half?.Source ?? instance.RunningOn[0];
         Invariant.That(source != start.Node);
         var arrive = graph.Add("migrate_from", instance, start.Node, true, "moves alive");
-        if (half is null)
-        {
-            var leave = graph.Add("migrate_to", instance, source, true, "moves alive");
-            ClusterAction.Connect(leave, arrive, Link.NeedsFirst);
-        }
-
+        var first = half is null ? graph.Add("migrate_to", instance, source, true, "moves alive") : arrive;
+        if (first != arrive) ClusterAction.Connect(first, arrive, Link.NeedsFirst);
+        (_moves ??= []).Add(instance.Index, new Move(steps, first, arrive));
         start.IsPseudo = true;
         foreach (var stop in steps.Stops)
         {
@@ -59,4 +62,38 @@ internal sealed class MigrationSteps(ActionGraph graph)
 
         steps.IsMigrating = true;
     }
+
+    /// <summary>
+    /// A migration waits for what its stop and its start wait for: the storage runs on the target, and what needs the
+    /// resource on the source has stopped. Of another migration it needs the arrival only.
+    /// </summary>
+    private void Order(Move move)
+    {
+        Invariant.That(_moves is not null && move.Steps.Start is not null);
+        if (move.First == move.Arrival) return;
+        foreach (var own in move.Steps.Stops.Append(move.Steps.Start))
+            foreach (var (before, _) in own.Before)
+            {
+                if (before.Instance == own.Instance) continue;
+                var other = _moves.GetValueOrDefault(before.Instance?.Index ?? -1);
+                if (other is not null && before.Task != "start") continue;
+                var awaited = other?.Arrival ?? before;
+                if (!Precedes(move.First, awaited)) ClusterAction.Connect(awaited, move.First, Link.Order);
+            }
+    }
+
+    /// <summary>Whether a link in the other direction would close a cycle.</summary>
+    private static bool Precedes(ClusterAction first, ClusterAction then)
+    {
+        Invariant.That(first != then);
+        var seen = new SortedSet<int>();
+        var open = new Stack<ClusterAction>([first]);
+        while (open.TryPop(out var action))
+            foreach (var (next, _) in action.After)
+                if ((next.IsPlanned || next.LeastBefore > 0) && seen.Add(next.Index))
+                    open.Push(next);
+        return seen.Contains(then.Index);
+    }
+
+    private sealed record Move(ResourceSteps Steps, ClusterAction First, ClusterAction Arrival);
 }

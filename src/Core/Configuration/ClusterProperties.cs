@@ -1,0 +1,100 @@
+namespace Ocf.Configuration;
+
+/// <summary>Cluster options, named as in Pacemaker.</summary>
+/// <param name="FencingEnabled">Without it a lost node counts as off, and a resource may run twice.</param>
+/// <param name="NoQuorumPolicy">What a node does with its resources when it loses quorum.</param>
+/// <param name="FencingTimeout">How long one attempt of a fence device may take.</param>
+/// <param name="StartupFencing">Whether nodes that were never seen are fenced before resources start.</param>
+/// <param name="DcDeadtime">How long a fresh cluster waits for nodes that it has never seen.</param>
+/// <param name="Stickiness">Score of staying where a resource runs.</param>
+public sealed record ClusterProperties(
+    bool FencingEnabled,
+    NoQuorumPolicy NoQuorumPolicy,
+    TimeSpan FencingTimeout,
+    bool StartupFencing,
+    TimeSpan DcDeadtime,
+    int Stickiness)
+{
+    /// <summary>How the capacity of the nodes counts.</summary>
+    public PlacementStrategy PlacementStrategy { get; init; }
+
+    /// <summary>What the health of a node (<c>#health-...</c>) does to its resources.</summary>
+    public NodeHealthStrategy NodeHealthStrategy { get; init; }
+
+    /// <summary>Whether a resource leaves a node on which its start has failed once.</summary>
+    public bool StartFailureIsFatal { get; init; } = true;
+
+    /// <summary>Every resource is left alone: none is started, stopped or watched, and no node is fenced.</summary>
+    public bool MaintenanceMode { get; init; }
+
+    /// <summary>Every managed resource is kept stopped.</summary>
+    public bool StopAllResources { get; init; }
+
+    /// <summary>What runs on a node that leaves stays stopped until that node is back.</summary>
+    public bool ShutdownLock { get; init; }
+
+    /// <summary>How long a shutdown lock lasts; zero for no limit.</summary>
+    public TimeSpan ShutdownLockLimit { get; init; }
+
+    /// <summary>How long the half of a split with the less important resources waits before it fences.</summary>
+    public TimeSpan PriorityFencingDelay { get; init; }
+
+    /// <summary>The most actions under way in the cluster; zero for no limit.</summary>
+    public int BatchLimit { get; init; }
+
+    /// <summary>The most actions under way on one node, so that a thousand agents do not start together.</summary>
+    public int NodeActionLimit { get; init; } = 32;
+
+    /// <summary>The most live migrations from and to one node at a time; zero for no limit.</summary>
+    public int MigrationLimit { get; init; }
+
+    public static ClusterProperties Default { get; } =
+        new(true, NoQuorumPolicy.Stop, TimeSpan.FromSeconds(60), true, TimeSpan.FromSeconds(20), 0);
+}
+
+/// <summary>Which nodes run no resources, by what is said of their health.</summary>
+public enum NodeHealthStrategy
+{
+    None,
+
+    /// <summary>Nodes with anything red.</summary>
+    MigrateOnRed,
+
+    /// <summary>Nodes with anything yellow or red.</summary>
+    OnlyGreen,
+}
+
+/// <summary>How the needs of resources and the capacity of nodes decide where resources run.</summary>
+public enum PlacementStrategy
+{
+    /// <summary>They count for nothing: the node with the fewest resources is chosen.</summary>
+    Default,
+
+    /// <summary>Only nodes with room are chosen, the one with the fewest resources first.</summary>
+    Utilization,
+
+    /// <summary>Only nodes with room are chosen, the one with the most room first.</summary>
+    Balanced,
+
+    /// <summary>Only nodes with room are chosen, and as few as possible.</summary>
+    Minimal,
+}
+
+/// <summary>What becomes of resources in a partition without quorum.</summary>
+public enum NoQuorumPolicy
+{
+    /// <summary>Stop them all.</summary>
+    Stop,
+
+    /// <summary>Leave what runs, start and recover nothing.</summary>
+    Freeze,
+
+    /// <summary>Go on as if there were quorum.</summary>
+    Ignore,
+
+    /// <summary>Demote what is promoted, and stop what has no roles.</summary>
+    Demote,
+
+    /// <summary>Stop them all, and have each node that has lost its quorum switch itself off.</summary>
+    Fence,
+}

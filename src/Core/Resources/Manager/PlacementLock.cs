@@ -1,0 +1,50 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>A group may run on one node only, or on none, because of something that has happened.</summary>
+/// <param name="Node">
+/// The node that left while it ran the group (<c>shutdown-lock</c>); null if the group was found running twice
+/// (<c>multiple-active: stop_only</c>).
+/// </param>
+public sealed record PlacementLock(int Group, NodeId? Node)
+{
+    /// <summary>False once its node is back.</summary>
+    internal bool Forbids(in Situation situation) =>
+        Node is not { } node || !(situation.Members - situation.Leaving).Contains(node);
+
+    private static bool MayConcern(ResourceGroup group, ClusterProperties properties) =>
+        (properties.ShutdownLock || group.MultipleActive == MultipleActivePolicy.StopOnly)
+        && group.CloneOptions is null;
+
+    /// <summary>The lock that the group needs and does not have yet.</summary>
+    internal static PlacementLock? MissingFor(ResourceGroup group, in Situation situation)
+    {
+        var properties = situation.Configuration.Properties;
+        Invariant.That(situation.Members.Contains(situation.Leaving));
+        if (!MayConcern(group, properties) || !situation.IsManaged[group.Index]) return null;
+        var held = situation.LockOn(group);
+        if (group.MultipleActive == MultipleActivePolicy.StopOnly && !situation.RunsTwiceOn(group).IsEmpty)
+            return held is { Node: null } ? null : new PlacementLock(group.Index, null);
+        var running = situation.Table.RunningOn(group.Members[0].Index);
+        return properties.ShutdownLock && held is null && running.Count == 1 && situation.Leaving.Contains(running)
+            ? new PlacementLock(group.Index, running.Lowest)
+            : null;
+    }
+
+    /// <summary>
+    /// Whether the group has to wait until its lock is durable, or known. The next coordinator could not see what has
+    /// happened once the group is stopped.
+    /// </summary>
+    internal static bool Delays(ResourceGroup group, in Situation situation) =>
+        MayConcern(group, situation.Configuration.Properties)
+        && (!situation.AreTicketsKnown || MissingFor(group, situation) is not null);
+
+    /// <summary>The locks as they are when the missing ones are written.</summary>
+    internal static IReadOnlyList<PlacementLock> Foresee(Situation situation) =>
+    [
+        .. situation.Configuration.Groups.Select(group => MissingFor(group, situation) ?? situation.LockOn(group))
+            .OfType<PlacementLock>(),
+    ];
+}

@@ -1,0 +1,143 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Keeps each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
+/// locks, and plans by those that the state has.
+/// </summary>
+internal sealed class PlacementLocks(ClusterConfiguration configuration)
+{
+    private const string Scope = "placement-lock";
+    private const string NoNode = "-";
+
+    // By the id of the group; null while the cluster has had no lock.
+    private SortedDictionary<string, Entry>? _entries;
+    private long _lastNumber;
+
+    public IReadOnlyList<PlacementLock> All { get; private set; } = [];
+
+    /// <returns>False if no lock has changed.</returns>
+    public bool Take(AttributesChanged changed)
+    {
+        var isNews = changed.IsWhole && _entries is not null;
+        if (changed.IsWhole) _entries = null;
+        for (var i = 0; i < changed.Changes.Count; i++)
+        {
+            var (name, value) = changed.Changes[i];
+            if (name.Scope != Scope) continue;
+            isNews = true;
+            if (value is null) Entries.Remove(name.Owner);
+            else Entries[name.Owner] = new Entry { Lock = Read(name.Owner, value) };
+        }
+
+        if (isNews) All = [.. Entries.Values.Select(entry => entry.Lock).OfType<PlacementLock>()];
+        Invariant.That(All.Count <= configuration.Groups.Count);
+        return isNews;
+    }
+
+    /// <summary>Each node counts the limit by itself, because it may become the coordinator.</summary>
+    public void ArmLimits(Effects effects)
+    {
+        var limit = configuration.Properties.ShutdownLockLimit;
+        if (_entries is null || limit == TimeSpan.Zero) return;
+        foreach (var (group, entry) in _entries)
+        {
+            if (entry is not { Number: 0, Lock.Node: not null }) continue;
+            Invariant.That(!entry.IsExpired);
+            entry.Number = ++_lastNumber;
+            effects.After(limit, new ShutdownLockExpired(group, entry.Number));
+        }
+    }
+
+    /// <returns>False if that lock is gone.</returns>
+    public bool OnExpired(ShutdownLockExpired expired)
+    {
+        Invariant.That(expired.Number <= _lastNumber);
+        if (!Entries.TryGetValue(expired.Group, out var entry) || entry.Number != expired.Number) return false;
+        entry.IsExpired = true;
+        return true;
+    }
+
+    /// <summary>Writes the locks that are missing, and removes those that have ended.</summary>
+    /// <param name="fenced">Nodes that are off, and did not leave cleanly.</param>
+    public void Update(in Situation situation, NodeSet fenced, Effects effects)
+    {
+        Invariant.That(situation.Quorate);
+        if (!situation.AreTicketsKnown || situation.Reported != situation.Members) return;
+        for (var i = 0; i < configuration.Groups.Count; i++)
+            if (PlacementLock.MissingFor(configuration.Groups[i], situation) is { } missing)
+                Write(configuration.Groups[i].Id, missing.Node is { } at ? configuration.NameOf(at) : NoNode, effects);
+        if (_entries is null) return;
+        foreach (var (group, entry) in _entries)
+            if (HasEnded(entry, situation, fenced))
+                Write(group, null, effects);
+    }
+
+    /// <summary>
+    /// A cleanup ends the lock of its resource first. Its sender repeats the request, which is then confirmed.
+    /// </summary>
+    public bool MustReleaseFor(OperatorRequest request, Effects effects)
+    {
+        if (All.Count == 0 || request.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) return false;
+        Invariant.That(configuration.FindResource(request.Subject) >= 0);
+        var group = configuration.Groups[configuration.FindGroupWith(request.Subject)].Id;
+        if (!Entries.ContainsKey(group)) return false;
+        Write(group, null, effects);
+        return true;
+    }
+
+    private SortedDictionary<string, Entry> Entries => _entries ??= new(StringComparer.Ordinal);
+
+    /// <summary>The lock of a node that is back draws the group there, so it lasts until the group runs.</summary>
+    private bool HasEnded(Entry entry, in Situation situation, NodeSet fenced)
+    {
+        if (entry.Lock is not { Node: { } node } held) return entry.Lock is null;
+        Invariant.That(configuration.Properties.ShutdownLock);
+        if (!situation.Members.Contains(node)) return entry.IsExpired || fenced.Contains(node);
+        var group = configuration.Groups[held.Group];
+        return !situation.Leaving.Contains(node)
+            && (SchedulerStatus.IsActive(situation, group) || !situation.IsWanted[group.Index]);
+    }
+
+    /// <summary>Null if the configuration has changed, and has no such lock any more.</summary>
+    private PlacementLock? Read(string id, string value)
+    {
+        Invariant.That(id != "");
+        if (configuration.FindGroup(id) is not (>= 0 and var index)) return null;
+        var (group, node) = (configuration.Groups[index], configuration.FindNode(value));
+        var isMeant = value == NoNode
+            ? group.MultipleActive == MultipleActivePolicy.StopOnly
+            : node is not null && configuration.Properties.ShutdownLock;
+        return isMeant && group.CloneOptions is null ? new PlacementLock(index, node) : null;
+    }
+
+    /// <param name="value">Null removes the lock.</param>
+    private void Write(string group, string? value, Effects effects)
+    {
+        Invariant.That(value is not null || Entries.ContainsKey(group));
+        if (!Entries.TryGetValue(group, out var entry)) Entries.Add(group, entry = new Entry());
+        if (entry.IsChanging) return;
+        entry.IsChanging = true;
+        var key = new AttributeName(Scope, group, "node").Key;
+        effects.Raise(new ComponentCommand(StateCommand.Of(value is null
+            ? new StateAction(StateActionKind.Remove, key)
+            : new StateAction(StateActionKind.Set, key, value))));
+    }
+
+    private sealed class Entry
+    {
+        /// <summary>Null if the lock is not written yet, or is of an earlier configuration.</summary>
+        public PlacementLock? Lock { get; init; }
+
+        /// <summary>The number of its alarm; zero if it has none.</summary>
+        public long Number { get; set; }
+
+        public bool IsExpired { get; set; }
+
+        /// <summary>This node has given a command about the entry, which has yet to be applied.</summary>
+        public bool IsChanging { get; set; }
+    }
+}

@@ -1,0 +1,43 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// <c>no-quorum-policy: fence</c> (paper 4.4.3): a node that has lost its quorum has its own power cut. No recovery
+/// rests on that: the partition with quorum still fences the node.
+/// </summary>
+/// <remarks>A node that never had quorum in this life stays on, or no cluster could boot node by node.</remarks>
+internal sealed class QuorumLoss(ManagerView view)
+{
+    private bool _wasQuorate;
+    private long _loss;
+
+    /// <summary>Several views may form in this time, and a change of the configuration may restart all nodes.</summary>
+    private TimeSpan Patience => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
+
+    public void OnQuorumDecided(Effects effects)
+    {
+        Invariant.That(view.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence);
+        if (_wasQuorate && !view.IsQuorate) effects.After(Patience, new SelfFenceDue(++_loss, 0));
+        _wasQuorate = view.IsQuorate;
+    }
+
+    /// <summary>A node that still runs knows that its attempt has failed, and tries its next level.</summary>
+    public void OnDue(SelfFenceDue due, Effects effects)
+    {
+        Invariant.That(due.Loss <= _loss);
+        if (due.Loss != _loss || view.IsQuorate) return;
+        // A watchdog resets a node without quorum by itself.
+        var level = view.Configuration.LevelsOf(view.Self)
+            .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
+            .ElementAtOrDefault(due.Attempt);
+        if (level is null) return;
+        foreach (var device in level.Devices)
+            effects.Ask(
+                new PowerCall(due.Loss, device.Index, view.Self, PowerAction.Off, device.Timeout),
+                view.Configuration.Timing.Token);
+        effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
+    }
+}

@@ -1,0 +1,98 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Tests.Resources;
+
+/// <summary>RM13: shutdown locks and the draining of a node. RM5: what follows when a resource runs twice.</summary>
+public sealed class PlacementLockTests
+{
+    private const int Home = 4;
+
+    [Fact]
+    public void RM13_without_a_lock_a_node_is_drained_before_it_leaves()
+    {
+        var cluster = Up(ClusterProperties.Default);
+        Leave(cluster).AssertAllRun();
+        Assert.NotEqual(Home, cluster.Where(0).Index);
+    }
+
+    [Fact]
+    public void RM13_the_lock_holds_wherever_the_coordinator_dies()
+    {
+        for (var effect = 1; effect < 100; effect++)
+        {
+            var cluster = Up();
+            cluster[0].StrikeAfterEffect(cluster[0].Effects + effect, () => cluster[0].Crash());
+            Assert.True(Leave(cluster).Agents.ActiveOn(0).IsEmpty);
+            Assert.StartsWith("it is locked to", cluster.Coordinator().WhyNotRunning(0));
+            cluster[Home].Boot();
+            Assert.Equal(Home, cluster.Run(4).Where(0).Index);
+        }
+    }
+
+    [Fact]
+    public void RM13_the_lock_ends_with_its_limit()
+    {
+        var cluster = Up(Locking with { ShutdownLockLimit = TimeSpan.FromSeconds(15) });
+        Assert.True(Leave(cluster).Agents.ActiveOn(0).IsEmpty);
+        cluster.Run(8).AssertAllRun();
+    }
+
+    [Fact]
+    public void RM13_a_refresh_ends_the_lock()
+    {
+        var cluster = Leave(Up());
+        var refresh = OperatorActionKind.Of(OperatorAction.Refresh);
+        Assert.Equal(AgentAction.Start, Assert.Single(cluster.Coordinator().Foresee(refresh, default, 0) ?? []).Action);
+        cluster.Command(1, OperatorAction.Refresh, 0);
+        cluster.Run(3).AssertAllRun();
+    }
+
+    [Fact]
+    public void RM13_a_node_that_is_fenced_while_it_leaves_keeps_no_lock()
+    {
+        var cluster = Up();
+        cluster.Agents.Fault = (node, call) =>
+            node.Index == Home && call.Action == AgentAction.Stop ? new(0, AgentOutcome.Exited, 1, "busy") : null;
+        cluster.Command(Home, OperatorAction.Leave, Home);
+        cluster.Run(10).AssertAllRun();
+    }
+
+    [Theory]
+    [InlineData(MultipleActivePolicy.StopStart, 1, 1)]
+    [InlineData(MultipleActivePolicy.StopOnly, 0, 1)]
+    [InlineData(MultipleActivePolicy.Block, 2, 2)]
+    public void RM5_a_resource_that_runs_twice_is_treated_by_its_policy(
+        MultipleActivePolicy policy, int copies, int afterCleanup)
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(
+            3, ClusterProperties.Default, each => each, group => group with { MultipleActive = policy }, 1));
+        cluster.Agents.Begin(new NodeId(2), cluster.Agents.Calls.Find(one => one.Call.Action == AgentAction.Start).Call);
+        cluster.Agents.Doubled.Clear();
+        cluster.Command(1, OperatorAction.Refresh, 0);
+        Assert.Equal(copies, cluster.Run(5).Agents.ActiveOn(0).Count);
+        Assert.Equal(copies == 1, cluster.Coordinator().WhyNotRunning(0) == "");
+        cluster.Command(1, OperatorAction.Cleanup, 0);
+        Assert.Equal(afterCleanup, cluster.Run(5).Agents.ActiveOn(0).Count);
+    }
+
+    private static ClusterProperties Locking => ClusterProperties.Default with { ShutdownLock = true };
+
+    /// <summary>No score draws the resource to its node, so only a lock brings it back there.</summary>
+    private static ResourceCluster Up(ClusterProperties? properties = null)
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(5, properties ?? Locking, 1));
+        cluster[0].Raise(new OperatorCommand(OperatorAction.Move, new NodeId(Home), 0));
+        cluster.Run(1).Command(0, OperatorAction.Unmove, 0);
+        return cluster.Run(1);
+    }
+
+    private static ResourceCluster Leave(ResourceCluster cluster)
+    {
+        cluster.Command(Home, OperatorAction.Leave, Home);
+        cluster.Run(6)[Home].Crash();
+        return cluster.Run(4);
+    }
+}
