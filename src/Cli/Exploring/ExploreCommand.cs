@@ -99,7 +99,7 @@ internal static class ExploreCommand
 
     private static SeedSet First(int count) => new([new SeedRange(1, (ulong)count)]);
 
-    private static Option<double?> Minutes()
+    public static Option<double?> Minutes()
     {
         var minutes = new Option<double?>("--minutes")
         {

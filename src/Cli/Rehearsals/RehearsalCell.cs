@@ -15,17 +15,25 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
     private bool IsPromotable => Service.CloneOptions is { IsPromotable: true };
 
     /// <summary>The service serves again: a database through its promoted instance.</summary>
-    private string IsBack => IsPromotable ? $"promoted({Service.Id}) >= 1"
-        : Service.CloneOptions is null ? $"running({Service.Id})"
-        : $"active({Service.Id}) >= 1";
+    public static string IsBack(ResourceGroup service) => service.CloneOptions switch
+    {
+        null => $"running({service.Id})",
+        { IsPromotable: true } => $"promoted({service.Id}) >= 1",
+        _ => $"active({service.Id}) >= 1",
+    };
+
+    /// <summary>
+    /// How long a service must run to count as back. A node that hangs or is cut off has its services until it is
+    /// fenced, and serves nobody meanwhile.
+    /// </summary>
+    private TimeSpan Hold => 5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5) + Cluster.Properties.PriorityFencingDelay
+        + Cluster.Fencing.SelectMany(each => each.Delays.Append(each.IsWatchdog ? 2 * each.Timeout : default))
+            .DefaultIfEmpty().Max();
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
     public string FasterThan(TimeSpan median) => Fault.FasterFor(Service, Cluster, median);
 
-    /// <summary>
-    /// The cell as a plain scenario file. A node that is cut off runs its services until it notices that, so what holds
-    /// for a few tokens only does not count.
-    /// </summary>
+    /// <summary>The cell as a plain scenario file.</summary>
     /// <param name="cluster">The parts <c>cluster</c> and <c>agents</c> of the file.</param>
     public string Write(string cluster, SeedSet seeds)
     {
@@ -38,7 +46,7 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
             name: {Name}
             summary: "A rehearsal: what happens to {Service.Id} when {Fault.Title}?"
             seeds: {seeds}
-            limit: 5m
+            limit: {TimeText.Write(TimeSpan.FromMinutes(2) + Patience + Hold)}
 
             {cluster.TrimEnd()}
 
@@ -48,10 +56,10 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
             expect:
               eventually:
                 - id: back
-                  that: "{IsBack}"
+                  that: "{IsBack(Service)}"
                   after: fault
                   within: {TimeText.Write(Patience)}
-                  hold: {TimeText.Write(5 * Cluster.Timing.Token)}
+                  hold: {TimeText.Write(Hold)}
 
             """;
     }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Ocf.Configuration;
 
 namespace Ocf.Cli;
 
@@ -8,8 +7,9 @@ internal static class RehearsalJson
 {
     private const string Format = "ocf-rehearsal-1";
 
-    public static void Write(ClusterConfiguration cluster, IReadOnlyList<RehearsalRow> rows, Stream stream)
+    public static void Write(Rehearsal rehearsal, Stream stream)
     {
+        var (cluster, rows, swarm) = rehearsal;
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();
         json.WriteString("format", Format);
@@ -25,8 +25,21 @@ internal static class RehearsalJson
             json.WriteNumber("medianSeconds", JsonText.Seconds(row.Median));
             json.WriteNumber("worstSeconds", JsonText.Seconds(row.Worst));
             if (row.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
-            json.WriteNumber("worstSeed", row.Broken?.Seed ?? row.WorstSeed);
+            json.WriteNumber("worstSeed", row.ShownSeed);
             if (!row.IsGood) json.WriteString("cure", row.Cell.Fault.Cure);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteNumber("randomRuns", swarm.Runs);
+        json.WriteStartArray("randomFailures");
+        foreach (var failure in swarm.Failures)
+        {
+            json.WriteStartObject();
+            json.WriteString("what", failure.What);
+            json.WriteNumber("runs", failure.Runs);
+            json.WriteNumber("firstSeed", failure.Seed);
+            json.WriteString("cure", failure.Cure);
             json.WriteEndObject();
         }
 

@@ -4,11 +4,13 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>What all runs of a cell came to.</summary>
-internal sealed class RehearsalRow(RehearsalCell cell)
+internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
 {
     private readonly List<TimeSpan> _downtimes = [];
 
     public RehearsalCell Cell => cell;
+
+    public Scenario Scenario => scenario;
 
     public int Runs { get; private set; }
 
@@ -20,6 +22,13 @@ internal sealed class RehearsalRow(RehearsalCell cell)
 
     /// <summary>A run that shows the worst.</summary>
     public ulong WorstSeed { get; private set; }
+
+    /// <summary>The run to look at.</summary>
+    public ulong ShownSeed => Broken?.Seed ?? WorstSeed;
+
+    /// <summary>What stands in the place of the downtimes; empty if the service always came back.</summary>
+    public string Outage => Runs == 0 ? "it never ran"
+        : Lost == 0 ? "" : Lost == Runs ? "for good" : $"for good in {Lost} of {Runs} runs";
 
     public bool IsGood => Runs > 0 && Lost == 0 && Broken is null;
 

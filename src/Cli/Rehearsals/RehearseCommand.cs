@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using Ocf.Configuration;
 using Ocf.Scenarios;
 using Ocf.Sim;
@@ -24,7 +25,7 @@ internal static class RehearseCommand
         seeds.Description = $"Rehearse each fault with these seeds (default: 1..{UsualRuns})";
         var folder = new Option<string?>("--results")
         {
-            Description = "Leave a scenario for each fault here, which can be run and changed by itself",
+            Description = "Leave the report here as a page, with a scenario and a timeline for each fault",
             HelpName = "DIR",
         };
         var times = new Option<string?>("--agent-times")
@@ -32,33 +33,66 @@ internal static class RehearseCommand
             Description = "What 'ocf agent measure' wrote (default: what was measured for agents of Debian)",
             HelpName = "FILE",
         };
-        var format = RunOutput.FormatOption();
+        var minutes = ExploreCommand.Minutes();
+        minutes.Description = "Try random faults for so long, from seed 1 on (default: with the seeds)";
+        var format = RunOutput.FormatOption("text", "json", "html");
         var command = new Command("rehearse", "Learn how long your services would be down, before it happens")
         {
-            files, seeds, folder, times, format,
+            files, seeds, minutes, folder, times, format,
         };
         command.SetAction((parsed, stop) =>
         {
             var paths = parsed.GetValue(files) ?? [];
             var cluster = ClusterSource.Read(paths, terminal);
-            if (cluster.Groups.Count == 0)
+            if (!cluster.Groups.Any(service => service.Started))
                 throw new CommandFailure(
-                    ExitCode.Usage, $"{paths[0]} has no resources, so there is nothing to rehearse");
+                    ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, UsualRuns)]);
             var models = parsed.GetValue(times) is { } path
                 ? AgentMeasureCommand.ReadModels(path, terminal)
                 : AgentModels.Measured;
-            var rows = Rehearse(cluster, models, asked, parsed.GetValue(folder), terminal, stop);
-            if (parsed.GetValue(format) == "json")
-                terminal.WriteBytes(stream => RehearsalJson.Write(cluster, rows, stream));
-            else new RehearsalText(cluster, terminal).Write(rows, string.Join(' ', paths));
-            return Task.FromResult(rows.All(row => row.IsGood) ? ExitCode.Success : ExitCode.ClaimFailed);
+            models = models.Only(cluster.Resources.Select(resource => resource.Agent));
+            var written = SimulatedCluster.Write(cluster) + AgentModelsWriter.Write(models);
+            var rows = Rehearse(cluster, written, asked, parsed.GetValue(folder), terminal, stop);
+            var rehearsal = new Rehearsal(cluster, rows, new RehearsalSwarm(cluster, written, asked));
+            Search(rehearsal.Swarm, parsed.GetValue(minutes), terminal, stop);
+            if (parsed.GetValue(folder) is { } results) RehearsalFolder.Save(results, rehearsal, stop);
+            Report(rehearsal, parsed.GetValue(format), parsed.GetValue(folder), terminal);
+            return Task.FromResult(rehearsal.IsGood ? ExitCode.Success : ExitCode.ClaimFailed);
         });
         return command;
     }
 
+    private static void Report(Rehearsal rehearsal, string? format, string? folder, Terminal terminal)
+    {
+        if (format == "json") terminal.WriteBytes(stream => RehearsalJson.Write(rehearsal, stream));
+        else if (format == "html") new RehearsalPage(rehearsal, terminal.Output, null).Write();
+        else new RehearsalText(rehearsal, terminal).Write(folder);
+    }
+
+    private static void Search(RehearsalSwarm swarm, double? minutes, Terminal terminal, CancellationToken stop)
+    {
+        var clock = Stopwatch.StartNew();
+        var seeds = minutes is null
+            ? swarm.Scenario.Seeds.All()
+            : new SeedSet([new SeedRange(1, int.MaxValue)]).All()
+                .TakeWhile(seed => seed == 1 || clock.Elapsed.TotalMinutes < minutes);
+        var total = (long?)(60 * minutes) ?? (long)swarm.Scenario.Seeds.Count;
+        using var progress = new ProgressLine(terminal, total);
+        var shown = 0L;
+        SeedSweep.Run(swarm.Scenario, seeds, null, Environment.ProcessorCount, Take, null, stop);
+
+        void Take(RunResult run)
+        {
+            swarm.Add(run);
+            var done = minutes is null ? swarm.Runs : Math.Min(total, (long)clock.Elapsed.TotalSeconds);
+            progress.Advance("random faults", done - shown);
+            shown = done;
+        }
+    }
+
     private static List<RehearsalRow> Rehearse(
-        ClusterConfiguration cluster, AgentModels models, SeedSet seeds, string? folder, Terminal terminal,
+        ClusterConfiguration cluster, string written, SeedSet seeds, string? folder, Terminal terminal,
         CancellationToken stop)
     {
         RehearsalCell[] cells =
@@ -67,18 +101,15 @@ internal static class RehearseCommand
                from fault in RehearsedFault.For(cluster)
                select new RehearsalCell(cluster, service, fault),
         ];
-        models = models.Only(cluster.Resources.Select(resource => resource.Agent));
-        var written = SimulatedCluster.Write(cluster) + AgentModelsWriter.Write(models);
         var rows = new List<RehearsalRow>();
         using var progress = new ProgressLine(terminal, cells.Length * (long)seeds.Count);
         foreach (var cell in cells)
         {
             var text = cell.Write(written, seeds);
-            if (folder is not null)
-                TextFile.Save(Path.Combine(folder, $"{cell.Name}.yaml"), writer => writer.Write(text));
-            var row = new RehearsalRow(cell);
+            if (folder is not null) RehearsalFolder.SaveScenario(folder, cell.Name, text);
+            var row = new RehearsalRow(cell, EmbeddedScenario.Parse(text, cell.Name));
             SeedSweep.Run(
-                EmbeddedScenario.Parse(text, cell.Name), seeds.All(), new RunOptions { StopAtFailure = false },
+                row.Scenario, seeds.All(), new RunOptions { StopAtFailure = false },
                 Environment.ProcessorCount, row.Add, () => progress.Advance(cell.Fault.Title), stop);
             rows.Add(row);
         }

@@ -11,15 +11,18 @@ internal static class RunOutput
         HelpName = "DIR",
     };
 
-    public static Option<string> FormatOption()
+    public static Option<string> FormatOption() => FormatOption("text", "json");
+
+    /// <param name="formats">The first one is the default.</param>
+    public static Option<string> FormatOption(params string[] formats)
     {
         var format = new Option<string>("--output-as", "-o")
         {
-            Description = "text or json",
+            Description = $"{string.Join(", ", formats[..^1])} or {formats[^1]}",
             HelpName = "FORMAT",
-            DefaultValueFactory = _ => "text",
+            DefaultValueFactory = _ => formats[0],
         };
-        format.AcceptOnlyFromAmong("text", "json");
+        format.AcceptOnlyFromAmong(formats);
         return format;
     }
 

@@ -4,7 +4,7 @@ using Ocf.Sim;
 
 namespace Ocf.Cli;
 
-/// <summary>Where a resource was really active, whatever the nodes believed; in red where it was on two.</summary>
+/// <summary>Where a resource was really active, whatever the nodes believed; in red where it was too often.</summary>
 internal static class ResourceBands
 {
     public static IReadOnlyList<Band> Of(TimelineRun run, int resource, NodeId node)
@@ -18,7 +18,8 @@ internal static class ResourceBands
             var edges = Edges(intervals, node, run).Where(edge => edge > mine.From && edge < until).Append(until);
             foreach (var edge in edges)
             {
-                Add(bands, at, edge, intervals.Any(other => other.Node != node && Covers(other, at, run)), run);
+                var others = intervals.Count(other => other.Node != node && Covers(other, at, run));
+                Add(bands, at, edge, others >= run.Scenario.Cluster.Resources[resource].MaxActive, run);
                 at = edge;
             }
         }
