@@ -13,13 +13,14 @@ internal static class ConfigCommand
         var file = new Argument<string>("FILE") { Description = "The cluster file as it is to be" };
         var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' tells it" };
         var force = new Option<bool>("--force") { Description = "Change it although something could be lost" };
+        var format = RunOutput.FormatOption("yaml", "json", "xml");
         var check = new Command("check", "Find mistakes in a cluster file, without a cluster") { file };
         check.SetAction(parsed => ValidateCommand.Check([parsed.GetRequiredValue(file)], terminal));
         return new Command("config", "See and change the configuration of the running cluster")
         {
             check,
-            Make("show", "Print the cluster file that this node runs", [], async (_, cluster) =>
-                terminal.Output.Write(Encoding.UTF8.GetString((await cluster.ReadAsync()).File))),
+            Make("show", "Print the cluster file that this node runs; xml is a CIB", [format], async (parsed, cluster) =>
+                terminal.Output.Write(Show((await cluster.ReadAsync()).File, parsed.GetValue(format)))),
             Make("diff", "Say what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
                 ApplyAsync(cluster, parsed.GetRequiredValue(file), isForced: false, isTrial: true)),
             Make("apply", "Have all nodes run by a cluster file, while the resources go on", [file, force],
@@ -43,6 +44,13 @@ internal static class ConfigCommand
             new ConfigurationApplier(cluster, terminal).ApplyAsync(
                 _ => ScenarioFiles.ReadBytes(path), path, isForced, isTrial);
     }
+
+    private static string Show(byte[] file, string? format) => format switch
+    {
+        "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(file)) + "\n",
+        "xml" => Pacemaker.CibWriter.Write(ConfigurationApplier.Read(file, "the running configuration").Cluster) + "\n",
+        _ => Encoding.UTF8.GetString(file),
+    };
 
     private static Command Make(
         string name, string description, Symbol[] parts, Func<ParseResult, RunningCluster, Task> run)

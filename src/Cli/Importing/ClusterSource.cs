@@ -13,16 +13,20 @@ internal static class ClusterSource
     public const string Description = "A cluster.yaml; or a CIB, and its corosync.conf";
 
     /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
-    public static ClusterConfiguration Read(IReadOnlyList<string> paths, Terminal terminal)
-    {
-        if (paths is [var path] && !IsXml(ClusterText.Read(path, terminal)))
-        {
-            var read = ClusterFileReader.Read(ScenarioFiles.ReadBytes(path), path);
-            ScenarioFiles.Show(read.Diagnostics, terminal);
-            return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
-        }
+    public static ClusterConfiguration Read(IReadOnlyList<string> paths, Terminal terminal) =>
+        paths is [var path] && ClusterText.Read(path, terminal) is var text && !IsXml(text)
+            ? ReadYaml(path, text, terminal)
+            : Import(paths, terminal);
 
-        return Import(paths, terminal);
+    /// <summary>The cluster of a <c>cluster.yaml</c>, or that of a scenario.</summary>
+    public static ClusterConfiguration ReadYaml(string path, string text, Terminal terminal)
+    {
+        var bytes = System.Text.Encoding.UTF8.GetBytes(text);
+        if (!ClusterFileReader.IsMeant(bytes) && ScenarioReader.Read(bytes, path).Value is { } scenario)
+            return scenario.Cluster;
+        var read = ClusterFileReader.Read(bytes, path);
+        ScenarioFiles.Show(read.Diagnostics, terminal);
+        return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
     }
 
     /// <summary>Says on standard error what has no counterpart in Ocf.</summary>
@@ -52,5 +56,5 @@ internal static class ClusterSource
         }
     }
 
-    private static bool IsXml(string text) => text.TrimStart().StartsWith('<');
+    public static bool IsXml(string text) => text.TrimStart().StartsWith('<');
 }

@@ -1,6 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
+using Ocf.Client;
+using Ocf.Groups;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -10,24 +13,34 @@ internal static class WhyCommand
     public static Command Create(Terminal terminal)
     {
         var resource = new Argument<string>("RESOURCE") { Description = "Its id, or that of its group" };
-        var node = new Argument<string?>("NODE")
+        var node = new Argument<string[]>("NODE")
         {
-            Description = "Only why it runs there, or does not",
-            Arity = ArgumentArity.ZeroOrOne,
+            Description = "Only why it runs there, or does not; 'on NODE' means the same",
+            Arity = new ArgumentArity(0, 2),
+        };
+        var history = new Option<bool>("--history")
+        {
+            Description = "Say when it was started, stopped and moved, and why (for administrators)",
         };
         var socket = LocalNode.SocketOption();
         resource.CompleteResources(socket);
         node.CompleteNodes(socket);
         var command = new Command("why", "Say why a resource runs where it does, or does not run")
         {
-            resource, node, socket,
+            resource, node, history, socket,
         };
-        command.SetAction(parsed =>
+        command.SetAction(async (parsed, stop) =>
         {
-            var asked = new ControlRequest("status", parsed.GetValue(node), parsed.GetValue(resource));
+            var place = parsed.GetValue(node) ?? [];
+            if (place is [not "on", _])
+                throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
+            var asked = new ControlRequest("status", place.LastOrDefault(), parsed.GetValue(resource));
             var answer = LocalNode.Ask(parsed.GetValue(socket), asked);
             if (answer.Status is not { } status)
                 throw new CommandFailure(ExitCode.NoSuchObject, answer.Error ?? "the node told no status");
+            if (parsed.GetValue(history))
+                return await ClientCommand.RunAsync(
+                    () => WriteHistoryAsync(parsed.GetValue(socket), status, asked, terminal.Output), stop);
             Write(status, asked, terminal.Output);
             return ExitCode.Success;
         });
@@ -51,6 +64,25 @@ internal static class WhyCommand
         foreach (var place in status.Places)
             if (asked.Node is null || asked.Node == place.Node)
                 writer.WriteLine($"{place.Node} {place.Text}{Score(place.Score)}");
+    }
+
+    private static async Task<int> WriteHistoryAsync(
+        string? socket, NodeStatus status, ControlRequest asked, TextWriter writer)
+    {
+        using var patience = new CancellationTokenSource(LocalNode.Patience);
+        var entries = await new Cluster(LocalNode.PathOf(socket)).State
+            .ListAsync(StateTopic.PrefixOf(ResourceHistory.Topic), patience.Token);
+        var meant = status.Resources.Where(each => each.Id == asked.Resource || each.Group == asked.Resource)
+            .Select(each => each.Id).ToHashSet();
+        var lines = new List<string>();
+        foreach (var entry in entries)
+            if (entry.Value.Split(' ', 5) is [var date, var id, var action, var node, var reason]
+                && uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)
+                && meant.Contains(id) && (asked.Node ?? node) == node)
+                lines.Add($"{DateTimeOffset.FromUnixTimeSeconds(seconds):u} {action} {id} on {node}: {reason}");
+        foreach (var line in lines.DefaultIfEmpty($"none of the last {StateTopic.MaxEvents} orders is about it"))
+            writer.WriteLine(line);
+        return ExitCode.Success;
     }
 
     private static string Score(int? score) => score switch

@@ -4,6 +4,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Plugins;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -137,6 +138,8 @@ internal sealed class RealNode : IDisposable
         if (_disk.Recovered.Count == 0) Thread.Sleep(LifeUnit);
         Pump.Start(_host, () => _host.Start(
             _disk.Recovered, (ulong)life, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
+        if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
+            Pump.PostCommand(new HistoryWanted());
         Network.Start();
     }
 

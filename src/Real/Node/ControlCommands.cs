@@ -61,6 +61,7 @@ internal sealed class ControlCommands
         "configuration" => Task.FromResult(
             new ControlAnswer(Configuration: new RunningConfiguration(Change, _file))),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
+        "cib" => TellCibAsync(),
         "foresee-ticket" => ForeseeTicketAsync(request.Resource ?? "", request.Command),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
         "tell" => Task.FromResult(Tell(request.Message ?? [])),
@@ -162,6 +163,13 @@ internal sealed class ControlCommands
         var words = new List<string>();
         foreach (var member in cutOff) words.Add($"fence {_node.Configuration.NameOf(member)}");
         return Foretell([.. words, .. Describe(_node.Configuration, steps)]);
+    }
+
+    private async Task<ControlAnswer> TellCibAsync()
+    {
+        await GatherPictureAsync().ConfigureAwait(false);
+        var input = await _node.AskAsync(stack => stack.Of<IManager>().Description).ConfigureAwait(false);
+        return input is null ? Foretell(null) : new ControlAnswer(Cib: Pacemaker.CibWriter.Write(input));
     }
 
     private async Task<ControlAnswer> JudgeChangeAsync(ControlRequest request)

@@ -187,7 +187,7 @@ public sealed record ControlRequest(
 public sealed record ControlAnswer(
     string? Error = null, NodeStatus? Status = null, OperatorOutcome? Outcome = null, string? Shortfall = null,
     RunningConfiguration? Configuration = null, IReadOnlyList<string>? Steps = null,
-    IReadOnlyList<string>? Nodes = null);
+    IReadOnlyList<string>? Nodes = null, string? Cib = null);
 
 /// <summary>What a node runs by. It has passwords in it, so only administrators are told.</summary>
 /// <param name="Change">The last change that the members have agreed on; zero if there has been none.</param>

@@ -27,6 +27,9 @@ public static class ClusterList
         ];
     }
 
+    /// <summary>The same keys and values as JSON; empty if the text is no YAML mapping.</summary>
+    public static string AsJson(string text) => Read(text) is { } file ? $"{YamlJson.ToJson(file)}" : "";
+
     private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 

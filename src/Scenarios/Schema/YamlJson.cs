@@ -15,7 +15,8 @@ internal static class YamlJson
         YamlScalar { IsNull: true } => null,
         YamlScalar { IsPlain: true, Value: "true" or "false" } flag => JsonValue.Create(flag.Value == "true"),
         YamlScalar { IsPlain: true, Value: var text }
-            when long.TryParse(text, CultureInfo.InvariantCulture, out var number) => JsonValue.Create(number),
+            when long.TryParse(text, CultureInfo.InvariantCulture, out var number)
+                && text == number.ToString(CultureInfo.InvariantCulture) => JsonValue.Create(number),
         YamlScalar scalar => JsonValue.Create(scalar.Value),
         _ => null,
     };

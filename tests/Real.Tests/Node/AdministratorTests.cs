@@ -25,6 +25,26 @@ public sealed class AdministratorTests : ChangingCluster
         Assert.DoesNotContain("fenced", Directory.GetFiles(Folder.Path));
     }
 
+    /// <summary>RM15.</summary>
+    [Fact]
+    public async Task The_cluster_says_why_a_resource_moved_and_what_a_lost_node_would_mean()
+    {
+        await StartAsync("alice bob");
+        await RunAsync("resource", "move", "web", "bob");
+        await RunAsync("node", "standby", "bob");
+        await RunAsync("node", "unstandby", "bob");
+        Assert.Matches("(?s)off.*bob.*web.*Started alice", await RunAsync("simulate", "-L", "--node-fail", "bob"));
+        var foreseen = await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100", "--dry-run");
+        Assert.Contains("start vip on alice\n", foreseen);
+        await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");
+        Assert.StartsWith("alice runs it", await RunAsync("why", "vip", "on", "alice"));
+        var history = await RunAsync("why", "web", "--history");
+        Assert.Contains("Z stop web on bob: bob is in standby\n", history);
+        Assert.EndsWith("Z start web on bob: an operator moved it there\n", history);
+        Assert.Contains("\"ip\": \"10.0.0.100\"", await RunAsync("config", "show", "-o", "json"));
+        Assert.Contains("name=\"ip\" value=\"10.0.0.100\"", await RunAsync("config", "show", "-o", "xml"));
+    }
+
     [Fact]
     public async Task What_is_wrong_changes_nothing()
     {

@@ -56,6 +56,9 @@ internal sealed class Coordinator
 
     public DateRules Dates { get; }
 
+    /// <summary>Null in the simulator, whose timeline shows more.</summary>
+    public ResourceHistory? History { get; set; }
+
     public PlacementLocks Locks => _said.Locks;
 
     /// <summary>The last plan; what it says of groups is true on the coordinator only.</summary>
@@ -206,7 +209,8 @@ internal sealed class Coordinator
         {
             Invariant.That(!Plan.Fence.Contains(action.Node));
             Invariant.That(action.Action != AgentAction.Start || Reports.AreComplete);
-            if (Peers.MayBegin(action, Plan.Actions, effects)) Actions.TryOrder(action, effects);
+            if (Peers.MayBegin(action, Plan.Actions, effects) && Actions.TryOrder(action, effects))
+                History?.Add(action, Observe(Reports), Plan, effects);
         }
 
         if (Actions.Count > 0) ArmAskAgain(effects);

@@ -28,6 +28,9 @@ public interface IManager : IComponent
     /// <summary>Nodes on which operators have everything left alone; all nodes in maintenance mode.</summary>
     NodeSet Maintenance { get; }
 
+    /// <summary>The cluster as it is now; null without quorum, or if <see cref="KnowsAll"/> is false.</summary>
+    SchedulerInput? Description { get; }
+
     /// <summary>What that member has reported of a resource; unknown if this node has not heard it.</summary>
     ResourceStatus StatusOf(NodeId node, int resource);
 

@@ -24,6 +24,9 @@ public sealed record ShutdownLockExpired(string Group, long Number) : Alarm;
 /// <summary>This node is to switch itself off, if its loss of quorum with that number still lasts.</summary>
 public sealed record SelfFenceDue(long Loss, int Attempt) : Alarm;
 
+/// <summary>Time to publish the orders that the <see cref="ResourceHistory"/> has gathered.</summary>
+public sealed record HistoryDue : DatedAlarm;
+
 /// <summary>Time to pass on again the commands that no coordinator has confirmed.</summary>
 public sealed record ForwardAgainDue : Alarm;
 

@@ -33,6 +33,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
+            typeof(HistoryWanted),
         ],
         Raises =
         [
@@ -40,7 +41,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(ComponentCommand),
         ],
         Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
-        Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted)],
+        Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
     };
 
     private readonly ClusterConfiguration _configuration;
@@ -92,6 +93,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     public NodeId? PreferredNode(int group) => _decisions.Preferred[group];
 
     public bool KnowsAll => _picture.IsWhole;
+
+    public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
     public ResourceStatus StatusOf(NodeId node, int resource) => _picture.Reports.Table[node, resource];
 
@@ -159,6 +162,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
                 StepOperator(input, effects);
+                break;
+            case HistoryWanted:
+                _coordinator.History ??= new ResourceHistory();
+                break;
+            case HistoryDue due:
+                _coordinator.History?.OnDue(due, effects);
                 break;
             case ClusterPictureWanted:
                 _picture.OnWanted(effects);

@@ -1,0 +1,148 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A cluster as input of the scheduler, for tools that suppose failures (paper 4.4.5). It adds to the
+/// <see cref="SchedulerModel"/> what the manager and the nodes see to themselves: fencing, quorum, and operations.
+/// </summary>
+public static class ClusterDescription
+{
+    /// <summary>The configuration alone, with the parameters of its agents and without fence devices.</summary>
+    public static SchedulerInput Of(ClusterConfiguration configuration) =>
+        Complete(configuration, SchedulerModel.Of(configuration).Input);
+
+    /// <summary>The cluster once all its nodes are up and all that can run does.</summary>
+    /// <param name="date">In seconds since 1970.</param>
+    public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
+    {
+        var (all, groups, table) = (configuration.AllNodes, configuration.Groups, new ResourceTable(configuration));
+        Invariant.That(!all.IsEmpty);
+        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
+        foreach (var node in all)
+        foreach (var resource in configuration.Resources)
+        {
+            table.Set(node, resource.Index, ResourceStatus.Unknown with { State = ResourceState.Stopped });
+            if (resource.CloneOptions is { IsPromotable: true }) scores[resource.Index, node.Index] = 1;
+        }
+
+        var situation = new Situation(configuration, table)
+        {
+            Members = all, Reported = all, Seen = all, Quorate = true, DeadtimeOver = true, Date = date,
+            KnownOff = default, Missed = default, Condemned = default, Standby = default, Maintenance = default,
+            Leaving = default, PromotionScores = scores, Pending = new PendingAction?[scores.Length],
+            IsWanted = [.. groups.Select(each => each.Started)], IsManaged = [.. groups.Select(each => each.IsManaged)],
+            Preferred = new NodeId?[groups.Count], Banned = new NodeSet[groups.Count],
+            LastTargets = new NodeId?[groups.Count],
+        };
+        Foresight.Play(situation, table);
+        return Of(situation);
+    }
+
+    internal static SchedulerInput Of(Situation situation)
+    {
+        Invariant.That(situation.Quorate && situation.Reported == situation.Members);
+        var (model, plan) = (SchedulerModel.Of(situation.Configuration), Planner.Make(situation));
+        var input = Complete(situation.Configuration, SchedulerStatus.Describe(model, situation, plan));
+        return input with
+        {
+            // Fencing without devices: as resources they would count in the load of their nodes.
+            Options = [.. input.Options, SchedulerModel.Block(("stonith-watchdog-timeout", "1s"))],
+            HadQuorum = true,
+            Status =
+            [
+                .. input.Status.Select(node => plan.NotKnownOff.Contains(model.NodeNamed(node.Name))
+                    ? node with { Join = "member", Expected = "member" }
+                    : Complete(node, model.NodeNamed(node.Name), situation)),
+            ],
+        };
+    }
+
+    private static SchedulerInput Complete(ClusterConfiguration configuration, SchedulerInput input) => input with
+    {
+        Options =
+        [
+            SchedulerModel.Block(
+                ("stonith-enabled", configuration.Properties.FencingEnabled ? "true" : "false"),
+                ("stonith-action", "off"),
+                ("no-quorum-policy", Word(configuration.Properties.NoQuorumPolicy).Replace("fence", "suicide"))),
+            .. input.Options,
+        ],
+        Resources = [.. input.Resources.Select(definition => Complete(definition, configuration))],
+        TicketConstraints =
+        [
+            .. input.TicketConstraints.Zip(configuration.Tickets, (told, own) => own with { Resource = told.Resource }),
+        ],
+    };
+
+    private static ResourceDefinition Complete(ResourceDefinition definition, ClusterConfiguration configuration)
+    {
+        if (definition.Kind != ResourceKind.Primitive)
+            return definition with { Children = [.. definition.Children.Select(one => Complete(one, configuration))] };
+        var resource = configuration.Resources[SchedulerModel.Of(configuration).ResourceNamed(definition.Id)];
+        Invariant.That(definition.Operations.Count == 0);
+        if (resource.MigrationThreshold > 0)
+            definition = SchedulerModel.With(
+                definition, "migration-threshold", SchedulerModel.Text(resource.MigrationThreshold));
+        return definition with
+        {
+            Parameters = [new AttributeBlock("", 0, null, resource.Parameters)],
+            Operations = [.. OperationsOf(resource)],
+        };
+    }
+
+    private static IEnumerable<OperationDefinition> OperationsOf(Resource resource)
+    {
+        Invariant.That(resource.Monitor >= TimeSpan.Zero);
+        yield return Operation("start", resource.StartTimeout);
+        yield return Operation("stop", resource.StopTimeout);
+        if (resource.AllowsMigration) yield return Operation("migrate_to", resource.MigrateTimeout);
+        if (resource.AllowsMigration) yield return Operation("migrate_from", resource.MigrateTimeout);
+        var monitor = Operation("monitor", resource.MonitorTimeout);
+        if (resource.Monitor > TimeSpan.Zero) yield return monitor with { IntervalMs = IntervalOf(resource, false) };
+        if (resource.CloneOptions is not { IsPromotable: true }) yield break;
+        yield return Operation("promote", resource.StartTimeout);
+        yield return Operation("demote", resource.StopTimeout);
+        if (resource.Monitor > TimeSpan.Zero)
+            yield return monitor with { IntervalMs = IntervalOf(resource, true), Role = Role.Promoted };
+
+        OperationDefinition Operation(string name, TimeSpan timeout) => new(
+            "", name, 0, Role.Unknown, true,
+            resource.OnFail.Special.Where(each => each.Action == name).Select(each => Word(each.Response))
+                .FirstOrDefault(),
+            FormattableString.Invariant($"{timeout.Ticks / TimeSpan.TicksPerMillisecond}ms"), []);
+    }
+
+    /// <summary>The scheduler tells monitors apart by their interval, so each role needs its own.</summary>
+    private static long IntervalOf(Resource resource, bool isPromoted) =>
+        resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond + (isPromoted ? 1000 : 0);
+
+    /// <summary>Adds the fail counts, and the monitors that the node runs.</summary>
+    private static NodeRecord Complete(NodeRecord record, NodeId node, in Situation situation)
+    {
+        Invariant.That(situation.Members.Contains(node) || record.Resources.Count == 0);
+        var (counts, records) = (new List<(string, string)>(), new List<ResourceRecord>());
+        foreach (var known in record.Resources)
+        {
+            var resource = situation.Configuration.Resources[situation.Configuration.FindResource(known.Id)];
+            var status = situation.Table[node, resource.Index];
+            if (status.FailCount > 0) counts.Add(($"fail-count-{known.Id}", SchedulerModel.Text(status.FailCount)));
+            var (last, isPromoted) = (known.Operations[^1], status.State == ResourceState.Promoted);
+            var (interval, code) = (IntervalOf(resource, isPromoted), isPromoted ? 8 : 0);
+            var monitor = last with { Task = "monitor", IntervalMs = interval, Call = last.Call + 1 };
+            records.Add(known with
+            {
+                Operations = resource.Monitor == TimeSpan.Zero ? known.Operations
+                    : last.IntervalMs > 0 ? [.. known.Operations.SkipLast(1), monitor]
+                    : status.State.IsRunning() ? [.. known.Operations, monitor with { ExitCode = code, Expected = code }]
+                    : known.Operations,
+            });
+        }
+
+        return record with { Resources = records, Attributes = [.. record.Attributes, SchedulerModel.Block(counts)] };
+    }
+
+    private static string Word(Enum value) => value.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,49 @@
+using System.Globalization;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>From now on this node keeps a <see cref="ResourceHistory"/> whenever it is the coordinator.</summary>
+public sealed record HistoryWanted : Event;
+
+/// <summary>
+/// Publishes each order of the coordinator with its date and its reason, for <c>ocf why</c> (paper 4.4.5). No order
+/// waits for that, so a coordinator that dies may take its last entries with it.
+/// </summary>
+public sealed class ResourceHistory
+{
+    /// <summary>The topic of the replicated state. An event reads "SECONDS RESOURCE ACTION NODE REASON".</summary>
+    public const string Topic = ClusterEntry.Prefix + "resources";
+
+    private const int MaxReason = 300;
+    private const int EventsInCommand = 24;
+
+    /// <summary>The orders of this time share a disk write.</summary>
+    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(200);
+
+    private readonly List<string> _unwritten = [];
+
+    internal void Add(in PlannedAction order, in Situation situation, Plan plan, Effects effects)
+    {
+        Invariant.That(situation.Members.Contains(order.Node));
+        if (order.Action is AgentAction.Expect or AgentAction.Monitor) return;
+        if (_unwritten.Count == StateTopic.MaxEvents) return;
+        if (_unwritten.Count == 0) effects.After(Gathering, new HistoryDue());
+        var (names, reason) = (situation.Configuration, OrderReasons.Of(order, situation, plan));
+        _unwritten.Add(
+            $"{names.Resources[order.Resource].Id} {order.Action.Word()} {names.NameOf(order.Node)} "
+            + (reason.Length > MaxReason ? reason[..MaxReason] + "..." : reason));
+    }
+
+    internal void OnDue(HistoryDue due, Effects effects)
+    {
+        Invariant.That(_unwritten.Count > 0);
+        var date = due.Date.ToString(CultureInfo.InvariantCulture);
+        foreach (var lines in _unwritten.Chunk(EventsInCommand))
+            effects.Raise(new ComponentCommand(new StateCommand(
+                [], [.. lines.Select(line => new StateAction(StateActionKind.Publish, Topic, $"{date} {line}"))])));
+        _unwritten.Clear();
+    }
+}

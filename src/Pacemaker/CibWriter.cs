@@ -1,0 +1,126 @@
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Writes a <see cref="ClusterDescription"/> as a CIB, which Pacemaker's tools and ours read.</summary>
+public sealed class CibWriter
+{
+    private int _ids;
+
+    private CibWriter()
+    {
+    }
+
+    /// <summary>The nodes, resources, constraints and state of the description.</summary>
+    public static string Write(SchedulerInput input) => new CibWriter().Cib(input, null).ToString();
+
+    /// <summary>A configuration with its fence devices. Addresses, votes and timing are no part of a CIB.</summary>
+    public static string Write(ClusterConfiguration cluster)
+    {
+        var writer = new CibWriter();
+        var levels = cluster.Topology.GroupBy(level => level.Target).SelectMany(same => same.Select((level, i) =>
+            writer.Element(
+                "fencing-level", ("target", cluster.NameOf(level.Target)), ("index", i + 1),
+                ("devices", string.Join(',', level.Devices.Select(device => device.Id))))));
+        var topology = cluster.Topology.Count == 0 ? null : new XElement("fencing-topology", levels);
+        return writer.Cib(ExportedCluster.Of(cluster), topology).ToString();
+    }
+
+    private XElement Cib(SchedulerInput input, XElement? topology) => Element(
+        "cib", ("id", ""), ("validate-with", "pacemaker-3.9"), ("admin_epoch", 0), ("epoch", 1), ("num_updates", 0),
+        ("have-quorum", input.HasQuorum),
+        new XElement(
+            "configuration",
+            new XElement("crm_config", Block("cluster_property_set", input.Options)),
+            new XElement("nodes", input.Nodes.Select(node =>
+                Element("node", ("id", node.Id), ("uname", node.Name), Block("utilization", node.Utilization)))),
+            new XElement("resources", input.Resources.Select(Resource)),
+            Constraints(input),
+            topology),
+        new XElement(
+            "status",
+            input.Status.Select(Node),
+            input.Tickets.Count == 0 ? null : new XElement("tickets", input.Tickets.Select(each =>
+                Element("ticket_state", ("id", each.Id), ("granted", each.Granted), ("standby", each.Standby))))));
+
+    private XElement Resource(ResourceDefinition resource) => Element(
+        resource.Kind.ToString().ToLowerInvariant(), ("id", resource.Id), ("class", resource.Class),
+        ("provider", resource.Provider), ("type", resource.Type), Block("instance_attributes", resource.Parameters),
+        Block("meta_attributes", resource.Meta), Block("utilization", resource.Utilization),
+        resource.Operations.Count == 0 ? null : new XElement("operations", resource.Operations.Select(each => Element(
+            "op", ("name", each.Name), ("interval", $"{each.IntervalMs}ms"), ("timeout", each.Timeout),
+            ("role", each.Role), ("on-fail", each.OnFail)))),
+        resource.Children.Select(Resource));
+
+    private XElement Constraints(SchedulerInput input) => new(
+        "constraints",
+        input.Locations.Select(each => Element(
+            "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
+            each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
+            each.Rules.Select(rule => Rule(rule with { Role = each.Role })))),
+        input.Colocations.Select(each => Element(
+            "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
+            ("with-rsc-role", each.PrimaryRole), ("score", each.Score), ("node-attribute", each.NodeAttribute),
+            ("influence", each.Influence))),
+        input.Orders.Select(each => Element(
+            "rsc_order", ("first", each.First), ("first-action", each.FirstAction), ("then", each.Then),
+            ("then-action", each.ThenAction), ("kind", each.Kind), ("symmetrical", each.Symmetrical))),
+        input.TicketConstraints.Select(each => Element(
+            "rsc_ticket", ("rsc", each.Resource), ("rsc-role", each.Role), ("ticket", each.Ticket),
+            ("loss-policy", each.LossPolicy))));
+
+    private XElement Rule(Rule rule) => Element(
+        "rule", ("boolean-op", rule.Any ? "or" : "and"), ("role", rule.Role), ("score-attribute", rule.ScoreAttribute),
+        rule.ScoreAttribute is null ? ("score", rule.Score) : null, rule.Conditions.Select(Condition));
+
+    private XElement Condition(Condition condition) => condition switch
+    {
+        NestedCondition nested => Rule(nested.Rule),
+        AttributeCondition each => Element(
+            "expression", ("attribute", each.Attribute), ("operation", each.Operation), ("value", each.Value),
+            ("type", each.Type)),
+        DateCondition each => Element(
+            "date_expression", ("operation", each.Operation), ("start", Date(each.Start)), ("end", Date(each.End)),
+            each.Specification is null ? null : Element("date_spec", each.Specification.Ranges.Select(
+                range => new XAttribute(range.Key, $"{range.Value.Least}-{range.Value.Most}")))),
+        _ => throw new ArgumentException($"no cluster file has a {condition.GetType().Name}", nameof(condition)),
+    };
+
+    private static string? Date(long? seconds) =>
+        seconds is { } known ? $"{DateTimeOffset.FromUnixTimeSeconds(known):s}Z" : null;
+
+    private XElement Node(NodeRecord node) => Element(
+        "node_state", ("id", node.Id), ("uname", node.Name), ("in_ccm", node.InCluster),
+        ("crmd", node.ProcessOnline ? "online" : "offline"), ("join", node.Join), ("expected", node.Expected),
+        ("node_in_maintenance", node.UnderMaintenance),
+        Element("transient_attributes", Block("instance_attributes", node.Attributes)),
+        Element("lrm", new XElement("lrm_resources", node.Resources.Select(record => Element(
+            "lrm_resource", ("id", record.Id), ("class", record.Class), ("provider", record.Provider),
+            ("type", record.Type), record.Operations.Select(Operation))))));
+
+    private XElement Operation(OperationRecord each) => Element(
+        "lrm_rsc_op", ("operation", each.Task), ("interval", each.IntervalMs), ("call-id", each.Call),
+        ("rc-code", each.ExitCode), ("op-status", (int)each.Status), ("transition-key", $"0:0:{each.Expected}:ocf"),
+        ("migrate_source", each.MigrateSource), ("migrate_target", each.MigrateTarget));
+
+    /// <summary>Of several blocks the first value of a name counts. Null if they are empty.</summary>
+    private XElement? Block(string name, IReadOnlyList<AttributeBlock> blocks) =>
+        blocks.All(block => block.Values.Count == 0) ? null : Element(
+            name, blocks.SelectMany(block => block.Values).DistinctBy(pair => pair.Key)
+                .Select(pair => Element("nvpair", ("name", pair.Key), new XAttribute("value", pair.Value))));
+
+    /// <summary>An element with an id that no resource can have, unless its parts give it another one.</summary>
+    /// <param name="parts">Children, and attributes as pairs. An attribute without a value is left out.</param>
+    private XElement Element(string name, params object?[] parts)
+    {
+        var element = new XElement(name, new XAttribute("id", $"Ocf-{++_ids}"));
+        foreach (var part in parts)
+            if (part is (string key, var value))
+                element.SetAttributeValue(key, value is "" or Role.Unknown ? null : value);
+            else element.Add(part);
+        return element;
+    }
+}
