@@ -29,7 +29,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var definition in _input.Resources) resources.Add(definition);
         options.Refuse("the option", remarks);
         defaults.Refuse("the default", remarks);
-        var constraints = new ConstraintImport(resources, remarks);
+        var constraints = new ConstraintImport(resources, _input.Tags, remarks);
         foreach (var location in _input.Locations) constraints.Add(location);
         foreach (var colocation in _input.Colocations) constraints.Add(colocation);
         foreach (var order in _input.Orders) constraints.Add(order);

@@ -5,7 +5,8 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Pacemaker;
 
 /// <summary>Translates constraints between resources that were imported.</summary>
-internal sealed class ConstraintImport(ResourceImport resources, ImportRemarks remarks)
+internal sealed class ConstraintImport(
+    ResourceImport resources, IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> tags, ImportRemarks remarks)
 {
     private readonly List<LocationConstraint> _locations = [];
     private readonly List<TicketConstraint> _tickets = [];
@@ -25,6 +26,9 @@ internal sealed class ConstraintImport(ResourceImport resources, ImportRemarks r
 
     public void Add(LocationConstraint location)
     {
+        location = location with { Resources = Resolve(location.Resources) };
+        if (location.Discovery is "never" or "exclusive")
+            remarks.Add(location.Id, $"resource-discovery of {location.Id} is left out: Ocf probes every node");
         // Each node can use each fence device here.
         if (location.Resources.All(resources.IsFenceDevice)) return;
         if (location.Node is null && location.Rules.Count > 0)
@@ -41,8 +45,6 @@ internal sealed class ConstraintImport(ResourceImport resources, ImportRemarks r
             return;
         }
 
-        if (location.Score is < 0 and > Score.MinusInfinity)
-            remarks.Add(location.Id, $"{location.Id}: Ocf uses a node with a negative score if no other is left");
         foreach (var id in location.Resources)
             if (GroupOf(id)?.Scores is int[] scores)
                 scores[node] = Score.Add(scores[node], location.Score);
@@ -69,48 +71,73 @@ internal sealed class ConstraintImport(ResourceImport resources, ImportRemarks r
         }
     }
 
+    /// <summary>In a sequential set each resource depends on the one before it, and a set on the next set.</summary>
     public void Add(ColocationConstraint colocation)
     {
-        var isPlain = colocation is { NodeAttribute: null, Influence: not false };
-        if (isPlain && colocation.Sets is [{ Sequential: true, Role: Role.Unknown } set])
+        var pair = colocation with { Sets = [] };
+        if (colocation.Sets.Count == 0) AddPairs(pair, Resolve([pair.Dependent]), Resolve([pair.Primary]));
+        foreach (var set in colocation.Sets.Where(each => each.Sequential))
         {
-            foreach (var (primary, dependent) in set.Resources.Zip(set.Resources.Skip(1)))
-                AddPair(colocation with { Dependent = dependent, Primary = primary, Sets = [] });
-            return;
+            var ids = Resolve(set.Resources);
+            var inner = pair with { DependentRole = set.Role, PrimaryRole = set.Role, Score = set.Score ?? pair.Score };
+            for (var i = 1; i < ids.Length; i++) AddPairs(inner, [ids[i]], inner.Score < 0 ? ids[..i] : [ids[i - 1]]);
         }
 
-        if (isPlain && colocation.Sets.Count == 0) AddPair(colocation);
-        else LeaveOut(colocation.Id);
+        foreach (var (set, next) in colocation.Sets.Zip(colocation.Sets.Skip(1)))
+            AddPairs(pair with { DependentRole = set.Role, PrimaryRole = next.Role }, Head(set), Tail(next));
     }
 
     public void Add(TicketConstraint ticket)
     {
-        if (ticket.Sets.Count > 0 || resources.NameOf(ticket.Resource) is not { } name)
-        {
-            LeaveOut(ticket.Id);
-            return;
-        }
-
-        _tickets.Add(ticket with
-        {
-            Id = $"{Word(ticket.Role)}{name} needs {ticket.Ticket}",
-            Resource = name,
-        });
+        foreach (var set in ticket.Sets.DefaultIfEmpty(new([ticket.Resource], false, true, null, ticket.Role, null)))
+        foreach (var id in Resolve(set.Resources))
+            if (resources.NameOf(id) is not { } name) LeaveOut(ticket.Id);
+            else
+                _tickets.Add(ticket with
+                {
+                    Id = $"{Word(set.Role)}{name} needs {ticket.Ticket}", Resource = name, Role = set.Role, Sets = [],
+                });
     }
 
     public void Add(OrderConstraint order)
     {
-        if (order.Sets is [{ Sequential: true } set])
+        if (!order.RequireAll || order.Sets.SkipLast(1).Any(set => !set.RequireAll))
         {
-            var action = set.Action ?? "start";
-            var pair = order with { FirstAction = action, ThenAction = action, Sets = [] };
-            foreach (var (first, then) in set.Resources.Zip(set.Resources.Skip(1)))
-                AddPair(pair with { First = first, Then = then });
+            LeaveOut(order.Id);
             return;
         }
 
-        if (order.Sets.Count == 0 && order.RequireAll) AddPair(order);
-        else LeaveOut(order.Id);
+        if (order.Sets.Count == 0) AddPairs(order, Resolve([order.First]), Resolve([order.Then]));
+        foreach (var set in order.Sets.Where(each => each.Sequential))
+        foreach (var (first, then) in Resolve(set.Resources).Zip(Resolve(set.Resources).Skip(1)))
+            AddPairs(Between(set, set), [first], [then]);
+        foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
+            AddPairs(Between(set, next), Tail(set), Head(next));
+
+        OrderConstraint Between(ResourceSet first, ResourceSet then) =>
+            order with { FirstAction = first.Action ?? "start", ThenAction = then.Action ?? "start", Sets = [] };
+    }
+
+    /// <summary>A tag or a template stands for its resources.</summary>
+    private string[] Resolve(IEnumerable<string> ids) =>
+        [.. ids.SelectMany(id => tags.FirstOrDefault(tag => tag.Key == id).Value ?? [id])];
+
+    private string[] Head(ResourceSet set) => [.. Resolve(set.Resources).Take(set.Sequential ? 1 : int.MaxValue)];
+
+    private string[] Tail(ResourceSet set) => [.. Resolve(set.Resources).TakeLast(set.Sequential ? 1 : int.MaxValue)];
+
+    private void AddPairs(ColocationConstraint pair, string[] dependents, string[] primaries)
+    {
+        foreach (var dependent in dependents)
+        foreach (var primary in primaries)
+            AddPair(pair with { Dependent = dependent, Primary = primary });
+    }
+
+    private void AddPairs(OrderConstraint pair, string[] earlier, string[] later)
+    {
+        foreach (var first in earlier)
+        foreach (var then in later)
+            AddPair(pair with { First = first, Then = then });
     }
 
     private void AddPair(ColocationConstraint pair)

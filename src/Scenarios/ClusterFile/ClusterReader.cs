@@ -47,8 +47,12 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var devices = fencing.Read(cluster.Take("fencing"));
         fencing.Check(cluster.Mapping);
         var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
-        var groups = new ResourcesReader(values, names, properties).Read(cluster.Take("resources"));
-        var constraints = new ConstraintsReader(values, groups);
+        var sets = new ResourceSets(values);
+        sets.ReadTemplates(cluster.Take("templates"));
+        var groups = new ResourcesReader(values, names, properties, sets).Read(cluster.Take("resources"));
+        sets.ReadTags(
+            cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
+        var constraints = new ConstraintsReader(values, groups, sets);
         constraints.Read(cluster.Take("constraints"));
         var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
         var components = cluster.Take("components");

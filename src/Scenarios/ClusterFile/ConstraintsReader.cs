@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// Reads <c>constraints</c>. A constraint is a sentence in the words of <c>pcs constraint</c>:
 /// <c>colocation: vip with promoted db</c> or <c>order: promote db then start vip</c>.
 /// </summary>
-internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<ResourceGroup> groups)
+internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets)
 {
     private static readonly (string Word, Role Role)[] Roles =
         [("started", Role.Started), ("promoted", Role.Promoted), ("unpromoted", Role.Unpromoted)];
@@ -65,14 +65,14 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             return;
         }
 
-        if (ReadSubject(text, words[..end], WordsOfRoles) is not { } subject) return;
         rule = rule with
         {
             Score = ScoreText.Read(values, score, "'score'", 0),
             ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value,
         };
-        _locations.Add(new LocationConstraint(
-            $"{subject} if {asked}", [subject.Id], null, 0, RoleOf(subject), "always", [rule]));
+        foreach (var subject in ReadSubjects(text, words[..end], WordsOfRoles))
+            _locations.Add(new LocationConstraint(
+                $"{subject} if {asked}", [subject.Id], null, 0, RoleOf(subject), "always", [rule]));
     }
 
     private void ReadTicket(MappingReader constraint, YamlNode node)
@@ -88,7 +88,7 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             return;
         }
 
-        if (ReadSubject(text, parts[0], WordsOfRoles) is { } subject)
+        foreach (var subject in ReadSubjects(text, parts[0], WordsOfRoles))
             _tickets.Add(new TicketConstraint(
                 $"{subject} needs {ticket}", ticket, subject.Id, RoleOf(subject), loss, []));
     }
@@ -106,16 +106,21 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             return;
         }
 
-        if (ReadSubject(text, parts[0], WordsOfRoles) is not { } dependent) return;
-        if (ReadSubject(text, parts[1], WordsOfRoles) is not { } primary) return;
-        if (dependent.Id == primary.Id)
-            values.Diagnostics.Error(
-                text.Place,
-                Codes.Contradiction,
-                $"'{primary.Id}' cannot depend on its own place; name another resource");
-        _colocations.Add(new ColocationConstraint(
-            $"{dependent} with {primary}", dependent.Id, RoleOf(dependent), primary.Id, RoleOf(primary), score,
-            attribute, influence, []));
+        var dependents = ReadSubjects(text, parts[0], WordsOfRoles);
+        var primaries = ReadSubjects(text, parts[1], WordsOfRoles);
+        foreach (var (place, dependent) in dependents.Index())
+        // Within one set each resource is placed by those before it.
+        foreach (var primary in IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries)
+        {
+            if (dependent.Id == primary.Id)
+                values.Diagnostics.Error(
+                    text.Place,
+                    Codes.Contradiction,
+                    $"'{primary.Id}' cannot depend on its own place; name another resource");
+            _colocations.Add(new ColocationConstraint(
+                $"{dependent} with {primary}", dependent.Id, RoleOf(dependent), primary.Id, RoleOf(primary), score,
+                attribute, influence, []));
+        }
     }
 
     private void ReadOrder(MappingReader constraint, YamlNode? node)
@@ -133,12 +138,10 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             return;
         }
 
-        var steps = new List<Subject>();
-        foreach (var part in parts)
-            if (ReadSubject(text, part, Actions) is { } step)
-                steps.Add(step);
-        if (steps.Count < parts.Length) return;
-        foreach (var (first, then) in steps.Zip(steps.Skip(1)))
+        var steps = parts.Select(part => ReadSubjects(text, part, Actions)).Where(set => set.Count > 0).ToList();
+        foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
+        foreach (var first in earlier)
+        foreach (var then in later)
         {
             _places.Add(text.Place);
             _orders.Add(new OrderConstraint(
@@ -162,6 +165,15 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             else parts[^1].Add(each);
         return [.. parts.Select(part => part.ToArray())];
     }
+
+    private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
+
+    /// <summary>One subject, or those of a tag or template.</summary>
+    private List<Subject> ReadSubjects(YamlScalar text, string[] words, string[] known) =>
+    [
+        .. sets.Resolve(words.LastOrDefault("")).Distinct()
+            .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
+    ];
 
     /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
     private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)

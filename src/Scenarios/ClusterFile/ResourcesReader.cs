@@ -4,7 +4,8 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>Reads <c>resources</c>: primitives, and groups of them.</summary>
-internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, ClusterProperties properties)
+internal sealed class ResourcesReader(
+    ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
 {
     /// <summary>
     /// What <c>pcs resource create</c> sets for most agents; without a monitor a dead resource is never noticed.
@@ -20,7 +21,7 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
     public IReadOnlyList<ResourceGroup> Read(YamlNode? node)
     {
         foreach (var item in values.List(node, "'resources'"))
-            if (values.Named(item, "resource") is { } resource)
+            if (values.Named(sets.Fill(item), "resource") is { } resource)
                 ReadTop(resource);
         return _groups;
     }
@@ -61,7 +62,7 @@ internal sealed class ResourcesReader(ValueReader values, NodeNames nodes, Clust
                     $"{where} has both 'agent' and 'group'; it is one or the other");
             reader.Take("agent");
             foreach (var item in values.List(members, "'group'"))
-                if (values.Named(item, "resource") is { } member)
+                if (values.Named(sets.Fill(item), "resource") is { } member)
                     resources.Add(ReadMember(member, meta));
             if (resources.Count == 0)
                 values.Diagnostics.Error(members.Place, Codes.BadCluster, $"group '{id}' is empty");

@@ -45,6 +45,13 @@ public sealed record DeleteResource(string Id) : FileEdit
         if (ResourceTree.Replace(file, Id, _ => null) is not { } changed) return ResourceTree.Unknown(file, Id);
         string[] gone = [.. ResourceTree.IdsOf(file).Except(ResourceTree.IdsOf(changed))];
         file = ConstraintTree.Without(changed, gone);
+        if (file.Find("tags") is not YamlMapping tags) return null;
+        foreach (var (tag, members) in tags.Entries)
+            if (members is YamlSequence list && list.Items.Any(IsGone))
+                tags = tags.With(tag.Value, list with { Items = [.. list.Items.Where(item => !IsGone(item))] });
+        file = file.With("tags", tags);
         return null;
+
+        bool IsGone(YamlNode item) => item is YamlScalar word && gone.Contains(word.Value);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Ocf.Cli;
 using Ocf.Configuration;
 using Ocf.Scenarios;
@@ -42,6 +43,32 @@ public sealed class RehearsalTests
         Directory.Delete(folder, recursive: true);
     }
 
+    /// <summary>Each death bans one node, so no single fault shows it.</summary>
+    [Fact]
+    public async Task Random_faults_find_a_threshold_without_a_timeout()
+    {
+        var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;
+        var file = Path.Combine(folder, "cluster.yaml");
+        await File.WriteAllTextAsync(file, """
+            name: a
+            key-file: k
+            nodes: {n1: {address: 10.0.0.1}, n2: {address: 10.0.0.2}}
+            quorum: {two-node: true}
+            fencing: [{id: pdu, agent: fence_apc_snmp, targets: all, delay: {n2: 3s}}]
+            resources: [{id: web, agent: "ocf:heartbeat:Dummy", monitor: 1s, meta: {migration-threshold: 1}}]
+            """);
+        var run = await ProgramRun.Of("rehearse", file, "--seeds", "1..12", "--results", folder);
+        Assert.Contains("Give web a 'failure-timeout'", run.Output);
+        var smallest = await ProgramRun.Of("sim", "run", Path.Combine(folder, "random-faults-service-1.yaml"));
+        Assert.Equal(ExitCode.ClaimFailed, smallest.ExitCode);
+        var page = await File.ReadAllTextAsync(Path.Combine(folder, "index.html"));
+        Assert.Contains(">down for good<", page);
+        Assert.Equal(
+            Directory.GetFiles(folder, "*.html").Select(Path.GetFileName).Where(name => name != "index.html").Order(),
+            Regex.Matches(page, "href=\"([^\"]+html)\"").Select(link => link.Groups[1].Value).Order());
+        Directory.Delete(folder, recursive: true);
+    }
+
     [Fact]
     public async Task A_cluster_without_resources_has_nothing_to_rehearse()
     {
@@ -53,7 +80,7 @@ public sealed class RehearsalTests
         File.Delete(file);
     }
 
-    private static ClusterConfiguration Read(string example)
+    internal static ClusterConfiguration Read(string example)
     {
         var path = Path.Combine(ProgramRun.Root, "samples/clusters", example);
         var read = ClusterFileReader.Read(File.ReadAllBytes(path), path);

@@ -1,0 +1,85 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Reads <c>templates</c> and <c>tags</c>. Both only shorten a file: the configuration has every resource and every
+/// constraint written out.
+/// </summary>
+internal sealed class ResourceSets(ValueReader values)
+{
+    private readonly Dictionary<string, YamlMapping> _templates = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, (Place Place, List<string> Members)> _sets = new(StringComparer.Ordinal);
+
+    /// <summary>The resources that a constraint means by that word.</summary>
+    public IReadOnlyList<string> Resolve(string id) => _sets.TryGetValue(id, out var set) ? set.Members : [id];
+
+    public bool Contain(string id) => _sets.ContainsKey(id);
+
+    public void ReadTemplates(YamlNode? node)
+    {
+        foreach (var item in values.List(node, "'templates'"))
+        {
+            if (values.Named(item, "template") is not { } template) continue;
+            template.Require("agent");
+            if (template.Take("template") is { } nested)
+                values.Diagnostics.Error(
+                    nested.Place, Codes.Contradiction, "a template cannot have a template; write its settings out");
+            if (values.Scalar(template.Require("id"), "'id'") is { } id && TryDeclare(id))
+                _templates.Add(id.Value, template.Mapping.Put("id", null));
+        }
+    }
+
+    /// <summary>The resource with the settings of its template, if it has one.</summary>
+    public YamlNode Fill(YamlNode item)
+    {
+        if (item is not YamlMapping resource || resource.Find("template") is not { } named) return item;
+        resource = resource.Put("template", null);
+        if (values.Scalar(named, "'template'") is not { Value: var id }) return resource;
+        if (!_templates.TryGetValue(id, out var template))
+        {
+            values.Diagnostics.Error(
+                named.Place, Codes.UnknownResource, $"unknown template '{id}'.{Suggestion.For(id, _templates.Keys)}");
+            return resource;
+        }
+
+        _sets[id].Members.Add(resource.TextOf("id"));
+        return Merge(resource, template);
+    }
+
+    /// <param name="ids">Of all resources and groups.</param>
+    public void ReadTags(YamlNode? node, IReadOnlyList<string> ids)
+    {
+        foreach (var (tag, members) in values.Mapping(node, "'tags'")?.Mapping.Entries ?? [])
+        foreach (var item in TryDeclare(tag) ? values.List(members, $"tag '{tag.Value}'") : [])
+        {
+            if (values.Scalar(item, "a resource") is not { Value: var id }) continue;
+            if (ids.Contains(id)) _sets[tag.Value].Members.Add(id);
+            else
+                values.Diagnostics.Error(
+                    item.Place, Codes.UnknownResource, $"unknown resource '{id}'.{Suggestion.For(id, ids)}");
+        }
+
+        foreach (var (name, set) in _sets.Where(each => ids.Contains(each.Key)))
+            values.Diagnostics.Error(set.Place, Codes.DuplicateName, $"'{name}' is the id of a resource already");
+    }
+
+    private bool TryDeclare(YamlScalar id)
+    {
+        if (Names.CheckReferable(id.Value, "tag's or template's id") is { } wrong)
+            values.Diagnostics.Error(id.Place, Codes.BadName, wrong);
+        if (_sets.TryAdd(id.Value, (id.Place, []))) return true;
+        values.Diagnostics.Error(id.Place, Codes.DuplicateName, $"'{id.Value}' is a template already");
+        return false;
+    }
+
+    private static YamlMapping Merge(YamlMapping own, YamlMapping template)
+    {
+        foreach (var entry in template.Entries)
+            own = (own.Find(entry.Key.Value), entry.Value) switch
+            {
+                (null, _) => own with { Entries = [.. own.Entries, entry] },
+                (YamlMapping inner, YamlMapping usual) => own.With(entry.Key.Value, Merge(inner, usual)),
+                _ => own,
+            };
+        return own;
+    }
+}

@@ -1,0 +1,38 @@
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Tests;
+
+/// <summary>A cluster file is written as a CIB, and is simulated like one (RM7).</summary>
+public sealed class ExportTests
+{
+    [Theory, MemberData(nameof(RehearsalTests.Examples), MemberType = typeof(RehearsalTests))]
+    public void The_import_of_an_export_has_the_same_settings(string example)
+    {
+        var cluster = RehearsalTests.Read(example);
+        var imported = ImportedCluster.Read((example, CibWriter.Write(cluster)), null).Cluster;
+        Assert.Equal(Settings(cluster), Settings(imported));
+
+        // Nodes and quorum are Corosync's. The least stickiness is 1 in Ocf, and is exported as that.
+        static IEnumerable<string> Settings(ClusterConfiguration each) =>
+            from setting in SettingList.Of(each).All
+            where setting.Path.Split('.') is [not ("nodes" or "quorum"), .., not "resource-stickiness"]
+            select $"{setting.Path}={setting.Value}".Replace("start ", "");
+    }
+
+    [Theory, MemberData(nameof(RehearsalTests.Examples), MemberType = typeof(RehearsalTests))]
+    public void A_settled_cluster_has_nothing_to_do(string example)
+    {
+        var cib = CibReader.Read(CibWriter.Write(ClusterDescription.Settled(RehearsalTests.Read(example), 1)), 1);
+        Assert.Empty(cib.Unsupported);
+        var schedule = Scheduler.Plan(cib.Input);
+        Assert.Empty(schedule.Actions);
+        Assert.All(schedule.Resources, resource => Assert.Single(resource.Nodes));
+    }
+
+    [Fact]
+    public async Task A_cluster_file_loses_its_primary() =>
+        Golden.Verify($"{await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "--node-fail", "db1")}");
+}
