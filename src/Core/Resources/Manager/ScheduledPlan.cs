@@ -96,6 +96,7 @@ internal sealed class ScheduledPlan
         _steps.AddNext(_plan.Actions);
         Invariant.That(!_steps.AreDone || _plan.Actions.Count == 0);
         LiveMigration.Complete(_plan.Actions, _situation, _steps);
+        _rules.BeginBatch();
         _plan.Actions.RemoveAll(step => !MayOrder(step));
     }
 

@@ -12,6 +12,12 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // By resource: the nodes that a step of the schedule waits for, until they are off.
     private readonly NodeSet[] _heldBack = new NodeSet[situation.Configuration.Resources.Count];
 
+    // By resource, for clones: the nodes that get an order together with the step in question.
+    private NodeSet[]? _admitted;
+
+    /// <summary>The steps that are judged from now on are ordered together.</summary>
+    public void BeginBatch() => _admitted = null;
+
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
 
     public bool MayOrder(in PlannedAction step)
@@ -111,11 +117,12 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     {
         Invariant.That(!others.Overlaps(plan.NotKnownOff)); // Those are counted by themselves.
         var lost = plan.NotKnownOff & MayRun(resource);
-        others -= node;
+        others = (others | (_admitted?[resource] ?? NodeSet.Empty)) - node;
         if (others.Count >= most) return false;
-        if (others.Count + lost.Count < most) return true;
-        _heldBack[resource] |= lost;
-        return false;
+        var hasRoom = others.Count + lost.Count < most;
+        if (!hasRoom) _heldBack[resource] |= lost;
+        else if (most > 1) (_admitted ??= new NodeSet[_heldBack.Length])[resource] += node;
+        return hasRoom;
     }
 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>
