@@ -9,7 +9,7 @@ cluster:
   nodes: [n1, n2, n3]
   properties: {no-quorum-policy: fence}
   fencing:
-    - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}
+    - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 500ms..1s}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy"}
 

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Resources;
 using Ocf.Scenarios;
 using Ocf.Sim;
 

@@ -32,7 +32,7 @@ internal static class LiveMigration
         for (var i = 0; i < next.Count; i++)
         {
             var step = next[i];
-            if (step.Action == AgentAction.MigrateTo && !IsItsTurn(step, situation, steps)) next.RemoveAt(i--);
+            if (IsOfClone(step.Resource, situation) && !IsItsTurn(step, situation, steps)) next.RemoveAt(i--);
             else if (step.Action == AgentAction.MigrateTo) next[i] = Leave(step, situation, steps);
             else if (step.Action == AgentAction.MigrateFrom)
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
@@ -46,16 +46,24 @@ internal static class LiveMigration
         }
     }
 
-    /// <summary>Instances of a clone move one at a time: no report says which source belongs to which target.</summary>
+    public static bool IsOfClone(int resource, in Situation situation) =>
+        situation.Configuration.Resources[resource] is { AllowsMigration: true, CloneOptions: not null };
+
+    /// <summary>
+    /// Instances of a clone move one at a time, because no report says which source belongs to which target. What one
+    /// leaves behind is stopped first: the scheduler counts it as an instance, and would stop a good one for it.
+    /// </summary>
     private static bool IsItsTurn(in PlannedAction step, in Situation situation, StepsAhead steps)
     {
-        Invariant.That(steps.DeparturesOf(step.Resource).Contains(step.Node));
-        if (situation.Configuration.Resources[step.Resource].CloneOptions is null) return true;
         var (table, resource) = (situation.Table, step.Resource);
+        if (table[step.Node, resource].State is not (ResourceState.Started or ResourceState.Stopped)) return true;
+        var remains = table.In(resource, ResourceState.Departed) | table.In(resource, ResourceState.Stopping);
+        if (step.Action != AgentAction.MigrateTo) return remains.IsEmpty;
+        Invariant.That(steps.DeparturesOf(resource).Contains(step.Node));
         foreach (var node in situation.Members)
             if (situation.UnderWay(resource, node) is not null)
                 return false;
-        return table.In(resource, ResourceState.Departed).IsEmpty && steps.DeparturesOf(resource).Lowest == step.Node;
+        return remains.IsEmpty && steps.DeparturesOf(resource).Lowest == step.Node;
     }
 
     private static PlannedAction Leave(in PlannedAction step, in Situation situation, StepsAhead steps)

@@ -64,6 +64,7 @@ internal sealed class ScheduledPlan
         if (!_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
+        if (LiveMigration.IsOfClone(resource, _situation)) return false;
         _plan.Actions.Clear();
         AddNext();
         var related = _model.Related[resource];

@@ -27,8 +27,7 @@ public sealed class SplitClusterTests
         var four = TestResources.Cluster(4, 1);
         var cluster = ResourceCluster.Up(
             four with { Nodes = [four.Nodes[0] with { Votes = votes }, .. four.Nodes.Skip(1)] });
-        cluster.World.Isolate(2);
-        cluster.World.Isolate(3);
+        cluster.World.Isolate(2, 3);
         Assert.Equal(copies, cluster.Run(10).Agents.ActiveOn(0).Count);
     }
 

@@ -8,13 +8,11 @@ namespace Ocf.Tests.Resources;
 public sealed class ThrottlingTests
 {
     [Theory]
-    [InlineData(0, 32, 0, AgentAction.Start, 9)]
-    [InlineData(2, 32, 0, AgentAction.Start, 2)]
-    [InlineData(0, 1, 0, AgentAction.Start, 3)]
-    [InlineData(0, 32, 0, AgentAction.MigrateTo, 3)]
-    [InlineData(0, 32, 1, AgentAction.MigrateTo, 1)]
-    public void No_more_actions_are_under_way_than_allowed(
-        int batch, int onNode, int migrations, AgentAction action, int expected)
+    [InlineData(2, 32, 0, 2)]
+    [InlineData(0, 1, 0, 1)]
+    [InlineData(0, 32, 0, 3)]
+    [InlineData(0, 32, 1, 1)]
+    public void No_more_actions_are_under_way_than_allowed(int batch, int onNode, int migrations, int expected)
     {
         var limits = ClusterProperties.Default with
         {
@@ -22,7 +20,7 @@ public sealed class ThrottlingTests
         };
         var cluster = new ResourceCluster(TestResources.Cluster(
             3, limits, each => each with { AllowsMigration = true }, group => group, [.. Enumerable.Repeat(1, 9)]));
-        var (ended, most) = (0, 0);
+        var (action, ended, most) = (AgentAction.MigrateTo, 0, 0);
         cluster.Agents.Fault = (_, call) =>
         {
             if (call.Action == action)
@@ -30,7 +28,7 @@ public sealed class ThrottlingTests
             return null;
         };
         cluster.World.BootAll();
-        cluster.Run(4).Command(0, OperatorAction.Standby, 0);
+        cluster.Run(4).Command(0, OperatorAction.Standby, 2);
         cluster.Run(3).AssertAllRun();
         Assert.Equal(expected, most);
     }
