@@ -24,6 +24,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     private const string AnotherDevice =
         "Give each node a second fence device that works without the first one and without the node's own power.";
 
+    private const string WithoutDevice =
+        "One device carries both the power and the fencing. Feed each node from two, or add 'fence_poison_pill'.";
+
     private const string LongTimeout =
         "The first fence device of the node does not answer then, and costs its whole 'timeout'. Shorten that, or put "
         + "a device first that works without the node's own power.";
@@ -70,7 +73,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     /// <param name="median">How long it is down.</param>
     public string FasterFor(ResourceGroup service, ClusterConfiguration cluster, TimeSpan median)
     {
-        if (Cure == AnotherDevice && cluster.Fencing.Any(device => device.Timeout <= median)) return LongTimeout;
+        if (Why == LostNode && cluster.Fencing.Any(device => device.Timeout <= median)) return LongTimeout;
         var monitor = service.Members[^1].Monitor;
         return IsDeath && monitor > UsualMonitor
             ? $"Its death is noticed by a 'monitor' every {Words.Exact(monitor)}. Shorten the interval."
@@ -88,7 +91,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
             faults.Add(new RehearsedFault(
                 $"power-with-{device.Id}", $"{device.Id} fails, and its node loses power with it",
                 $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  {Usual[0].Steps}", LostNode,
-                AnotherDevice));
+                WithoutDevice));
         return faults;
     }
 

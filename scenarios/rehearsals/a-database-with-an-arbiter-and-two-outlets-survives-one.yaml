@@ -1,0 +1,30 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-database-with-an-arbiter-and-two-outlets-survives-one
+summary: A power outlet fails and takes the database with it. A second outlet confirms that its node is off.
+seeds: 1..10
+limit: 5m
+
+cluster:
+  nodes: [left, right, arbiter]
+  fencing:
+    - {id: pdu, agent: fence_apc_snmp, targets: all, timeout: 10s}
+    - {id: pdu-b, agent: fence_apc_snmp, targets: all}
+  resources:
+    - id: mariadb
+      group:
+        - {id: data, agent: "ocf:heartbeat:Filesystem"}
+        - {id: mysqld, agent: "ocf:heartbeat:mysql", start-timeout: 120s, stop-timeout: 120s}
+        - {id: address, agent: "ocf:heartbeat:IPaddr2"}
+      prefer: {left: 100}
+      avoid: {arbiter: INFINITY}
+
+steps:
+  - {at: 29s, fail-device: {device: pdu, how: hang}}
+  - {at: 30s..40s, id: fault, power-off: left}
+
+expect:
+  eventually:
+    - {id: back, that: "fenced(any) and running(mariadb) and owner(mariadb) == right", after: fault, within: 20s, hold: 10s}
+  sometimes:
+    - {id: outage, that: "active(mysqld) == 0", from: fault}

@@ -1,0 +1,32 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: postgresql-gets-a-new-primary-through-the-second-outlet
+summary: A power outlet fails and takes the primary with it. A replica is promoted, and gets the address.
+seeds: 1..10
+limit: 5m
+
+cluster:
+  nodes: [db1, db2, db3]
+  fencing:
+    - {id: pdu-a, agent: fence_apc_snmp, targets: all, timeout: 10s}
+    - {id: pdu-b, agent: fence_apc_snmp, targets: all, timeout: 10s}
+  resources:
+    - id: db
+      agent: ocf:heartbeat:pgsql
+      clone: {promotable: true}
+      start-timeout: 60s
+      stop-timeout: 60s
+    - {id: vip, agent: "ocf:heartbeat:IPaddr2"}
+  constraints:
+    - colocation: vip with promoted db
+    - order: promote db then start vip
+
+steps:
+  - {at: 29s, fail-device: {device: pdu-a, how: hang}}
+  - {at: 30s..40s, id: fault, power-off: primary(db)}
+
+expect:
+  eventually:
+    - {id: back, that: "fenced(any) and running(vip) and owner(vip) == primary(db)", after: fault, within: 20s, hold: 10s}
+  sometimes:
+    - {id: outage, that: "promoted(db) == 0", from: fault}
