@@ -4,7 +4,7 @@ using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
-/// <summary>Adds to a <see cref="ClusterDescription"/> the fence devices, and the settings that no plan needs.</summary>
+/// <summary>Adds to a <see cref="ClusterDescription"/> the fence devices, and settings that no plan needs.</summary>
 internal static class ExportedCluster
 {
     private static readonly string[] Meta =
@@ -17,7 +17,8 @@ internal static class ExportedCluster
         var settings = SettingList.Of(cluster).All.ToLookup(
             each => each.Path[..Math.Max(0, each.Path.LastIndexOf('.'))],
             each => (Name: each.Path[(each.Path.LastIndexOf('.') + 1)..], each.Value));
-        var options = settings["properties"].Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness"))
+        var options = settings["properties"]
+            .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness"))
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         return input with
         {

@@ -19,7 +19,7 @@ internal static class ConfigCommand
         return new Command("config", "See and change the configuration of the running cluster")
         {
             check,
-            Make("show", "Print the cluster file that this node runs; xml is a CIB", [format], async (parsed, cluster) =>
+            Make("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
                 terminal.Output.Write(Show((await cluster.ReadAsync()).File, parsed.GetValue(format)))),
             Make("diff", "Say what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
                 ApplyAsync(cluster, parsed.GetRequiredValue(file), isForced: false, isTrial: true)),

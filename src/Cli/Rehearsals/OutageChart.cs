@@ -45,7 +45,7 @@ internal sealed class OutageChart
         }
 
         var second = TimeSpan.TicksPerSecond;
-        var step = ((long[])[1, 2, 5, 10, 30]).FirstOrDefault(each => 10 * each * second >= _until - _from, 60) * second;
+        var step = ((long[])[1, 2, 5, 10, 30]).FirstOrDefault(one => 10 * one * second >= _until - _from, 60) * second;
         Row("since the fault", Enumerable.Range(0, 10).Select(i => new Band(
             _outage.From + i * step, _outage.From + (i + 1) * step, "tick", $"{i * step / second} s")));
         _page.WriteLine("</div>");

@@ -19,7 +19,8 @@ internal sealed record Rehearsal(ClusterConfiguration Cluster, IReadOnlyList<Reh
         ("What to make faster", Items(row => row.IsGood ? row.Cell.FasterThan(row.Median) : "")),
     }.Where(part => part.Items.Length > 0);
 
-    public static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture) + " s";
+    public static string Seconds(TimeSpan span) =>
+        span.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture) + " s";
 
     private string[] Items(Func<RehearsalRow, string> advice) =>
     [

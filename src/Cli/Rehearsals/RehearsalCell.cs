@@ -26,7 +26,8 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
     /// How long a service must run to count as back. A node that hangs or is cut off has its services until it is
     /// fenced, and serves nobody meanwhile.
     /// </summary>
-    private TimeSpan Hold => 5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5) + Cluster.Properties.PriorityFencingDelay
+    private TimeSpan Hold =>
+        5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5) + Cluster.Properties.PriorityFencingDelay
         + Cluster.Fencing.SelectMany(each => each.Delays.Append(each.IsWatchdog ? 2 * each.Timeout : default))
             .DefaultIfEmpty().Max();
 

@@ -88,7 +88,8 @@ internal sealed class ResourceImport(
         if (_groups[^1].MigrationObstacle is { } why)
         {
             remarks.Add(definition.Id, $"allow-migrate in {definition.Id} is left out: {why}");
-            _groups[^1] = _groups[^1] with { Members = members.ConvertAll(one => one with { AllowsMigration = false }) };
+            var plain = members.ConvertAll(member => member with { AllowsMigration = false });
+            _groups[^1] = _groups[^1] with { Members = plain };
         }
 
         foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;

@@ -60,5 +60,6 @@ public sealed class ResourceSetsTests
     public void A_mistake_is_named(string right, string wrong, string message) =>
         Assert.Contains(message, string.Join('\n', Read(Text.Replace(right, wrong)).Diagnostics));
 
-    private static ReadResult<ClusterFile> Read(string text) => ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), "");
+    private static ReadResult<ClusterFile> Read(string text) =>
+        ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), "");
 }

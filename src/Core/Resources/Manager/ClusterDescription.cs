@@ -136,8 +136,8 @@ public static class ClusterDescription
             {
                 Operations = resource.Monitor == TimeSpan.Zero ? known.Operations
                     : last.IntervalMs > 0 ? [.. known.Operations.SkipLast(1), monitor]
-                    : status.State.IsRunning() ? [.. known.Operations, monitor with { ExitCode = code, Expected = code }]
-                    : known.Operations,
+                    : !status.State.IsRunning() ? known.Operations
+                    : [.. known.Operations, monitor with { ExitCode = code, Expected = code }],
             });
         }
 

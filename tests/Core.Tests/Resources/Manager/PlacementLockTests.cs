@@ -69,7 +69,8 @@ public sealed class PlacementLockTests
     {
         var cluster = ResourceCluster.Up(TestResources.Cluster(
             3, ClusterProperties.Default, each => each, group => group with { MultipleActive = policy }, 1));
-        cluster.Agents.Begin(new NodeId(2), cluster.Agents.Calls.Find(one => one.Call.Action == AgentAction.Start).Call);
+        var (_, start) = cluster.Agents.Calls.Find(each => each.Call.Action == AgentAction.Start);
+        cluster.Agents.Begin(new NodeId(2), start);
         cluster.Agents.Doubled.Clear();
         cluster.Command(1, OperatorAction.Refresh, 0);
         Assert.Equal(copies, cluster.Run(5).Agents.ActiveOn(0).Count);
