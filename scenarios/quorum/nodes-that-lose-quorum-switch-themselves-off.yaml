@@ -2,7 +2,7 @@
 ocf: 1
 name: nodes-that-lose-quorum-switch-themselves-off
 summary: With the policy fence (RM8) nodes outlast a short loss of quorum, and switch themselves off after a long one. A node that boots alone stays on.
-seeds: 1..20
+seeds: 1..50
 limit: 4m
 
 cluster:

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-database-with-an-arbiter-and-two-outlets-survives-one
 summary: A power outlet fails and takes the database with it. A second outlet confirms that its node is off.
-seeds: 1..10
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -24,6 +24,8 @@ steps:
   - {at: 30s..40s, id: fault, power-off: left}
 
 expect:
+  always:
+    - {id: not-too-often, that: "active(mariadb) <= 1"}
   eventually:
     - {id: back, that: "fenced(any) and running(mariadb) and owner(mariadb) == right", after: fault, within: 20s, hold: 10s}
   sometimes:

@@ -2,7 +2,7 @@
 ocf: 1
 name: a-web-farm-with-a-fifth-vote-survives-an-even-split
 summary: Four web servers fall into halves. One of them has two votes, so its half serves both addresses.
-seeds: 1..10
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -24,6 +24,8 @@ steps:
   - {at: 30s..40s, id: fault, partition: [[web1, web4], [web2, web3]]}
 
 expect:
+  always:
+    - {id: not-too-often, that: "active(ip1) <= 1 and active(ip2) <= 1"}
   eventually:
     - {id: back, that: "fenced(any) and running(ip1) and running(ip2) and active(nginx) == 2", after: fault, within: 15s, hold: 10s}
   sometimes:

@@ -2,7 +2,7 @@
 ocf: 1
 name: an-iscsi-target-leaves-a-server-that-hangs
 summary: The active storage server hangs. With the vote of the arbiter the other one fences it, and exports the disk.
-seeds: 1..10
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -29,6 +29,8 @@ steps:
   - {at: 30s..40s, id: fault, suspend: {node: owner(portal), for: 60s}}
 
 expect:
+  always:
+    - {id: not-too-often, that: "active(iscsi) <= 1"}
   eventually:
     - {id: back, that: "fenced(any) and running(iscsi) and owner(portal) == primary(disk)", after: fault, within: 10s, hold: 10s}
   sometimes:

@@ -2,7 +2,7 @@
 ocf: 1
 name: an-nfs-pair-with-a-power-outlet-survives-a-dead-board
 summary: A file server loses its power, and its management board with it. A switched outlet confirms that it is off.
-seeds: 1..10
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -29,6 +29,8 @@ steps:
   - {at: 30s..40s, id: fault, power-off: owner(nfs-ip)}
 
 expect:
+  always:
+    - {id: not-too-often, that: "active(nfs) <= 1"}
   eventually:
     - {id: back, that: "fenced(any) and running(nfs)", after: fault, within: 20s, hold: 10s}
   sometimes:

@@ -2,7 +2,7 @@
 ocf: 1
 name: postgresql-gets-a-new-primary-through-the-second-outlet
 summary: A power outlet fails and takes the primary with it. A replica is promoted, and gets the address.
-seeds: 1..10
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -26,6 +26,8 @@ steps:
   - {at: 30s..40s, id: fault, power-off: primary(db)}
 
 expect:
+  always:
+    - {id: not-too-often, that: "promoted(db) <= 1"}
   eventually:
     - {id: back, that: "fenced(any) and running(vip) and owner(vip) == primary(db)", after: fault, within: 20s, hold: 10s}
   sometimes:

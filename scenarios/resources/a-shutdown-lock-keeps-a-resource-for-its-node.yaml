@@ -3,7 +3,7 @@ ocf: 1
 name: a-shutdown-lock-keeps-a-resource-for-its-node
 summary: A node leaves for a while (RM13). Its resource stays stopped, also through a restart of the other daemons, and starts there again. After a crash of the node it fails over.
 tags: [operator]
-seeds: 1..20
+seeds: 1..50
 limit: 4m
 
 cluster:

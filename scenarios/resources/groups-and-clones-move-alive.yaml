@@ -3,7 +3,7 @@ ocf: 1
 name: groups-and-clones-move-alive
 summary: A group and the instances of a clone leave nodes in standby while they serve (RM12). On the way back the group waits for the storage of its target.
 tags: [operator]
-seeds: 1..20
+seeds: 1..50
 limit: 3m
 
 cluster:

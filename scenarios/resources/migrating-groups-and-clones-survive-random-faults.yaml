@@ -3,7 +3,7 @@ ocf: 1
 name: migrating-groups-and-clones-survive-random-faults
 summary: A group and the instances of a clone keep moving alive while migrations fail and nodes restart. None runs too often, and all run in the end.
 tags: [chaos]
-seeds: 1..20
+seeds: 1..50
 limit: 15m
 
 cluster:
@@ -26,6 +26,8 @@ steps:
   - {at: 10s, id: swarm, for: 40s, chaos: {mean-gap: 6s, mix: [kill, fast-reboot, slow-link]}}
 
 expect:
+  always:
+    - {id: not-too-often, that: "active(db) <= 1 and active(app) <= 1 and active(worker) <= 2"}
   eventually:
     - {id: all-go-on, that: "done(swarm) and stable and running(stack) and active(worker) == 2", after: swarm, within: 5m, hold: 3s}
   sometimes:

@@ -3,7 +3,7 @@ ocf: 1
 name: rules-follow-a-clock-that-is-set
 summary: The clocks are set forward into the hours in which a service must not run, and back again. The service stops and starts without a restart of a node.
 tags: [operator]
-seeds: 1..10
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -20,6 +20,8 @@ steps:
   - {after: 30s, id: back, clock-jump: {node: all, by: -2h}}
 
 expect:
+  always:
+    - {id: no-restart, that: "members == all", from: 10s}
   sometimes:
     - {id: runs-before, that: "running(web)", until: forward}
   eventually:

@@ -38,7 +38,8 @@ public sealed class ShippedScenariosTests
         Assert.Equal(
             [
                 "attributes", "barriers", "communication", "events", "fencing", "hosting", "liveness", "locks",
-                "membership", "messaging", "quorum", "resources", "scenarios", "state", "transactions", "voting",
+                "membership", "messaging", "quorum", "rehearsals", "resources", "scenarios", "state", "transactions",
+                "voting",
             ],
             folders.Order());
     }

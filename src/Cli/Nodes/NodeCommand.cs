@@ -43,6 +43,7 @@ internal static class NodeCommand
                 usual with
                 {
                     Node = parsed.GetValue(node),
+                    WriteCib = Pacemaker.CibWriter.Write,
                     DataDirectory = parsed.GetValue(data),
                     ControlSocket = parsed.GetValue(socket),
                     LogFormat = parsed.GetValue(format),

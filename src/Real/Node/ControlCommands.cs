@@ -49,6 +49,9 @@ internal sealed class ControlCommands
     /// <summary>The last change of the configuration that the node runs.</summary>
     public ulong Change { get; set; }
 
+    /// <inheritdoc cref="NodeProcessOptions.WriteCib"/>
+    public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
+
     /// <summary>Takes over a connection on which a program talks in frames, not in lines.</summary>
     public Task ServeProgramAsync(
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
@@ -61,7 +64,7 @@ internal sealed class ControlCommands
         "configuration" => Task.FromResult(
             new ControlAnswer(Configuration: new RunningConfiguration(Change, _file))),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
-        "cib" => TellCibAsync(),
+        "cib" when WriteCib is not null => TellCibAsync(),
         "foresee-ticket" => ForeseeTicketAsync(request.Resource ?? "", request.Command),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
         "tell" => Task.FromResult(Tell(request.Message ?? [])),
@@ -169,7 +172,7 @@ internal sealed class ControlCommands
     {
         await GatherPictureAsync().ConfigureAwait(false);
         var input = await _node.AskAsync(stack => stack.Of<IManager>().Description).ConfigureAwait(false);
-        return input is null ? Foretell(null) : new ControlAnswer(Cib: Pacemaker.CibWriter.Write(input));
+        return input is null ? Foretell(null) : new ControlAnswer(Cib: WriteCib?.Invoke(input));
     }
 
     private async Task<ControlAnswer> JudgeChangeAsync(ControlRequest request)

@@ -43,7 +43,7 @@ internal sealed class NodeLife(
         if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
         if (node.EndedLeftovers > 0)
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
-        var commands = new ControlCommands(node, events, file, read);
+        var commands = new ControlCommands(node, events, file, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, new PeerAccess(settings.Access));
         events.Left += () => End(NodeExitCode.Left);
         var again = new NextConfiguration(file, configuration.Agreed);

@@ -23,6 +23,9 @@ public sealed record NodeProcessOptions(
     /// <summary>Whether the node's threads run before ordinary ones, where the system lets them.</summary>
     public bool Realtime { get; init; } = true;
 
+    /// <summary>Writes the cluster as a CIB, for <c>ocf simulate</c>; null if the program cannot.</summary>
+    public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
+
     /// <summary>How long a clean stop may take before the process gives up and ends all the same.</summary>
     public TimeSpan StopTimeout { get; init; } = TimeSpan.FromSeconds(60);
 

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -47,13 +48,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var devices = fencing.Read(cluster.Take("fencing"));
         fencing.Check(cluster.Mapping);
         var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
-        var sets = new ResourceSets(values);
-        sets.ReadTemplates(cluster.Take("templates"));
-        var groups = new ResourcesReader(values, names, properties, sets).Read(cluster.Take("resources"));
-        sets.ReadTags(
-            cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
-        var constraints = new ConstraintsReader(values, groups, sets);
-        constraints.Read(cluster.Take("constraints"));
+        var (groups, constraints) = ReadResources(cluster, names, properties);
         var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
         var components = cluster.Take("components");
         cluster.NotYet("dlm", "tickets");
@@ -84,6 +79,19 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             [.. devices.Select(device => device.Model)],
             ByNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
             reader.Slices);
+    }
+
+    private (IReadOnlyList<ResourceGroup> Groups, ConstraintsReader Constraints) ReadResources(
+        MappingReader cluster, NodeNames names, ClusterProperties properties)
+    {
+        var sets = new ResourceSets(values);
+        sets.ReadTemplates(cluster.Take("templates"));
+        var groups = new ResourcesReader(values, names, properties, sets).Read(cluster.Take("resources"));
+        sets.ReadTags(
+            cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
+        var constraints = new ConstraintsReader(values, groups, sets);
+        constraints.Read(cluster.Take("constraints"));
+        return (groups, constraints);
     }
 
     private static T[] ByNumber<T>(NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T gap)

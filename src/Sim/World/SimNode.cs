@@ -96,7 +96,6 @@ internal sealed class SimNode : IWorldPart, IClock
     public bool HasLeft { get; set; }
 
     public Instant Now => new(Clock.Read(_world.Simulation.Now));
-
     public long Date => Clock.Date(_world.Simulation.Now);
 
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm)

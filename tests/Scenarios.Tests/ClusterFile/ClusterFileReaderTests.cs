@@ -152,13 +152,12 @@ public sealed class ClusterFileReaderTests
     [InlineData("votes: 1", "votes: 2", "'two-node' needs exactly two nodes with one vote each; there are 2")]
     [InlineData("token: 2s", "token: 20ms", "'token' must be at least 100ms")]
     [InlineData("join: 20ms", "join: 3s", "'join' must be shorter than 'consensus'")]
-    [InlineData("policy: freeze", "policy: suicide", "'suicide' as 'no-quorum-policy' is not supported yet")]
     [InlineData(
         "policy: freeze",
         "policy: freze",
-        "'freze' is not a value of 'no-quorum-policy'; it is one of stop, freeze, demote, ignore. "
+        "'freze' is not a value of 'no-quorum-policy'; it is one of stop, freeze, demote, ignore, fence, suicide. "
         + "Did you mean 'freeze'?")]
-    [InlineData("dc-deadtime", "shutdown-lock", "'shutdown-lock' in 'properties' is not supported yet")]
+    [InlineData("dc-deadtime", "fencing-action", "'fencing-action' in 'properties' is not supported yet")]
     [InlineData("bob: 1500ms", "bob: 1s..2s", "a random 'delay' is not supported yet: give each node its own")]
     [InlineData(
         "fence_ipmilan",
