@@ -43,7 +43,6 @@ public sealed class RehearsalTests
         Directory.Delete(folder, recursive: true);
     }
 
-    /// <summary>Each death bans one node, so no single fault shows it.</summary>
     [Fact]
     public async Task Random_faults_find_a_threshold_without_a_timeout()
     {
@@ -55,7 +54,8 @@ public sealed class RehearsalTests
             nodes: {n1: {address: 10.0.0.1}, n2: {address: 10.0.0.2}}
             quorum: {two-node: true}
             fencing: [{id: pdu, agent: fence_apc_snmp, targets: all, delay: {n2: 3s}}]
-            resources: [{id: web, agent: "ocf:heartbeat:Dummy", monitor: 1s, meta: {migration-threshold: 1}}]
+            resources:
+              - {id: web, agent: "ocf:heartbeat:Dummy", monitor: 1s, avoid: {n2: 1}, meta: {migration-threshold: 1}}
             """);
         var run = await ProgramRun.Of("rehearse", file, "--seeds", "1..12", "--results", folder);
         Assert.Contains("Give web a 'failure-timeout'", run.Output);
