@@ -66,7 +66,7 @@ internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string writte
     /// <summary>The smallest scenario that still fails so.</summary>
     public string Shrink(SwarmFailure failure, CancellationToken stop)
     {
-        var budget = new ShrinkBudget { Runs = 300, IsTimeUp = () => stop.IsCancellationRequested };
+        var budget = new ShrinkBudget { KeepsCluster = true, IsTimeUp = () => stop.IsCancellationRequested };
         return Shrinker.Shrink(Scenario, failure.Seed, RunOptions.Default, budget, null)?.Text ?? Text;
     }
 

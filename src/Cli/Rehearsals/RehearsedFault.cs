@@ -67,7 +67,9 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     /// <summary>For a service that stays down, on two lines.</summary>
     public string AdviceFor(ResourceGroup service) => IsDeath && service.Members[^1].Monitor == TimeSpan.Zero
         ? "Nothing looks whether it still runs.\n  Give it a 'monitor'."
-        : $"{Why}\n  {Cure}";
+        : !IsDeath && service.Scores.Count(score => score >= 0) == 1
+            ? $"{Usual[^1].Why}\n  {Usual[^1].Cure}"
+            : $"{Why}\n  {Cure}";
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
     /// <param name="median">How long it is down.</param>

@@ -9,6 +9,9 @@ public sealed record ShrinkBudget
     /// <summary>Simulated runs.</summary>
     public int Runs { get; init; } = 5_000;
 
+    /// <summary>Only steps are taken out: the cluster is what is being judged, so it stays as it is.</summary>
+    public bool KeepsCluster { get; init; }
+
     public Func<bool> IsTimeUp { get; init; } = () => false;
 
     /// <summary>Is told whenever a smaller scenario was found.</summary>

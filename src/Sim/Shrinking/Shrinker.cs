@@ -46,7 +46,8 @@ public static class Shrinker
         for (var round = 0; round < Rounds && !trials.IsOver; round++)
         {
             var before = trials.File;
-            Round(trials);
+            if (budget.KeepsCluster) StepPass.Run(trials);
+            else Round(trials);
             if (ReferenceEquals(before, trials.File)) break;
         }
 

@@ -33,7 +33,7 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("resource", "move", "web", "bob");
         await RunAsync("node", "standby", "bob");
         await RunAsync("node", "unstandby", "bob");
-        Assert.Matches("(?s)off.*bob.*web.*Started alice", await RunAsync("simulate", "-L", "--node-fail", "bob"));
+        Assert.Matches("(?s)Fencing bob.*web: Started alice", await RunAsync("simulate", "-L", "--node-fail", "bob"));
         var foreseen = await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100", "--dry-run");
         Assert.Contains("start vip on alice\n", foreseen);
         await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");
