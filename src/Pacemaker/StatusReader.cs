@@ -51,7 +51,10 @@ internal sealed class StatusReader
         element.Text("provider"),
         element.Text("type"),
         element["container"],
-        [.. element.Children("lrm_rsc_op").Select(Operation)]);
+        [.. element.Children("lrm_rsc_op").Select(Operation)])
+    {
+        ShutdownLock = Number(element["shutdown-lock"]),
+    };
 
     private static OperationRecord Operation(CibElement element)
     {

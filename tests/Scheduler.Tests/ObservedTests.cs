@@ -18,6 +18,40 @@ public sealed class ObservedTests
         "monitor A@n1, monitor A@n2", Fenced(3).Add("A").Joining("n3").Actions());
 
     [Fact]
+    public void What_must_be_with_a_group_needs_its_last_member() => Assert.Equal(
+        "a@n1",
+        new SmallCluster { Nodes = 1 }.Group("G", "a", "b target-role=Stopped").Add("C").Together("C", "G").Places());
+
+    [Fact]
+    public void Without_fencing_a_lost_ticket_only_stops_its_resource() => Assert.Equal(
+        "B@n1",
+        new SmallCluster { Nodes = 1 }.Add("A").Add("B").Running("A", "n1").Ticket("A", "fence", false).Places());
+
+    [Fact]
+    public void A_frozen_resource_holds_what_it_is_ordered_after() => Assert.Equal(
+        "",
+        new SmallCluster().Add("A", "target-role=Stopped").Add("B").Order("A", "B").Running("A", "n1")
+            .Running("B", "n1").Ticket("B", "freeze", false).Actions());
+
+    [Fact]
+    public void A_member_that_runs_twice_blocks_only_itself() => Assert.Equal(
+        "stop b@n1",
+        new SmallCluster().Group("G", "a multiple-active=block", "b").Running("a", "n1", "n2").Running("b", "n1")
+            .Actions());
+
+    [Fact]
+    public void A_joining_node_that_is_to_leave_stops_its_resources() => Assert.Equal(
+        "A@n1", Fenced(2).Add("A").Running("A", "n2").Joining("n2").Attribute("n2", "shutdown", "9").Places());
+
+    [Theory]
+    [InlineData("false", "A@n1")]
+    [InlineData("true", "")]
+    public void RM13_a_shutdown_lock_keeps_a_resource_from_other_nodes(string isLocked, string places) => Assert.Equal(
+        places,
+        new SmallCluster().Option("shutdown-lock", isLocked).Add("A").Running("A", "n2")
+            .Attribute("n2", "shutdown", "9").Places());
+
+    [Fact]
     public void A_joining_node_is_told_nothing() => Assert.Equal(
         "", Fenced(3).Add("A", "target-role=Stopped").Running("A", "n3").Joining("n3").Actions());
 

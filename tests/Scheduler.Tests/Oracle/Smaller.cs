@@ -32,5 +32,16 @@ internal static class Smaller
     /// </summary>
     private static bool IsKept(XElement element) => element.Attribute("id")?.Value == "fence"
         || element.Name.LocalName is "lrm_rsc_op" or "op" or "operations"
-        || element.Attribute("name")?.Value == "promotable";
+        || element.Elements().Prepend(element).Any(each => each.Attribute("name")?.Value == "promotable")
+        || IsNeededByTheSchema(element);
+
+    private static bool IsNeededByTheSchema(XElement element) => element.Parent?.Name.LocalName switch
+    {
+        "configuration" => true,
+        "resources" => element.Document?.Descendants("constraints").Descendants().Attributes()
+            .Any(each => each.Value == element.Attribute("id")?.Value) == true,
+        "group" or "clone" or "resource_set" or "rule" or "rsc_location" or "rsc_order" or "rsc_colocation" =>
+            element.Name != "meta_attributes" && element.Parent.Elements(element.Name).Count() == 1,
+        _ => false,
+    };
 }

@@ -20,7 +20,7 @@ internal sealed class ColocationLimits(
         Invariant.That(primary.IsPrimitive);
         if (primary.Target is not { } node) return false;
         var steps = stepsOf(primary);
-        var starts = steps.Start is not { IsPossible: false };
+        var starts = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null };
         var promotes = primary.NextRole != Role.Promoted || steps.Promote is not { IsPossible: false };
         if (starts && promotes) return false;
         var isNew = false;

@@ -45,5 +45,14 @@ internal sealed class FencingSteps
                 ClusterAction.Connect(fence, start, Link.NeedsFirstToAct);
     }
 
+    /// <summary>A lost node may still have the promoted instance.</summary>
+    public void DelayPromotion(ClusterAction promote)
+    {
+        Invariant.That(promote.Task == "promote");
+        foreach (var fence in _fences)
+            if (fence is not null)
+                ClusterAction.Connect(fence, promote, Link.Order);
+    }
+
     public bool WillFence(Node node) => _fences[node.Index] is { IsPlanned: true } && _state.Options.FencingEnabled;
 }

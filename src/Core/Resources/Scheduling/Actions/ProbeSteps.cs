@@ -79,10 +79,11 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, Func<Ins
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
         if (!node.IsPending) return;
         graph.Forbid(probe, "the node is still joining");
-        // Any instance of a clone may be active there.
-        if (instance.EnclosingClone is not { } clone || Array.Exists(clone.Primitives, peer => peer.IsActive)) return;
+        if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
+        // Any instance of a clone may be active there. Unique instances even stop for that.
+        if (settings.IsUnique ? instance.IsActive : Array.Exists(clone.Primitives, peer => peer.IsActive)) return;
         foreach (var peer in clone.Primitives)
             if (peer != instance && stepsOf(peer).Start is { } other)
-                ClusterAction.Connect(probe, other, Link.NeedsFirstToAct);
+                ClusterAction.Connect(probe, other, Link.NeedsFirst);
     }
 }

@@ -32,12 +32,13 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance.Role != Role.Promoted) graph.Forbid(steps.Promote, "unmanaged");
         // A group stops from its end, and not past a member that must stay.
         var holdsGroup = instance.Parent is { Kind: ResourceKind.Group };
-        if (!instance.IsBlocked && !holdsGroup) return;
+        var holdsAll = instance.IsBlocked || instance.IsFrozen;
+        if (!holdsAll && !holdsGroup) return;
         foreach (var node in instance.RunningOn)
         {
             var stop = graph.Add("stop", instance, node, false);
             graph.Forbid(stop, instance.IsBlocked ? "a failure blocks " + instance.Id : "unmanaged");
-            (instance.IsBlocked ? steps.Stops : steps.Stays).Add(stop);
+            (holdsAll ? steps.Stops : steps.Stays).Add(stop);
         }
 
         Invariant.That(steps.Stops.Count + steps.Stays.Count == instance.RunningOn.Count);
@@ -113,7 +114,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             QuorumPolicy.Ignore => null,
             QuorumPolicy.Freeze when stays || instance.IsActive => null,
             QuorumPolicy.Freeze => "quorum freeze",
-            QuorumPolicy.Demote when stays && instance.EnclosingClone is { Clone.IsPromotable: true } => null,
+            QuorumPolicy.Demote when instance is { IsActive: true, EnclosingClone.Clone.IsPromotable: true } => null,
             _ => "no quorum",
         };
     }
@@ -131,6 +132,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             && state.Options.QuorumPolicy != QuorumPolicy.Ignore) graph.Forbid(promote, "no quorum");
         if (steps.Start is { } start && isWanted)
             ClusterAction.Connect(start, promote, Link.RequiresThen | Link.NeedsFirst);
+        fencing.DelayPromotion(promote);
         foreach (var demote in steps.Demotes)
         {
             if (!isWanted || instance.IsFailed) graph.Require(demote, isWanted ? "failed" : "no longer promoted");

@@ -40,6 +40,11 @@ internal sealed class ClusterOptions(Values values)
 
     public bool StopAll { get; } = values.Flag("stop-all-resources");
 
+    public bool ShutdownLock { get; } = values.Flag("shutdown-lock");
+
+    /// <summary>In seconds; zero for no limit.</summary>
+    public long ShutdownLockLimit { get; } = values.Milliseconds("shutdown-lock-limit") / 1000;
+
     public bool StopOrphans { get; } = values.Flag("stop-orphan-resources", true);
 
     public bool StopOrphanActions { get; } = values.Flag("stop-orphan-actions", true);

@@ -25,9 +25,6 @@ internal sealed class ResourceTree(ClusterState state)
         Invariant.That(clone.Clone is not null);
         var instance = Build(clone.Definition.Children[0], clone, number, isOrphan: true);
         clone.Add(instance);
-        if (!state.Options.StopOrphans && clone.Clone.IsUnique)
-            foreach (var primitive in instance.Primitives)
-                primitive.IsManaged = false;
         return instance;
     }
 

@@ -61,7 +61,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     {
         Invariant.That(record.Id.Length > 0);
         return !node.IsOnline && (!state.Options.FencingEnabled
-            || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id, out _)))
+            || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id)))
                 ?.Primitives[0].Meta["requires"] is "nothing" or "quorum");
     }
 
@@ -85,7 +85,6 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private void Read(Node node, ResourceRecord record, bool isGone)
     {
         Invariant.That(record.Operations.Count > 0);
-        if (isGone && state.Find(record.Id) is not { } && state.Find(WithoutNumber(record.Id, out _)) is null) return;
         if (isGone && !IsThoughtActive(node, record)) return;
         var (instance, replay) = Match(node, record);
         if (instance is null) return;
@@ -110,6 +109,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             if (node.Connection is not null) node.FenceUnlessReached(instance.Id + " is active there");
         }
 
+        // A failure on a node that is switched off says nothing of the copy that runs here.
+        if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
+            instance.IsFailed = false;
         instance.RunningOn.Add(node);
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
@@ -124,9 +126,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// </summary>
     private bool IsThoughtActive(Node node, ResourceRecord record)
     {
-        var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id, out _));
-        if (known is null) return false;
+        var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
+        known ??= tree.AddOrphan(record);
         if (!known.IsManaged || node.IsUnderMaintenance) return true;
         var replay = new Replay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
@@ -140,6 +142,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         Invariant.That(instance.IsPrimitive);
         foreach (var each in instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone.Primitives : [instance])
             each.Scores[node.Index] = Score.MinusInfinity;
+        if (instance.EnclosingClone is { Clone.IsUnique: false } whole) whole.Scores[node.Index] = Score.MinusInfinity;
     }
 
     private void Respond(Instance instance, Node node, FailureResponse response)
@@ -177,7 +180,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     /// <summary>The instance that a record is about, with what the record says of it.</summary>
     private (Instance? Instance, Replay Replay) Match(Node node, ResourceRecord record)
     {
-        var plain = WithoutNumber(record.Id, out var number);
+        var plain = WithoutNumber(record.Id);
         var known = state.Find(record.Id) ?? state.Find(plain);
         if (known is not null && HasOtherAgent(known, plain, record)) state.Obsolete.Add((record.Id, node));
         if (known is not null && Array.TrueForAll(known.Primitives, each => each.Definition.Id != plain))
@@ -194,8 +197,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         Invariant.That(clone?.Clone is not null);
         if (clone.Clone.IsUnique)
         {
-            var one = clone.Primitives.FirstOrDefault(each => each.Id == record.Id)
-                ?? (number < 0 ? tree.AddOrphan(record) : Part(tree.AddOrphan(clone, number), plain));
+            var one = clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
             return (one, new Replay(state, one, node, record));
         }
 
@@ -236,12 +238,11 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private static Instance Part(Instance instance, string plain) =>
         instance.Primitives.First(each => each.Definition.Id == plain);
 
-    private static string WithoutNumber(string id, out int number)
+    private static string WithoutNumber(string id)
     {
-        number = -1;
         var colon = id.LastIndexOf(':');
         if (colon < 0) return id;
-        return int.TryParse(id.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out number)
+        return int.TryParse(id.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _)
             ? id[..colon]
             : id;
     }

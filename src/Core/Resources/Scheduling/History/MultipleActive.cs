@@ -13,9 +13,9 @@ internal static class MultipleActive
             if (instance.RunningOn.Count < 2 || instance.PartialMigration is not null) continue;
             switch (instance.Meta["multiple-active"])
             {
-                case "block":
-                    // A group is blocked as a whole.
-                    foreach (var each in (instance.EnclosingClone is null ? instance.Top : instance).Primitives)
+                case "block" when instance.IsManaged:
+                    var isOfGroup = instance.EnclosingClone is null && instance.Top.Meta["multiple-active"] == "block";
+                    foreach (var each in (isOfGroup ? instance.Top : instance).Primitives)
                     {
                         each.IsBlocked = true;
                         each.IsManaged = false;

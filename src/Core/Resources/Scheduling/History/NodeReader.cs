@@ -93,7 +93,7 @@ internal sealed class NodeReader(ClusterState state)
         if (isIn && record.ProcessOnline)
         {
             node.IsOnline = true;
-            node.IsPending = record.Join != "member" || (record.Expected == "down" && !node.IsShuttingDown);
+            node.IsPending = !node.IsShuttingDown && (record.Join != "member" || record.Expected == "down");
             return;
         }
 

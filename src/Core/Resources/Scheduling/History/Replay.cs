@@ -185,7 +185,8 @@ internal sealed class Replay
         if (operation.Task == "migrate_to") Departure = operation;
         if (Role < Active) Role = Active;
         if (response > Response) Response = response;
-        if (operation.Task == "stop" && response == FailureResponse.RestartContainer) Role = Role.Stopped;
+        if (operation.Task == "stop" && response is FailureResponse.RestartContainer or FailureResponse.Ignore)
+            Role = Role.Stopped;
     }
 
     /// <summary>

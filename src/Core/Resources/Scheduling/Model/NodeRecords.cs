@@ -47,7 +47,11 @@ public sealed record ResourceRecord(
     string Provider,
     string Type,
     string? Container,
-    IReadOnlyList<OperationRecord> Operations);
+    IReadOnlyList<OperationRecord> Operations)
+{
+    /// <summary>When the node left while it ran the resource, in seconds since 1970; zero without a lock.</summary>
+    public long ShutdownLock { get; init; }
+}
 
 /// <summary>How an operation ended, by Pacemaker's numbers. Those without a name are further failures.</summary>
 public enum OperationStatus

@@ -52,7 +52,7 @@ internal sealed class ClonePlacement(
     /// </summary>
     private void KeepInPlace(List<Instance> instances)
     {
-        foreach (var here in instances)
+        foreach (var here in instances.ToArray())
         {
             if (here.IsOrphan && state.Input.ReplacesSurplus) continue;
             var active = Array.Find(here.Primitives, each => each.IsActive);
@@ -62,6 +62,9 @@ internal sealed class ClonePlacement(
                     && !Array.Exists(each.Primitives, part => part.RunningOn.Contains(node)));
             if (other is null) continue;
             Invariant.That(other != here);
+            // The order of the nodes decides between equal promotion scores, so it stays.
+            var (own, its) = (instances.IndexOf(here), instances.IndexOf(other));
+            (instances[own], instances[its]) = (other, here);
             Invariant.That(other.Primitives.Length == here.Primitives.Length);
             foreach (var (one, two) in here.Primitives.Zip(other.Primitives))
             {
@@ -91,9 +94,11 @@ internal sealed class ClonePlacement(
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                     each.Scores[node.Index] = Score.MinusInfinity;
         placement.Place(instance);
+        // An unmanaged instance beyond the size of the clone counts in no node's load.
+        if (_placed >= _settings.Max && state.Input.ReplacesSurplus)
+            foreach (var each in instance.Primitives)
+                each.Place(null);
         if (instance.Primitives[0].Target is not { } target) return;
-        // An instance beyond the configuration takes no place of those within.
-        if (instance.IsOrphan) return;
         _onNode[target.Index]++;
         _placed++;
         Invariant.That(_placed <= clone.Children.Count);
@@ -107,12 +112,14 @@ internal sealed class ClonePlacement(
         var first = one.Primitives[0];
         var second = other.Primitives[0];
         var order = Placement.IsManaged(first).CompareTo(Placement.IsManaged(second));
+        if (order == 0 && !Placement.IsManaged(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
         if (order == 0) order = Rank(first).CompareTo(Rank(second));
         if (order == 0 && Rank(first) == 1)
         {
             order = MustRecover(first).CompareTo(MustRecover(second));
             if (order == 0) order = Best(second).CompareTo(Best(first));
             if (order == 0) order = second.IsActive.CompareTo(first.IsActive);
+            if (order == 0) order = IsOnline(second).CompareTo(IsOnline(first));
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }
 
@@ -133,7 +140,10 @@ internal sealed class ClonePlacement(
 
     /// <summary>What has failed on a node that is switched off ends there by itself.</summary>
     private static bool MustRecover(Instance instance) =>
-        instance is { IsFailed: true, RunningOn: [{ IsUnclean: false }, ..] };
+        instance is { IsFailed: true, RunningOn: [{ IsUnclean: false } node, ..] }
+        && !(node.IsPending && instance.Scores[node.Index] >= 0);
+
+    private static bool IsOnline(Instance instance) => instance.RunningOn is [{ IsOnline: true }, ..];
 
     private int Best(Instance instance)
     {
@@ -169,6 +179,8 @@ internal sealed class ClonePlacement(
         if (!_settings.IsUnique && instance.IsActive && !instance.RunningOn.Contains(node)
             && (Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
                 || Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null))) return null;
+        if (!_settings.IsUnique && Array.Exists(instance.Records, record => record is not null)
+            && Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null)) return null;
         // An agent in a container may speak for the node that hosts it.
         if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container is { } container
@@ -221,7 +233,8 @@ internal sealed class ClonePlacement(
         foreach (var (preferred, value) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
-        if (score < 0 && ColocationScores.BindsPromotion(first, node)) return Score.Infinity;
+        if (score is < 0 and > Score.MinusInfinity && ColocationScores.BindsPromotion(first, node))
+            return Score.Infinity;
         return score < 0 ? score
             : colocations.PromotionScore(first, node, Score.Add(score, clone.Scores[node.Index]));
     }

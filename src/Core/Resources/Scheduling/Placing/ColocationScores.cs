@@ -19,15 +19,15 @@ internal sealed class ColocationScores(ClusterState state)
             // What is in a container goes where the container goes.
             if (outer.Clone is not null)
             {
-                all = all.Concat(outer.Primaries);
+                all = all.Concat(Enumerable.Reverse(outer.Primaries));
                 break;
             }
 
             if (outer.Kind is ResourceKind.Group or ResourceKind.Bundle && outer.Children[0] != inner) break;
-            all = all.Concat(outer.Primaries);
+            all = all.Concat(Enumerable.Reverse(outer.Primaries));
         }
 
-        // Of two with the same resource the last one comes first.
+        // Of two with the same resource the last one comes first; of those of a group or clone the first one.
         return all.Reverse().OrderByDescending(colocation => colocation.Primary.Priority)
             .ThenByDescending(colocation => colocation.Primary.Kind)
             .ThenBy(colocation => colocation.Primary.Id, StringComparer.Ordinal);
@@ -65,10 +65,11 @@ internal sealed class ColocationScores(ClusterState state)
         // Instances of a clone are everywhere; a wish for the company of one resource says nothing to them.
         if (colocation.Dependent.Clone is not null && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
-        var hosts = HostsOf(colocation.Primary, colocation.PrimaryRole)
+        var hosts = HostsFor(colocation)
             .Select(host => NodeFor(colocation.Dependent, host)).ToList();
         // A connection without its container cannot start anyway.
         if (hosts.Count == 0 && colocation.Dependent is { RemoteNode: not null, Parent: not null }) return;
+        if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
         if (hosts.Count == 0 && colocation.Score > 0)
         {
             var before = (int[])scores.Clone();
@@ -137,7 +138,7 @@ internal sealed class ColocationScores(ClusterState state)
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
-    private void Add(Colocation colocation, int[] scores, int sign, int depth)
+    private void Add(Colocation colocation, int[] scores, int sign, int depth, Instance? group = null)
     {
         Invariant.That(sign is 1 or -1);
         var dependent = First(colocation.Dependent);
@@ -150,11 +151,12 @@ internal sealed class ColocationScores(ClusterState state)
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
         // Those that follow a group as a whole are heard when the group is placed.
-        var more = dependent == colocation.Dependent && dependent.IsPrimitive ? DependentsOf(dependent)
+        if (dependent != colocation.Dependent) group = colocation.Dependent;
+        var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
             : dependent.Dependents;
         foreach (var further in more.ToList())
             if (further.Influences)
-                Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1);
+                Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group);
         dependent.IsHeard = false;
     }
 
@@ -191,6 +193,19 @@ internal sealed class ColocationScores(ClusterState state)
     private static bool AreAlike(Node host, Node node, string attribute) =>
         attribute == "#uname" ? host == node
             : host.Attributes[attribute] == node.Attributes[attribute];
+
+    /// <summary>
+    /// What must be with a group needs the whole group. What must keep away does so from every member of a group, and
+    /// from every instance of a clone, also from a blocked one.
+    /// </summary>
+    private static IEnumerable<Node> HostsFor(Colocation colocation) => colocation switch
+    {
+        { Score: >= Score.Infinity, Primary: { Kind: ResourceKind.Group, Children: [.., var last] } } =>
+            HostsOf(last, colocation.PrimaryRole),
+        { Score: <= Score.MinusInfinity, PrimaryRole: Role.Unknown, Primary.Kind: not ResourceKind.Bundle } =>
+            colocation.Primary.Primitives.Select(each => each.Target).OfType<Node>(),
+        _ => HostsOf(colocation.Primary, colocation.PrimaryRole),
+    };
 
     private static IEnumerable<Node> HostsOf(Instance primary, Role role)
     {

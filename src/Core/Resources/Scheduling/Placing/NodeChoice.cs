@@ -24,11 +24,15 @@ internal sealed class NodeChoice(ClusterState state)
         foreach (var node in nodes)
             if (best is null || Compare(instance, node, best) < 0)
                 best = node;
-        if (best is null || instance.RunningOn is not [var current] || !nodes.Contains(current)) return best;
+        if (best is null || instance.RunningOn is not [var current, ..] || !nodes.Contains(current)) return best;
         // A resource that has no reason to move stays.
         return instance.Scores[best.Index] > 0 && instance.Scores[current.Index] == instance.Scores[best.Index]
             ? current : best;
     }
+
+    /// <summary>A copy that runs well counts before one on a node that is to be switched off.</summary>
+    private static Node? HomeOf(Instance instance) =>
+        instance.IsFailed ? instance.RunningOn.FirstOrDefault() : instance.RunningOn.Find(node => !node.IsUnclean);
 
     private bool IsBest(Node home, int[] scores)
     {
@@ -74,8 +78,10 @@ internal sealed class NodeChoice(ClusterState state)
             : instance.Primitives.Aggregate(0, (sum, each) => Score.Add(sum, each.Scores[node.Index]));
 
     /// <summary>What has lost its node comes before what ran nowhere.</summary>
-    private static int ScoreAtHome(Instance instance) => instance.Primitives[0].RunningOn is not [var node, ..]
-        ? Score.MinusInfinity : node.IsAvailable ? ScoreOn(instance, node) : Score.MinusInfinity + 1;
+    private static int ScoreAtHome(Instance instance) =>
+        Array.Find(instance.Primitives, each => each.IsActive) is { } active
+            ? Math.Min(ScoreOn(instance, active.RunningOn[0]), active.RunningOn[0].IsAvailable ? Score.Infinity : 0)
+            : Score.MinusInfinity;
 
     private int Compare(Instance instance, Node one, Node other)
     {
@@ -85,8 +91,8 @@ internal sealed class NodeChoice(ClusterState state)
         if (order == 0 && state.Options.PlacementStrategy == "minimal")
             return string.CompareOrdinal(one.Name, other.Name);
         if (order == 0) order = one.Load.CompareTo(other.Load);
-        if (order == 0 && instance.IsActive)
-            order = (other == instance.RunningOn[0]).CompareTo(one == instance.RunningOn[0]);
+        if (order == 0 && HomeOf(instance) is { } home)
+            order = (other == home).CompareTo(one == home);
         return order != 0 ? order : string.CompareOrdinal(one.Name, other.Name);
     }
 }

@@ -68,8 +68,7 @@ internal sealed class Placement(ClusterState state)
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
             || instance.Meta["target-role"]?.ToLowerInvariant() == "stopped";
         instance.MustStop |= mustStop || instance.RunningOn.Exists(node => node.IsStandby);
-        if (!IsManaged(instance))
-            return instance.RunningOn.Find(node => node.IsOnline) ?? instance.RunningOn.FirstOrDefault();
+        if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (mustStop) return null;
         // What is inside a container has no choice; if that does not run, nothing in it can be started.
         return instance.Home ?? _choice.Best(instance);

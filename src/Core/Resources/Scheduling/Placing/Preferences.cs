@@ -26,6 +26,7 @@ internal sealed class Preferences(ClusterState state)
         }
 
         new TicketRules(state).Apply();
+        if (state.Options.ShutdownLock) ShutdownLocks.Apply(state);
     }
 
     /// <summary>In an opt-in cluster a resource needs a constraint for each node on which it may run.</summary>
@@ -88,7 +89,11 @@ internal sealed class Preferences(ClusterState state)
         if (role == Role.Promoted)
         {
             foreach (var each in instance.Primitives.Append(instance))
+            {
                 each.PromotionPreferences.Add((node, score));
+                each.IsExclusive |= constraint.Discovery == "exclusive";
+            }
+
             return;
         }
 
@@ -109,6 +114,7 @@ internal sealed class Preferences(ClusterState state)
         {
             "never" => Mention.Hidden,
             "exclusive" => Mention.Exclusive,
+            _ when instance.Mentions[node.Index] == Mention.Exclusive => Mention.Exclusive,
             _ => Mention.Known,
         };
         instance.IsExclusive |= constraint.Discovery == "exclusive";

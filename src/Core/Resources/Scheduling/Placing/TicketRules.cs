@@ -35,7 +35,7 @@ internal sealed class TicketRules(ClusterState state)
 
         switch (constraint.LossPolicy)
         {
-            case "fence":
+            case "fence" when state.Options.FencingEnabled:
                 foreach (var each in instance.Primitives)
                     if (role != Role.Promoted || each.Role == Role.Promoted)
                         foreach (var node in each.RunningOn)

@@ -1,0 +1,25 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>With <c>shutdown-lock</c> what runs on a node that leaves in peace may start on no other node.</summary>
+internal static class ShutdownLocks
+{
+    public static void Apply(ClusterState state)
+    {
+        Invariant.That(state.Options.ShutdownLock);
+        var limit = state.Options.ShutdownLockLimit;
+        foreach (var node in state.Nodes.Where(each => !each.IsUnclean))
+        foreach (var record in node.Record?.Resources ?? [])
+        {
+            if (state.Find(record.Id) is not
+                { IsPrimitive: true, EnclosingClone: null, IsFenceDevice: false, RemoteNode: null } instance) continue;
+            var isLocked = instance.IsActive
+                ? node.IsShuttingDown && instance.RunningOn is [var home] && home == node
+                : record.ShutdownLock > 0 && (limit == 0 || state.Input.Now <= record.ShutdownLock + limit);
+            if (!isLocked) continue;
+            foreach (var other in state.Nodes.Where(each => each != node))
+                instance.Scores[other.Index] = Score.MinusInfinity;
+        }
+    }
+}
