@@ -71,16 +71,16 @@ internal static class WhyCommand
     {
         using var patience = new CancellationTokenSource(LocalNode.Patience);
         var entries = await new Cluster(LocalNode.PathOf(socket)).State
-            .ListAsync(StateTopic.PrefixOf(ResourceHistory.Topic), patience.Token);
+            .ListAsync(StateTopic.PrefixOf(ResourceHistory.Key), patience.Token);
         var meant = status.Resources.Where(each => each.Id == asked.Resource || each.Group == asked.Resource)
             .Select(each => each.Id).ToHashSet();
         var lines = new List<string>();
-        foreach (var entry in entries)
-            if (entry.Value.Split(' ', 5) is [var date, var id, var action, var node, var reason]
+        foreach (var order in entries.SelectMany(entry => entry.Value.Split('\n')))
+            if (order.Split(' ', 5) is [var date, var id, var action, var node, var reason]
                 && uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)
                 && meant.Contains(id) && (asked.Node ?? node) == node)
                 lines.Add($"{DateTimeOffset.FromUnixTimeSeconds(seconds):u} {action} {id} on {node}: {reason}");
-        foreach (var line in lines.DefaultIfEmpty($"none of the last {StateTopic.MaxEvents} orders is about it"))
+        foreach (var line in lines.DefaultIfEmpty("the cluster remembers no order about it"))
             writer.WriteLine(line);
         return ExitCode.Success;
     }

@@ -26,6 +26,9 @@ public static class Topics
     /// <summary>Each attempt to fence. Only administrators read it, because it quotes what devices say.</summary>
     public const string Fencing = ClusterEntry.Prefix + "fencing";
 
+    /// <summary>The orders of the resource manager, in lines "SECONDS RESOURCE ACTION NODE REASON".</summary>
+    public const string Resources = ClusterEntry.Prefix + "resources";
+
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
 
     /// <summary>What the keys of all topics begin with, except that of <see cref="Fencing"/>.</summary>
@@ -43,8 +46,8 @@ public static class Topics
     internal static string? Objection(string topic)
     {
         if (topic == "" || TopicOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
-        return ClusterEntry.IsMeant(topic) && topic is not (Membership or Configuration or Fencing)
-            ? $"the topics of the cluster are {Membership}, {Configuration} and {Fencing}"
+        return ClusterEntry.IsMeant(topic) && topic is not (Membership or Configuration or Resources or Fencing)
+            ? $"the topics of the cluster are {Membership}, {Configuration}, {Resources} and {Fencing}"
             : null;
     }
 }

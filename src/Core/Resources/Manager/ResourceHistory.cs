@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -14,11 +15,11 @@ public sealed record HistoryWanted : Event;
 /// </summary>
 public sealed class ResourceHistory
 {
-    /// <summary>The topic of the replicated state. An event reads "SECONDS RESOURCE ACTION NODE REASON".</summary>
-    public const string Topic = ClusterEntry.Prefix + "resources";
+    /// <summary>The key of <see cref="Topics.Resources"/> in the replicated state.</summary>
+    public static string Key { get; } = Topics.KeyOf(Topics.Resources);
 
     private const int MaxReason = 300;
-    private const int EventsInCommand = 24;
+    private const int LinesInEvent = 10;
 
     /// <summary>The orders of this time share a disk write.</summary>
     private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(200);
@@ -29,21 +30,21 @@ public sealed class ResourceHistory
     {
         Invariant.That(situation.Members.Contains(order.Node));
         if (order.Action is AgentAction.Expect or AgentAction.Monitor) return;
-        if (_unwritten.Count == StateTopic.MaxEvents) return;
+        if (_unwritten.Count == Topics.MaxEvents) return;
         if (_unwritten.Count == 0) effects.After(Gathering, new HistoryDue());
         var (names, reason) = (situation.Configuration, OrderReasons.Of(order, situation, plan));
         _unwritten.Add(
             $"{names.Resources[order.Resource].Id} {order.Action.Word()} {names.NameOf(order.Node)} "
-            + (reason.Length > MaxReason ? reason[..MaxReason] + "..." : reason));
+            + (reason.Length > MaxReason ? reason[..MaxReason] + "..." : reason).ReplaceLineEndings(" "));
     }
 
     internal void OnDue(HistoryDue due, Effects effects)
     {
         Invariant.That(_unwritten.Count > 0);
         var date = due.Date.ToString(CultureInfo.InvariantCulture);
-        foreach (var lines in _unwritten.Chunk(EventsInCommand))
-            effects.Raise(new ComponentCommand(new StateCommand(
-                [], [.. lines.Select(line => new StateAction(StateActionKind.Publish, Topic, $"{date} {line}"))])));
+        foreach (var lines in _unwritten.Chunk(LinesInEvent))
+            effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(
+                StateActionKind.Publish, Key, string.Join('\n', lines.Select(line => $"{date} {line}"))))));
         _unwritten.Clear();
     }
 }
