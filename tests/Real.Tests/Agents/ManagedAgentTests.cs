@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -9,7 +8,7 @@ public sealed class ManagedAgentTests : IDisposable
     private static readonly AgentName Name = new("sample", "RoleFile");
 
     private readonly TemporaryFolder _folder = new();
-    private readonly AgentBench _bench = new(Root());
+    private readonly AgentBench _bench = new(Beside.Me("../../RoleFile/bin/ocf"));
 
     public void Dispose()
     {
@@ -38,6 +37,4 @@ public sealed class ManagedAgentTests : IDisposable
     }
 
     private KeyValuePair<string, string>[] FileOf(string name) => [KeyValuePair.Create("file", _folder.At(name))];
-
-    private static string Root([CallerFilePath] string here = "") => Path.Combine(here, "../../../RoleFile/bin/ocf");
 }

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -9,8 +11,8 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>
-/// FE2, FE4: Debian's own fence agents, unmodified, switch a machine through a management board and through a power
-/// switch, both on the loopback. They need the packages that <c>./test</c> installs.
+/// FE2, FE4: Debian's own fence agents, unmodified, switch a machine through management boards, a power switch
+/// and a network switch, all on the loopback. They need the packages that <c>./test</c> installs.
 /// </summary>
 public sealed class DebianFenceAgentTests : IDisposable
 {
@@ -49,6 +51,39 @@ public sealed class DebianFenceAgentTests : IDisposable
         await AssertSwitches(device, () => File.ReadAllText(outlet).Trim() == "1");
     }
 
+    [Fact]
+    public async Task Fence_redfish_switches_a_system()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=board", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(1));
+        File.WriteAllLines(_folder.At("pem"), [key.ExportPkcs8PrivateKeyPem(), certificate.ExportCertificatePem()]);
+        File.WriteAllText(_folder.At("power"), "On");
+        Start("/usr/bin/python3", Beside.Me("redfish.py"), $"{_port}", _folder.At("pem"), _folder.At("power"));
+        var device = Device(
+            "fence_redfish", "alice", ("username", "ocf"), ("password", "secret"), ("ssl_insecure", "1"));
+        await AssertSwitches(device, () => File.ReadAllText(_folder.At("power")) == "On");
+        var wrong = device with { Parameters = [.. device.Parameters, new("password", "wrong")] };
+        Assert.Equal(PowerOutcome.Failed, (await Ask(wrong, PowerAction.Off)).Outcome);
+    }
+
+    /// <summary>FE1: the switch is a network namespace with an SNMP agent, and its port is a real interface.</summary>
+    [Fact]
+    public async Task Fence_ifmib_shuts_the_port_of_a_network_switch()
+    {
+        File.WriteAllText(_folder.At("snmpd.conf"), "rwcommunity private\n");
+        Start("unshare", "--net", "--mount", _folder.Script("switch", $"""
+            mount -t sysfs sysfs /sys
+            ip link add port1 type veth peer name alice
+            for link in lo port1 alice; do ip link set $link up; done
+            exec snmpd -f -Lf {_folder.At("log")} -C -c {_folder.At("snmpd.conf")} udp:{Address}:{_port}
+            """));
+        var agent = _folder.Script("fence_inside", $"exec nsenter --net --target {_switch?.Id} fence_ifmib");
+        await AssertSwitches(
+            Device(agent, "port1", ("community", "private"), ("snmp_version", "2c")),
+            () => File.ReadAllText($"/proc/{_switch?.Id}/root/sys/class/net/alice/carrier") == "1\n");
+    }
+
     private async Task AssertSwitches(FencingDevice device, Func<bool> isOn)
     {
         // The device has only just been started.
@@ -68,31 +103,7 @@ public sealed class DebianFenceAgentTests : IDisposable
         File.WriteAllText(power, "1");
         var chassis = _folder.Script(
             "chassis", $"case \"$1 $2\" in get*) echo power:$(cat {power});; 'set power') echo $3 > {power};; esac");
-        File.WriteAllText(_folder.At("lan.conf"), $"""
-            name "board"
-            set_working_mc 0x20
-              startlan 1
-                addr {Address} {_port}
-                priv_limit admin
-                allowed_auths_callback none md2 md5 straight
-                allowed_auths_user none md2 md5 straight
-                allowed_auths_operator none md2 md5 straight
-                allowed_auths_admin none md2 md5 straight
-                guid a123456789abcdefa123456789abcdef
-              endlan
-              chassis_control "{chassis}"
-              user 1 true "" "test" user 10 none md2 md5 straight
-              user 2 true "ocf" "secret" admin 10 none md2 md5 straight
-
-            """);
-        File.WriteAllText(_folder.At("board.emu"), """
-            mc_setbmc 0x20
-            mc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02 persist_sdr
-            sel_enable 0x20 1000 0x0a
-            mc_enable 0x20
-
-            """);
-        Start("ipmi_sim", "-n", "-c", _folder.At("lan.conf"), "-f", _folder.At("board.emu"), "-s", _folder.At("state"));
+        Start(Beside.Me("board.sh"), _folder.Path, $"{_port}", chassis);
         return power;
     }
 

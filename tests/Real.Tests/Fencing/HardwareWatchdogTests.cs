@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Ocf.Kernel;
 using Ocf.Real;
 
@@ -50,9 +49,9 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
             """);
         var runtime = Environment.GetEnvironmentVariable("DOTNET_ROOT") ?? "/usr/share/dotnet";
         using var machine = new OcfProgram(
-            Script("machine.sh"), new DirectoryInfo("/"),
+            Beside.Me("machine.sh"), new DirectoryInfo("/"),
             [
-                _folder.Path, Script(script), Path.Combine(AppContext.BaseDirectory, "ocf"), _folder.At("cluster.yaml"),
+                _folder.Path, Beside.Me(script), OcfProgram.Managed, _folder.At("cluster.yaml"),
                 runtime, .. more,
             ]);
         await machine.EndAsync(600);
@@ -60,7 +59,4 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
         output.WriteLine($"{machine}{console}");
         return console;
     }
-
-    private static string Script(string name, [CallerFilePath] string file = "") =>
-        Path.Combine(Path.GetDirectoryName(file) ?? ".", name);
 }

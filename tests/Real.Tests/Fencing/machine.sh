@@ -1,9 +1,10 @@
 #!/bin/sh
 # machine.sh FOLDER SCRIPT [ARGUMENT...]: runs a script in a virtual machine with a kernel and a watchdog of its own.
-# Its root is that of this machine, read-only. FOLDER gets its console, and in 'events' what became of it.
+# Its root is that of this machine, read-only. FOLDER gets its console, and in 'events' what became of it. NICS has
+# the options of its network cards, and NICENESS its priority.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-kernel=$here/../../../artifacts/kernel
+kernel=$here/../../../artifacts/guest
 folder=$1
 shift
 echo "$*" > "$folder/command"
@@ -19,7 +20,7 @@ if [ ! -e "$kernel/vmlinuz" ]; then
     depmod -b . "$version"
     mkdir -p root/bin root/modules root/host root/proc root/sys root/dev
     cp /bin/busybox root/bin/
-    for module in virtio_pci 9pnet_virtio 9p i6300esb; do
+    for module in virtio_pci 9pnet_virtio 9p virtio_net i6300esb; do
         modprobe -d "$new" -S "$version" --show-depends "$module"
     done | awk '/^insmod/ && !seen[$2]++ { print $2 }' > needed
     while read -r file; do
@@ -33,10 +34,12 @@ if [ ! -e "$kernel/vmlinuz" ]; then
     mv "boot/vmlinuz-$version" "$kernel/vmlinuz"
     cd / && rm -rf "$new"
 fi
+[ $# -gt 0 ] || exit 0
 
 # It keeps a processor busy for a minute, and other tests have real nodes beside it.
-echo '{"execute": "qmp_capabilities"}' | timeout 600 nice -n 19 qemu-system-x86_64 -accel tcg -cpu max -m 768 -no-reboot \
-    -display none -serial "file:$folder/console" -qmp stdio -nic none -device i6300esb -action watchdog=reset \
+echo '{"execute": "qmp_capabilities"}' | timeout 600 nice -n "${NICENESS:-19}" \
+    qemu-system-x86_64 -accel tcg -cpu max -m 768 -no-reboot -pidfile "$folder/pid" ${NICS:--nic none} \
+    -display none -serial "file:$folder/console" -qmp stdio -device i6300esb -action watchdog=reset \
     -virtfs "local,path=/,mount_tag=host,security_model=none,readonly=on,multidevs=remap" \
     -kernel "$kernel/vmlinuz" -initrd "$kernel/initrd" -append "console=ttyS0 quiet panic=1 ocf=$folder/command" \
     > "$folder/events"

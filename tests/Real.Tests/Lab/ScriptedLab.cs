@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 
 namespace Ocf.Tests;
 
@@ -16,7 +15,7 @@ internal static class ScriptedLab
     {
         using var lab = new OcfProgram(
             "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--mount", "--ipc", "--fork", "--kill-child",
-            "--mount-proc", "--propagation", "private", Beside(script), OcfProgram.Managed, folder.Path,
+            "--mount-proc", "--propagation", "private", Beside.Me(script), OcfProgram.Managed, folder.Path,
             $"{failovers}");
         var code = await lab.EndAsync(120 + 60 * failovers);
         Assert.True(code == 0, $"{lab}{Logs(folder)}");
@@ -41,7 +40,4 @@ internal static class ScriptedLab
         return string.Concat(logs.EnumerateFiles().Select(file =>
             $"--- {file.Name}\n{string.Join('\n', File.ReadLines(file.FullName).TakeLast(last))}\n"));
     }
-
-    private static string Beside(string script, [CallerFilePath] string file = "") =>
-        Path.Combine(Path.GetDirectoryName(file) ?? ".", script);
 }
