@@ -36,6 +36,15 @@ internal static unsafe partial class PacketTrain
         }
     }
 
+    /// <summary>
+    /// Whether the route may be one on which the kernel cuts nothing: it has a small MTU, IPsec, or a card that makes
+    /// no checksums. Linux then refuses single packets too. .NET has no name for its error EIO.
+    /// </summary>
+    public static bool IsRefused(SocketException fault) =>
+        fault.SocketErrorCode is SocketError.SocketError or SocketError.InvalidArgument or SocketError.MessageSize;
+
+    public static void Disable(Socket socket) => socket.SetRawSocketOption(Udp, Segment, BitConverter.GetBytes(0));
+
     /// <summary>Waits for packets.</summary>
     /// <param name="length">The length of each packet in the buffer; the last may be shorter.</param>
     /// <returns>How many bytes came; -1 after an error that an earlier packet caused on its way.</returns>

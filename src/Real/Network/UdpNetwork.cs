@@ -21,7 +21,7 @@ public sealed class UdpNetwork : INetwork, IDisposable
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
     private readonly SocketAddress?[] _addresses;
-    private readonly bool _hasTrains;
+    private bool _hasTrains;
     private volatile bool _closed;
 
     /// <param name="endPoints">By node; the node's own is bound.</param>
@@ -150,10 +150,15 @@ public sealed class UdpNetwork : INetwork, IDisposable
 
     private bool Transmit(SocketAddress to, ReadOnlySpan<byte> frames)
     {
-        var most = _hasTrains ? PacketTrain.MaxPackets * FrameHeader.MaxFrame : FrameHeader.MaxFrame;
         var isSent = true;
-        for (; frames.Length > most; frames = frames[most..]) isSent &= TransmitTrain(to, frames[..most]);
-        return isSent & TransmitTrain(to, frames);
+        while (!frames.IsEmpty)
+        {
+            var length = Math.Min(frames.Length, (_hasTrains ? PacketTrain.MaxPackets : 1) * FrameHeader.MaxFrame);
+            isSent &= TransmitTrain(to, frames[..length]);
+            frames = frames[length..];
+        }
+
+        return isSent;
     }
 
     private bool TransmitTrain(SocketAddress to, ReadOnlySpan<byte> frames)
@@ -168,6 +173,12 @@ public sealed class UdpNetwork : INetwork, IDisposable
             // That was about an earlier packet, perhaps to another node; these were not sent.
             TellClosed();
             return TransmitAgain(to, frames);
+        }
+        catch (SocketException fault) when (_hasTrains && PacketTrain.IsRefused(fault))
+        {
+            _hasTrains = false;
+            PacketTrain.Disable(_socket);
+            return Transmit(to, frames);
         }
         catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
         {

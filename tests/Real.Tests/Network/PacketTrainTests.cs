@@ -1,0 +1,30 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using Ocf.Kernel;
+using Ocf.Plugins;
+using Ocf.Real;
+
+namespace Ocf.Tests;
+
+public sealed class PacketTrainTests
+{
+    /// <summary>A socket without checksums stands for a card without them, which <see cref="GuestPairTests"/> has.
+    /// </summary>
+    [Fact]
+    public async Task A_node_is_heard_where_the_kernel_refuses_to_cut_packets()
+    {
+        const int socketLevel = 1;
+        const int noChecksums = 11;
+        using var peer = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
+        using var network = new UdpNetwork(
+            new NodeId(0), [new(IPAddress.Loopback, 0), peer.Client.LocalEndPoint as IPEndPoint],
+            ClusterKey.FromSecret(new byte[32], "c"), Composition.Codec, (_, _) => { });
+        SocketOf(network).SetRawSocketOption(socketLevel, noChecksums, BitConverter.GetBytes(1));
+        network.Start();
+        Assert.NotEmpty((await peer.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(20))).Buffer);
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_socket")]
+    private static extern ref Socket SocketOf(UdpNetwork network);
+}
