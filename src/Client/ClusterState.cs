@@ -90,6 +90,7 @@ public sealed class ClusterState
 
     private async Task<IReadOnlyList<Entry>> ReadAsync(string key, bool isPrefix, CancellationToken cancellation)
     {
+        TextLimit.Check(key, StateLimits.Key, "a key");
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
@@ -106,8 +107,16 @@ public sealed class ClusterState
     }
 
     private Task<StateResult> ChangeAsync(
-        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation) =>
-        ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
+        IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation)
+    {
+        foreach (var (key, value) in writes)
+        {
+            TextLimit.Check(key, StateLimits.Key, "a key");
+            TextLimit.Check(value, StateLimits.Value, "a value");
+        }
+
+        return ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
+    }
 
     /// <summary>Asks until the change is done. The request is made of its key and of the time that is left.</summary>
     internal async Task<StateResult> ChangeAsync(

@@ -42,6 +42,8 @@ public sealed class Hold : IAsyncDisposable
 
     internal static async Task<Hold> TakeAsync(Cluster cluster, HoldEntry entry, CancellationToken cancellation)
     {
+        TextLimit.Check(entry.Key, StateLimits.Key, "the key of an election");
+        TextLimit.Check(entry.Value, StateLimits.Value, "the text of a leader");
         while (true)
         {
             var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);

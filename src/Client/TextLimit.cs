@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Ocf.Client;
 
-/// <summary>A node cannot read a request with a text that is too long, so it could not name that text.</summary>
+/// <summary>The encoder cuts a text that is too long, and the node would act on what is left of it.</summary>
 internal static class TextLimit
 {
     /// <exception cref="RequestRefusedException">The text has more bytes than it may.</exception>

@@ -12,6 +12,14 @@ public sealed class ClusterStateTests : IDisposable
     public void Dispose() => _local.Dispose();
 
     [Fact]
+    public async Task A_key_or_value_that_is_too_long_is_refused_and_not_cut()
+    {
+        var state = new Cluster(_local.Socket).State;
+        await Assert.ThrowsAsync<RequestRefusedException>(() => state.SetAsync(new string('k', 256), ""));
+        await Assert.ThrowsAsync<RequestRefusedException>(() => state.SetAsync("k", new string('v', 33_000)));
+    }
+
+    [Fact]
     public async Task What_is_set_is_read_and_removed()
     {
         var state = Cluster.State;
