@@ -53,7 +53,13 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         Session<TMember>[] lost = [.. entries.Select(Read)];
         Members.AddRange(lost);
         Members.Sort((left, right) => left.Id.CompareTo(right.Id));
-        foreach (var member in lost) member.IsOpen = false;
+        foreach (var member in lost)
+        {
+            member.IsOpen = false;
+            // A frozen node can come back without ever having seen a view without quorum.
+            Tell(member.Call, new ProgramRefused(RefusalReason.Lost, "the others have lost this node"), isLast: true);
+        }
+
         OnGone(lost, hasDied: true);
         Save();
     }
@@ -87,7 +93,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     protected void Remove(Session<TMember> member, ClientAnswer? last = null)
     {
         Invariant.That(last is not null || !member.IsOpen);
-        if (last is not null) Tell(member.Call, last, isLast: true);
+        if (last is not null && member.IsOpen) Tell(member.Call, last, isLast: true);
         Members.Remove(member);
         state.Remove(StateTopic.KeyOf(key, member.Id));
     }

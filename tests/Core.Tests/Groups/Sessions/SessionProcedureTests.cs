@@ -13,13 +13,17 @@ public sealed class SessionProcedureTests
     private readonly StateMachine _machine = new([GroupVoting.Procedure, GroupBarriers.Procedure]);
     private readonly StateEditor _editor;
     private readonly Random _random = new(1);
+    private ulong _digest;
 
     public SessionProcedureTests() => _editor = new(_machine, TestConfiguration.Of(4, new QuorumOptions()));
 
+    /// <param name="digest">
+    /// Of all states on the way. Members of two releases must come to the same ones, so it changes only with the level.
+    /// </param>
     [Theory]
-    [InlineData("barriers/b")]
-    [InlineData("votes/g")]
-    public void No_order_of_calls_ends_a_request_twice_or_leaves_an_entry_behind(string key)
+    [InlineData("barriers/b", 13377938185672072177UL)]
+    [InlineData("votes/g", 7599386251440134323UL)]
+    public void No_order_of_calls_ends_a_request_twice_or_leaves_an_entry_behind(string key, ulong digest)
     {
         for (var run = 0; run < 300; run++)
         {
@@ -33,6 +37,8 @@ public sealed class SessionProcedureTests
             Assert.Distinct(_editor.Notices.OfType<SessionAnswer>().Where(told => told.IsLast).Select(told => told.To));
             Assert.Equal(0, _machine.Count);
         }
+
+        Assert.Equal(digest, _digest);
     }
 
     [Theory]
@@ -44,6 +50,15 @@ public sealed class SessionProcedureTests
         for (var i = 0; i < entries && _editor.Notices is not [.., SessionAnswer { IsLast: true }]; i++)
             Call($"votes/\uffff{i % names}", default, open);
         Assert.Equal(entries, _machine.Count);
+    }
+
+    /// <summary>A frozen node can come back without ever having seen a view without quorum.</summary>
+    [Fact]
+    public void A_session_is_told_that_its_node_was_taken_for_lost()
+    {
+        Call("votes/g", default, new SessionCall(SessionStep.Open, 0, 0, new VoterEntry("", 1).Pack()));
+        Lose(default);
+        Assert.True(_editor.Notices[^1] is SessionAnswer(_, ProgramRefused { Reason: RefusalReason.Lost }, true));
     }
 
     private void CallAtRandom(string key, BarrierRules? rules)
@@ -81,6 +96,9 @@ public sealed class SessionProcedureTests
 
     private void Lose(NodeId node) => Apply(null, new StateAction(StateActionKind.NodeLeft, Node: node, Life: 1));
 
-    private void Apply(ProgramCall? caller, StateAction action) =>
+    private void Apply(ProgramCall? caller, StateAction action)
+    {
         _machine.Apply(new LogEntry(new(Term: 1, _machine.At.Position + 1), caller, StateCommand.Of(action)), _editor);
+        _digest = unchecked(_digest + _machine.Digest);
+    }
 }
