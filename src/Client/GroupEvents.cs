@@ -75,7 +75,7 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     /// <summary>What it has said, as text.</summary>
     public string Text => Encoding.UTF8.GetString(Content.Span);
 
-    /// <summary>Tells the message from all others of its sender. Later ones have greater numbers.</summary>
+    /// <summary>Tells the message from all others of its sender.</summary>
     public ulong Number { get; init; }
 
     /// <summary>The view of the cluster in which the message is heard (<see cref="Membership.View"/>).</summary>
