@@ -14,6 +14,9 @@ internal sealed class LockWorkload(World world, Workload workload) : ProgramWork
 
     public long NextValue() => ++_lastValue;
 
+    /// <summary>The node has heard of the last release by now, so a claim that waits for it can be decided.</summary>
+    protected override void OnClientDone() => World.Truth.Changed |= Aspect.Operators;
+
     protected override void BeginOn(SimNode node, Dice dice)
     {
         var first = dice.Below(Keys);

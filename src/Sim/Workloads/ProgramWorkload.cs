@@ -46,13 +46,18 @@ internal abstract class ProgramWorkload(World world, Workload workload) : IWorld
 
     protected abstract void BeginOn(SimNode node, Dice dice);
 
+    /// <summary>A client begins no more programs.</summary>
+    protected virtual void OnClientDone()
+    {
+    }
+
     private void BeginLater(Dice dice, long atLeast) =>
         world.Simulation.Schedule(atLeast + dice.Draw(workload.Think), new Occurrence(this, 0, Content: dice));
 
     private void Begin(Dice dice)
     {
-        if (!HasMore) return;
-        if (world.Nodes.DrawRunning(dice) is { } node) BeginOn(node, dice);
+        if (!HasMore) OnClientDone();
+        else if (world.Nodes.DrawRunning(dice) is { } node) BeginOn(node, dice);
         else BeginLater(dice, workload.Timeout.Ticks);
     }
 }

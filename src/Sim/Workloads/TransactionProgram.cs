@@ -95,8 +95,13 @@ internal sealed class TransactionProgram(
     {
         if (_isOver) return;
         _isOver = true;
-        if (node.IsRunning) node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
-        node.Programs.Disconnect(_call);
+        // In the next life of the node, the number of the session is that of another program.
+        if (!_isAlone)
+        {
+            node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
+            node.Programs.Disconnect(_call);
+        }
+
         foreach (var store in _working) store.Lose(BranchIn(store));
         workload.End(dice);
     }

@@ -6,10 +6,14 @@ namespace Ocf.Sim;
 /// Programs on the nodes that run transactions (paper 4.3.6), and others that look after what they leave behind. The
 /// latter go on until no store is in doubt.
 /// </summary>
-internal sealed class TransactionWorkload : ProgramWorkload
+internal sealed class TransactionWorkload : ProgramWorkload, IWorker
 {
+    private static readonly long Round = TimeSpan.FromSeconds(5).Ticks;
+
     private readonly SimStore[] _stores;
     private int _open;
+    private bool _hasBegunAny;
+    private Dice? _spare;
 
     public TransactionWorkload(World world, Workload workload)
         : base(world, workload) =>
@@ -26,8 +30,19 @@ internal sealed class TransactionWorkload : ProgramWorkload
         BeginAnother(dice);
     }
 
+    /// <summary>All clients may wait for frozen nodes. Another one has to look after the stores then.</summary>
+    public void GoOn()
+    {
+        _spare ??= new Dice(World.Choices, "workload", $"{Id}/spare");
+        if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
+        _hasBegunAny = false;
+        if (HasMore) World.Simulation.Schedule(Round, new Occurrence(this, 0, Content: this));
+    }
+
     protected override void BeginOn(SimNode node, Dice dice)
     {
+        if (_spare is null) GoOn();
+        _hasBegunAny = true;
         if (!base.HasMore || dice.Below(3) == 0)
         {
             if (dice.Below(3) == 0) Superior.Recover(node, () => BeginAnother(dice));
