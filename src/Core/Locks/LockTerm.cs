@@ -11,49 +11,58 @@ namespace Ocf.Locks;
 internal sealed class LockTerm(
     View view, IReadOnlyList<BroughtValue> values, LockPost post, DelegatedNames delegated, TimeSpan pause)
 {
-    private readonly LockMaster _master = new(view, post, delegated);
-    private readonly LockIntake _intake = new(view, pause);
-    private readonly LockHandover _handover = new(view, values);
-    private readonly DeadlockSearch _deadlocks = new(view, LockWishes.LongWait);
+    // Made when they are first needed: most views of most clusters see no lock.
+    private LockMaster? _master;
+    private LockIntake? _intake;
+    private LockHandover? _handover;
     private NodeSet _askers;
 
     public View View => view;
 
     /// <summary>How many names this node knows as their master.</summary>
-    public int Names => _master.Names;
+    public int Names => _master?.Names ?? 0;
 
-    public bool IsOpen => _master.IsOpen;
+    public bool IsOpen => _master is { IsOpen: true };
 
     /// <summary>Some program wants a lock of this master, which knows by now what there is.</summary>
     public bool IsReady => _intake is { IsBegun: true, Missing.IsEmpty: true } && !IsOpen;
 
     /// <summary>What the next masters should know.</summary>
-    public IReadOnlyList<BroughtValue> Legacy => [.. _handover.Left, .. _master.Legacy];
+    public IReadOnlyList<BroughtValue> Legacy =>
+        _master is null ? _handover?.Left ?? values : [.. Handover.Left, .. _master.Legacy];
+
+    private LockMaster Master => _master ??= new LockMaster(view, post, delegated);
+
+    private LockIntake Intake => _intake ??= new LockIntake(view, pause);
+
+    private LockHandover Handover => _handover ??= new LockHandover(view, values);
+
+    private DeadlockSearch Deadlocks => field ??= new DeadlockSearch(view, LockWishes.LongWait);
 
     /// <summary>Grants from now on: all that can have a lock is known.</summary>
     public void Open(Effects effects)
     {
         Invariant.That(IsReady);
-        var stale = _master.Open();
+        var stale = Master.Open();
         effects.Send(_askers, new MasterOpen(view.Id));
         effects.Raise(new LockMasterOpened(view.Id, Names, stale));
     }
 
     /// <summary>A program here wants something of a lock about which this node decides.</summary>
-    public void OnOrder(LockOrder order, Effects effects) => _master.OnOrder(post.Self, order, effects);
+    public void OnOrder(LockOrder order, Effects effects) => Master.OnOrder(post.Self, order, effects);
 
     /// <summary>Another master has granted a lock of this node, and may leave the name to it.</summary>
     public void OnGranted(LockNews news, OwnLocks locks, Effects effects)
     {
-        _master.Follow(news.Token);
-        if (news.Delegated != "") _master.Take(news, locks.Find(news.Number), effects);
+        Master.Follow(news.Token);
+        if (news.Delegated != "") Master.Take(news, locks.Find(news.Number), effects);
     }
 
-    public void Send(Effects effects) => post.Send(view.Id, _master.LastToken, effects);
+    public void Send(Effects effects) => post.Send(view.Id, Master.LastToken, effects);
 
-    public void GiveBack(string name, Effects effects) => _master.GiveBack(name, effects);
+    public void GiveBack(string name, Effects effects) => Master.GiveBack(name, effects);
 
-    public void OnDue(IntakeDue due, Effects effects) => _intake.OnDue(due, effects);
+    public void OnDue(IntakeDue due, Effects effects) => Intake.OnDue(due, effects);
 
     /// <summary>Another member says something to this one as a master, or asks what it knows.</summary>
     /// <param name="locks">Those of programs on this node.</param>
@@ -66,20 +75,20 @@ internal sealed class LockTerm(
             case MasterWanted:
                 _askers += from;
                 if (IsOpen) effects.Send(from, new MasterOpen(view.Id));
-                else _intake.Begin(effects);
+                else Intake.Begin(effects);
                 break;
             case LocksWanted wanted:
-                effects.Send(from, _handover.Part(from, wanted.From, locks));
+                effects.Send(from, Handover.Part(from, wanted.From, locks));
                 break;
-            case LocksBrought brought when _intake.TryTake(from, brought, effects):
-                _master.Restore(from, brought, effects);
+            case LocksBrought brought when Intake.TryTake(from, brought, effects):
+                Master.Restore(from, brought, effects);
                 break;
             case LocksOrdered ordered:
-                _master.Follow(ordered.Last);
-                foreach (var order in ordered.Orders) _master.OnOrder(from, order, effects);
+                Master.Follow(ordered.Last);
+                foreach (var order in ordered.Orders) Master.OnOrder(from, order, effects);
                 break;
             case NameReturned returned:
-                _master.OnReturned(from, returned, effects);
+                Master.OnReturned(from, returned, effects);
                 break;
             case LockReceiptWanted wanted:
                 effects.Send(from, new LockReceipt(view.Id, wanted.Count));
@@ -88,18 +97,18 @@ internal sealed class LockTerm(
                 post.OnReceipt(from, receipt, effects);
                 break;
             case DeadlockSuspected:
-                _deadlocks.OnSuspected(now, effects);
+                Deadlocks.OnSuspected(now, effects);
                 break;
             case WaitsWanted wanted:
                 effects.Send(from, new WaitsTold(view.Id, wanted.Round, Owned(locks), Waits()));
                 break;
             case WaitsTold told:
-                _deadlocks.OnTold(now, from, told, effects);
+                Deadlocks.OnTold(now, from, told, effects);
                 break;
         }
     }
 
-    private IReadOnlyList<LockWait> Waits() => [.. _master.Waits.Take(WaitsTold.MaxWaits)];
+    private IReadOnlyList<LockWait> Waits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
 
     private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks) =>
     [
