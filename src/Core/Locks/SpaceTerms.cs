@@ -36,7 +36,7 @@ internal readonly record struct SpaceTerms(string Text)
             : null;
     }
 
-    private static SpaceTerms Of(int valueLength, bool isFair, bool isRestricted, List<int> masters)
+    private static SpaceTerms Of(int valueLength, bool isFair, bool isRestricted, IEnumerable<int> masters)
     {
         int[] numbers = [valueLength, isFair ? 1 : 0, isRestricted ? 1 : 0, .. masters];
         return new SpaceTerms(string.Concat(numbers.Select(number => (char)(Zero + number))));

@@ -27,8 +27,8 @@ internal static class TransactionCommands
         Invariant.That(branches.All(branch => branch.State == BranchState.Prepared));
         var commits = branches.Select(branch => new StateAction(
             StateActionKind.Set, TransactionEntries.Commit(branch.Participant, branch.Branch), text));
-        List<StateCondition> conditions = [new(open, revision)];
-        List<StateAction> actions = [new(StateActionKind.Remove, open), .. commits];
+        var conditions = new List<StateCondition> { new(open, revision) };
+        var actions = commits.Prepend(new StateAction(StateActionKind.Remove, open)).ToList();
         if (superior is not null)
         {
             var key = TransactionEntries.Subordinate(superior.Participant, superior.Branch);
