@@ -73,7 +73,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         _withoutStorage = has ? _withoutStorage - node : _withoutStorage + node;
         foreach (var resource in lab.Cluster.Resources)
         foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[resource.Index], _promotions[resource.Index]])
-            if (!PowerSupplies.IsPathCut(lab.Cluster, resource, hasCut)) truth.GotStorage(node, Now);
+            if (!PowerSupplies.IsPathCut(lab.Cluster, node, resource, hasCut)) truth.GotStorage(node, Now);
             else truth.LostStorage(node, Now);
     }
 

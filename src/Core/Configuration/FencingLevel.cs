@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Configuration;
 
@@ -18,6 +19,10 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
 
     /// <summary>How long each step may take: all devices work at the same time.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);
+
+    /// <summary>Its devices that each cut one path of the resource, such as one of two fabrics.</summary>
+    public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
+        [.. Devices.Where(device => device.LeavesPower && device.Covers(resource))];
 
     /// <summary>How long a node waits before it cuts off the target, so that one side wins a race.</summary>
     public TimeSpan DelayOf(NodeId node) => Devices.Max(device => device.Delays[node.Index]);

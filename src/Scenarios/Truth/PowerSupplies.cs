@@ -12,7 +12,9 @@ public static class PowerSupplies
         cluster.LevelsOf(node).Any(level => level.Cuts == FencingScope.Power
             && level.Devices.All(device => device.Cuts != FencingScope.Power || hasCut(device)));
 
-    /// <summary>A resource does no harm on a machine with power when a device has cut its path.</summary>
-    public static bool IsPathCut(ClusterConfiguration cluster, Resource resource, Predicate<FencingDevice> hasCut) =>
-        cluster.Fencing.Any(device => device.LeavesPower && hasCut(device) && device.Covers(resource));
+    /// <summary>A resource does no harm on a machine with power when a level has cut all its paths.</summary>
+    public static bool IsPathCut(
+        ClusterConfiguration cluster, NodeId node, Resource resource, Predicate<FencingDevice> hasCut) =>
+        cluster.LevelsOf(node).Select(level => level.PathsOf(resource))
+            .Any(paths => paths.Count > 0 && paths.All(device => hasCut(device)));
 }

@@ -223,7 +223,7 @@ internal sealed class PhysicalTruth
         foreach (var resource in _world.Configuration.Resources)
         {
             var isCut = PowerSupplies.IsPathCut(
-                _world.Configuration, resource, each => _world.Power[each.Index].HasCut(node));
+                _world.Configuration, node, resource, each => _world.Power[each.Index].HasCut(node));
             var index = resource.Index;
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
                 if (!isCut) truth.GotStorage(node, _world.Simulation.Now);

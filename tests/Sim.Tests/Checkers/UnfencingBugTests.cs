@@ -41,7 +41,7 @@ public sealed class UnfencingBugTests
                 """),
         Planting.Hears<StorageChanged>("instantiation", changed => changed with
         {
-            CutBy = [.. changed.CutBy.Select(device => device with { Resources = [] })],
+            CutBy = [.. changed.CutBy.Select(device => device with { Index = 1 - device.Index })],
         }),
         "S1", "S2");
 

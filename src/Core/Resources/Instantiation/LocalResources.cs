@@ -13,11 +13,12 @@ internal sealed class LocalResources
 {
     private readonly LocalResource[] _resources;
     private readonly int[] _groupOf;
+    private readonly NodeId _self;
     private IReadOnlyList<FencingDevice> _cutBy = [];
 
     public LocalResources(ClusterConfiguration configuration, NodeId self)
     {
-        Configuration = configuration;
+        (Configuration, _self) = (configuration, self);
         _resources = [.. configuration.Resources.Select(resource => new LocalResource(resource, self))];
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group.Index))];
         var isLeftAlone = configuration.Properties.MaintenanceMode;
@@ -219,7 +220,10 @@ internal sealed class LocalResources
         effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused));
     }
 
-    private bool IsCutOff(Resource resource) => _cutBy.Any(device => device.Covers(resource));
+    /// <summary>A level that was carried out in part may have left the resource a second path.</summary>
+    private bool IsCutOff(Resource resource) => Configuration.LevelsOf(_self).Any(
+        level => level.PathsOf(resource) is { Count: > 0 } paths
+            && paths.All(path => _cutBy.Any(device => device.Index == path.Index)));
 
     private bool HasStorage(LocalResource resource) =>
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;

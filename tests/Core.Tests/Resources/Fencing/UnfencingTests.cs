@@ -54,6 +54,18 @@ public sealed class UnfencingTests
         Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
     }
 
+    /// <summary>Else the resources behind the slower device would seem to run twice, and be restarted.</summary>
+    [Fact]
+    public void A_cut_is_told_when_all_devices_have_answered()
+    {
+        var cluster = TestConfiguration.Of(3, new QuorumOptions());
+        var device = cluster.Fencing[0] with { Cuts = FencingScope.Storage };
+        cluster = cluster with { Fencing = [device, device with { Index = 1, Id = "other" }] };
+        var node = new ComponentBench(new Unfencing(Self, cluster), Self).Tell(new Started(1, []));
+        foreach (var call in node.Take<PowerCall>()) node.Tell(new PowerReply(call.Id, PowerOutcome.Off, ""));
+        Assert.Equal([0, 2], node.Take<StorageChanged>().Select(changed => changed.CutBy.Count));
+    }
+
     private static ComponentBench Start()
     {
         var cluster = TestConfiguration.Of(3, new QuorumOptions());

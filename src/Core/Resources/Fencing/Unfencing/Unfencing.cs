@@ -142,6 +142,8 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         foreach (var gate in _gates)
             if (gate.Access > access)
                 access = gate.Access;
+        // A resource behind a device that has yet to answer would be reported as running, beside its successor.
+        if (_gates.Exists(static gate => gate.Access == StorageAccess.Asked)) access = StorageAccess.Asked;
         FencingDevice[] cutBy = access == StorageAccess.Cut
             ? [.. from gate in _gates where gate.Access == StorageAccess.Cut select gate.Device]
             : [];
