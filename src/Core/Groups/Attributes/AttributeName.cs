@@ -56,6 +56,7 @@ public readonly partial record struct AttributeName(
     public static AttributeName? Of(string key) =>
         key.StartsWith(Prefix, StringComparison.Ordinal)
         && key[Prefix.Length..].Split(StateLimits.Below) is [var scope, var owner, var name]
+        && IsPlain(scope) && IsPlain(owner) && IsPlain(name)
             ? new AttributeName(scope, owner, name)
             : null;
 

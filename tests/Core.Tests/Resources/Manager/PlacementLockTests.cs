@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -77,6 +78,16 @@ public sealed class PlacementLockTests
         Assert.Equal(copies == 1, cluster.Coordinator().WhyNotRunning(0) == "");
         cluster.Command(1, OperatorAction.Cleanup, 0);
         Assert.Equal(afterCleanup, cluster.Run(5).Agents.ActiveOn(0).Count);
+    }
+
+    [Fact]
+    public void An_entry_of_the_state_that_names_no_group_is_no_lock()
+    {
+        var cluster = Up();
+        var key = AttributeName.Prefix + "placement-lock//node";
+        cluster[0].Raise(new ChangeState([], [new StateWrite(key, "n0")], "", TimeSpan.FromSeconds(1)));
+        cluster.Run(1).AssertAllRun();
+        Assert.Contains(cluster[0].Answers, each => each.Answer is StateChanged { Result.Outcome: StateOutcome.Done });
     }
 
     private static ClusterProperties Locking => ClusterProperties.Default with { ShutdownLock = true };
