@@ -42,8 +42,9 @@ public sealed class ResourceHistory
     {
         Invariant.That(_unwritten.Count > 0);
         var date = due.Date.ToString(CultureInfo.InvariantCulture);
+        // Such commands are dropped when too many wait, as they do for a coordinator that ignores its lack of quorum.
         foreach (var lines in _unwritten.Chunk(LinesInEvent))
-            effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(
+            effects.Raise(new ProgramCommand(StateCommand.Of(new StateAction(
                 StateActionKind.Publish, Key, string.Join('\n', lines.Select(line => $"{date} {line}"))))));
         _unwritten.Clear();
     }

@@ -38,7 +38,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(ComponentCommand),
+            typeof(ComponentCommand), typeof(ProgramCommand),
         ],
         Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],

@@ -17,7 +17,7 @@ public sealed class ResourceHistoryTests : CoordinatorBench
         var failed = Stopped with { State = ResourceState.Failed, FailCount = 1, Reason = "no\ndisk" };
         Bench.Tell(Self, TestResources.Report(First.Id, 0, failed));
         Bench.Tell(new HistoryDue { Date = 77 });
-        var published = Assert.Single(Assert.Single(Bench.Take<ComponentCommand>()).Command.Actions);
+        var published = Assert.Single(Assert.Single(Bench.Take<ProgramCommand>()).Command.Actions);
         Assert.Matches(@"^77 r0 stop \w+ r0 failed there \(no disk\)$", published.Value);
     }
 }
