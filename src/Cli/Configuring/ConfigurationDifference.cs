@@ -42,10 +42,18 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     private static Comparer<KeyValuePair<string, string>> ByName { get; } =
         Comparer<KeyValuePair<string, string>>.Create((left, right) => string.CompareOrdinal(left.Key, right.Key));
 
+    /// <summary>A file may have a constraint several times, such as by two tags with a common resource.</summary>
+    private static Dictionary<string, Setting> ByPath(IReadOnlyList<Setting> settings) =>
+        settings.GroupBy(setting => setting.Path).ToDictionary(
+            same => same.Key,
+            same => same.First() with
+            {
+                Value = string.Join(", ", same.Select(setting => setting.Value).Order(StringComparer.Ordinal)),
+            });
+
     private static string[] Compare(IReadOnlyList<Setting> now, IReadOnlyList<Setting> next)
     {
-        var before = now.ToDictionary(setting => setting.Path);
-        var after = next.ToDictionary(setting => setting.Path);
+        var (before, after) = (ByPath(now), ByPath(next));
         return
         [
             .. from path in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal)
