@@ -26,6 +26,8 @@ internal static partial class Libc
     public const short SpawnSignalDefaults = 0x04;
     public const short SpawnSignalMask = 0x08;
 
+    public static int NoFollow => RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x20000 : 0x8000;
+
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Open(string path, int flags);
 

@@ -44,8 +44,9 @@ internal sealed class ProcessWatch : IDisposable
     /// <summary>The descriptor of the process; negative if the file names no live one.</summary>
     private int Open()
     {
-        // The service owns the file, so the file may be anything: endless, or a pipe without a writer.
-        var file = Libc.Open(_pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.CloseOnExec);
+        // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a
+        // watchdog, which resets the machine once root has opened and closed it.
+        var file = Libc.Open(_pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.NoFollow | Libc.CloseOnExec);
         if (file < 0) return -1;
         Span<byte> text = stackalloc byte[32];
         text = text[..(int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length))];
