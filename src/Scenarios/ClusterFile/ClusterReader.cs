@@ -87,6 +87,13 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var sets = new ResourceSets(values);
         sets.ReadTemplates(cluster.Take("templates"));
         var groups = new ResourcesReader(values, names, properties, sets).Read(cluster.Take("resources"));
+        var hasLocks = properties.ShutdownLock
+            || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
+        if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
+            values.Diagnostics.Error(
+                (cluster.Mapping.Find("properties") ?? cluster.Mapping).Place, Codes.Contradiction,
+                "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
+                + "choose another 'no-quorum-policy' than 'ignore'");
         sets.ReadTags(
             cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
         var constraints = new ConstraintsReader(values, groups, sets);

@@ -7,7 +7,7 @@ internal static class ProcessText
 {
     private static readonly string[] Limits = ["as", "core", "cpu", "fsize", "memlock", "nofile", "nproc", "stack"];
 
-    public static ProcessOptions Read(ValueReader values, YamlNode? node)
+    public static ProcessOptions Read(ValueReader values, YamlNode? node, YamlNode? agent)
     {
         if (values.Mapping(node, "'process'") is not { } text) return ProcessOptions.None;
         var options = new ProcessOptions(
@@ -15,6 +15,10 @@ internal static class ProcessText
             [.. ReadLimits(values, text.Take("limits"))],
             values.Flag(text.Take("cgroup"), "'cgroup'", false));
         text.Finish();
+        if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
+            values.Diagnostics.Error(
+                text.Mapping.Place, Codes.Contradiction,
+                $"'{name.Value}' takes its user from its unit or init script; remove 'user'");
         return options;
     }
 

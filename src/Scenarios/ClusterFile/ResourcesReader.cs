@@ -115,7 +115,7 @@ internal sealed class ResourcesReader(
         Requires = meta.Requires,
         MigrateTimeout = values.Time(reader.Take("migrate-timeout"), "'migrate-timeout'", UsualTimeout),
         OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
-        Process = ProcessText.Read(values, reader.Take("process")),
+        Process = ProcessText.Read(values, reader.Take("process"), agent),
         Utilization = UtilizationText.Read(values, reader.Take("utilization")),
     };
 

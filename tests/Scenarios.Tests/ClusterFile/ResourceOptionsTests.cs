@@ -18,4 +18,21 @@ public sealed class ResourceOptionsTests
         error,
         Sample.ErrorOf(Sample.Text().Replace(
             "resources:", $"resources:\n    - {{id: app, agent: \"ocf:heartbeat:Dummy\", {option}}}")));
+
+    /// <summary>A node that starts alone would wait for the locks for ever, and run nothing.</summary>
+    [Theory]
+    [InlineData("true", "stop_start")]
+    [InlineData("false", "stop_only")]
+    public void Locks_are_refused_where_quorum_is_ignored(string locks, string policy) => Assert.Contains(
+        "need quorum",
+        Sample.ErrorOf(Sample.Text(cluster: $"properties: {{no-quorum-policy: ignore, shutdown-lock: {locks}}}")
+            .Replace("id: vip,", $"id: vip, meta: {{multiple-active: {policy}}},")));
+
+    [Theory]
+    [InlineData("systemd:app")]
+    [InlineData("lsb:app")]
+    public void A_service_of_the_system_gets_no_user(string agent) => Assert.Contains(
+        "remove 'user'",
+        Sample.ErrorOf(Sample.Text().Replace(
+            "resources:", $"resources:\n    - {{id: app, agent: \"{agent}\", process: {{user: app}}}}")));
 }
