@@ -24,7 +24,7 @@ cluster:
         failures: 2
         jitter: 200ms
         pid-file: /run/db.pid
-      clone: {promotable: true, notify: true}
+      clone: {clone-max: 2, promotable: true, notify: true}
 
 steps:
   - {at: 10s, id: swarm, for: 60s, chaos: {mean-gap: 4s, then: heal-core}}
