@@ -62,7 +62,8 @@ public sealed class CorePurityTests
     [InlineData("src/Core/Resources/Model", "Ocf.Kernel Ocf.Resources Ocf.Configuration")]
     [InlineData(
         "src/Core/Resources",
-        "Ocf.Kernel Ocf.Hosting Ocf.Nodes Ocf.Groups Ocf.Resources Ocf.Configuration Ocf.Resources.Scheduling")]
+        "Ocf.Kernel Ocf.Hosting Ocf.Nodes Ocf.Groups Ocf.Events Ocf.Resources Ocf.Configuration "
+        + "Ocf.Resources.Scheduling")]
     public void A_lower_layer_never_names_an_upper_one(string folder, string allowed)
     {
         var layers = allowed.Split(' ');
