@@ -37,6 +37,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     private bool _hasUsed;
 
+    // The most open calls since no answer waited. A call that has ended still needs room for its last answer.
+    private int _mostOpen;
+
     /// <summary>The program may keep something in the cluster, such as a lock, that ends with its connection.</summary>
     public bool IsHolding => _hasUsed && _open.Count > 0;
 
@@ -92,7 +95,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>What the components are to be told then; null for nothing.</returns>
     public Event? Keep(ClientTold told)
     {
-        if (_waiting.Count >= MaxWaiting + WaitingPerCall * Math.Max(0, _open.Count - MaxOpen))
+        _mostOpen = Math.Max(_open.Count, _waiting.Count == 0 ? 0 : _mostOpen);
+        if (_waiting.Count >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen))
             return told.Call == 0 ? null : EndAsLost(told.Call);
         _waiting.Enqueue(told);
         return null;

@@ -9,20 +9,25 @@ namespace Ocf.Locks;
 /// </summary>
 internal sealed class LockLists
 {
+    /// <summary>The members are asked only the first so many questions. A link that overflows ends the view.</summary>
+    private const int Window = 16;
+
     private readonly SortedDictionary<ulong, Question> _open = [];
+    private View? _view;
     private ulong _last;
 
-    public void Begin(ListLocks asked, View? view, Effects effects)
+    public void Begin(ListLocks asked, Effects effects)
     {
         var question = new Question(++_last, asked);
         _open.Add(_last, question);
-        if (view is not null) question.Ask(view, effects);
+        if (_view is not null && _open.Count <= Window) question.Ask(_view, effects);
     }
 
     /// <summary>The members have changed, and with them what they have.</summary>
     public void Begin(View view, Effects effects)
     {
-        foreach (var question in _open.Values) question.Ask(view, effects);
+        _view = view;
+        foreach (var question in _open.Values.Take(Window)) question.Ask(view, effects);
     }
 
     public void End(ClientCall call)
@@ -30,7 +35,8 @@ internal sealed class LockLists
         foreach (var (number, question) in _open)
         {
             if (question.Asked.Call != call) continue;
-            _open.Remove(number);
+            if (question.IsUnderWay) question.IsWithdrawn = true;
+            else _open.Remove(number);
             return;
         }
     }
@@ -41,6 +47,8 @@ internal sealed class LockLists
         Invariant.That(told.Number <= _last);
         if (!_open.TryGetValue(told.Number, out var question) || !question.Add(from, told.Locks)) return;
         _open.Remove(told.Number);
+        if (_view is not null) _open.Values.ElementAtOrDefault(Window - 1)?.Ask(_view, effects);
+        if (question.IsWithdrawn) return;
         var (locks, isMore) = question.Result();
         effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, awaited));
     }
@@ -56,6 +64,11 @@ internal sealed class LockLists
         private string? _upTo;
 
         public ListLocks Asked => asked;
+
+        public bool IsUnderWay => !_missing.IsEmpty;
+
+        /// <summary>Its program waits no more. It keeps its place in the window until the members answer.</summary>
+        public bool IsWithdrawn { get; set; }
 
         public void Ask(View view, Effects effects)
         {

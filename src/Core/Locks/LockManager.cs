@@ -232,13 +232,13 @@ public sealed class LockManager : IComponent, IDescribed, IReported
                 _programs.OnRequest(request, now, effects);
                 break;
             case ListLocks list:
-                _lists.Begin(list, _term?.View, effects);
+                _lists.Begin(list, effects);
                 break;
             case LockPatienceOver over:
                 _wishes.OnPatienceOver(over, effects);
                 break;
             case LongWaitDue due:
-                _wishes.OnLongWait(due, effects);
+                _wishes.OnLongWait(due, now, effects);
                 break;
             case CallEnded ended:
                 _programs.End(ended, effects);

@@ -16,6 +16,7 @@ internal sealed class LockWishes(
 
     private View? _view;
     private ulong _turn;
+    private Instant _quietUntil;
 
     /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
     public long Grants { get; private set; }
@@ -82,11 +83,13 @@ internal sealed class LockWishes(
     }
 
     /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
-    public void OnLongWait(LongWaitDue due, Effects effects)
+    public void OnLongWait(LongWaitDue due, Instant now, Effects effects)
     {
         if (Waiting(due.Number, due.Turn) is null) return;
-        if (_view is not null) effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
         effects.After(LongWait, due);
+        if (_view is null || now < _quietUntil) return;
+        _quietUntil = now + LongWait / 10; // One search serves all locks, of which thousands may wait.
+        effects.Send(_view.Coordinator, new DeadlockSuspected(_view.Id));
     }
 
     /// <summary>The lock, if its program still waits for that wish.</summary>

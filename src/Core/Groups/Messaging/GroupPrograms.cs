@@ -83,6 +83,13 @@ internal sealed class GroupPrograms
             return;
         }
 
+        // A new member would wait for ever for a state of which a part was refused.
+        if (_own.IsFull && act.Kind != GroupItemKind.StateGiven)
+        {
+            effects.Answer(act.Call, new SaidInGroup(GroupOutcome.Busy));
+            return;
+        }
+
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
         _own.Add(
             new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),

@@ -12,21 +12,25 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The most items of programs that wait here. Leaving is always possible.</summary>
     private const int Max = 65_536;
 
-    /// <summary>The most bytes of their contents: less than the link to the sequencer can queue.</summary>
+    /// <summary>The most bytes of their contents.</summary>
     private const int MaxBytes = 16 << 20;
+
+    /// <summary>The sequencer is given so many bytes at a time. A link that overflows ends the view.</summary>
+    private const int Window = 4 << 20;
 
     private readonly Queue<Item> _given = new();
     private Queue<Item> _new = new();
     private ulong _last;
     private long _bytes;
+    private int _givenBytes;
 
     /// <summary>Which life of this node it is.</summary>
     public ulong Life { get; set; }
 
     public bool IsEmpty => _given.Count + _new.Count == 0;
 
-    /// <summary>The sequencer has not got everything.</summary>
-    public bool HasNew => _new.Count > 0;
+    /// <summary>The sequencer has not got everything, and can be given more.</summary>
+    public bool HasNew => _new.Count > 0 && _givenBytes < Window;
 
     public bool IsFull => _given.Count + _new.Count >= Max || _bytes >= MaxBytes;
 
@@ -50,8 +54,10 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>What the sequencer has not got yet. After that it has it.</summary>
     public IEnumerable<GroupItem> Give()
     {
-        while (_new.TryDequeue(out var own))
+        while (HasNew)
         {
+            var own = _new.Dequeue();
+            _givenBytes += own.Content.CountBytes();
             _given.Enqueue(own);
             yield return own.Content;
         }
@@ -70,7 +76,7 @@ internal sealed class OwnItems(NodeId self)
             else if (own.Speech is not { NeedsQuorum: true } speech) waiting.Enqueue(own);
             else if (--speech.Left == 0) effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Unknown));
         _given.Clear();
-        _new = waiting;
+        (_new, _givenBytes) = (waiting, 0);
         _bytes = waiting.Sum(own => (long)own.Content.Content.Bytes.Length);
     }
 
@@ -81,6 +87,7 @@ internal sealed class OwnItems(NodeId self)
         // In its own view an item has its place once, and the items of a node keep their order.
         Invariant.That(_given.TryPeek(out var next) && next.Content.Number == item.Number);
         _bytes -= item.Content.Bytes.Length;
+        _givenBytes -= next.Content.CountBytes();
         if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
             effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Done));
     }

@@ -99,7 +99,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
                 _member.Leading?.OnNewestWanted(from, wanted.Number, effects);
                 break;
             case NewestIs newest when newest.View == _member.View?.Id:
-                _requests.OnNewestIs(newest);
+                _requests.OnNewestIs(newest, effects);
                 break;
             case PieceWanted wanted when wanted.View == _member.View?.Id:
                 _member.Leading?.OnPieceWanted(from, wanted, effects);

@@ -12,10 +12,16 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>The most commands that may be under way. Those that end a hold are taken beyond it.</summary>
     private const int MaxCommands = 1000;
 
+    /// <summary>The leader is told only the first so many. A link that overflows ends the view.</summary>
+    private const int Window = Link.MaxQueued / 4;
+
     private readonly SortedDictionary<ulong, Command> _commands = [];
     private readonly SortedDictionary<ulong, Reading> _reads = [];
     private ulong _last;
     private ulong _lastGiven;
+
+    // One question for the newest state is under way at a time. Its answer is good for all reads before it.
+    private bool _isAsking;
 
     /// <summary>Which life of this node it is.</summary>
     public ulong Life { get; set; }
@@ -32,8 +38,9 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Leader = leader is { } node ? (view, node, here) : null;
         Invariant.That(here is null || leader == self);
         if (Leader is null) return;
-        foreach (var (number, command) in _commands) Give(number, command, effects);
-        foreach (var number in _reads.Keys) AskNewest(number, effects);
+        foreach (var (number, command) in _commands.Take(Window)) Give(number, command, effects);
+        _isAsking = false;
+        AskNewest(effects);
     }
 
     public void Change(ChangeState change, Effects effects)
@@ -71,14 +78,18 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         Invariant.That(read.IsNewest || read.After > 0);
         _reads.Add(++_last, new Reading(read) { From = read.IsNewest ? null : read.After });
-        AskNewest(_last, effects);
+        AskNewest(effects);
     }
 
-    /// <summary>The leader has said from which position on the state is new enough for a read.</summary>
-    public void OnNewestIs(NewestIs newest)
+    /// <summary>The leader has said from which position on the state is new enough.</summary>
+    public void OnNewestIs(NewestIs newest, Effects effects)
     {
         Invariant.That(newest.Number <= _last);
-        if (_reads.TryGetValue(newest.Number, out var waiting)) waiting.From ??= newest.Position;
+        foreach (var (number, waiting) in _reads)
+            if (number <= newest.Number)
+                waiting.From ??= newest.Position;
+        _isAsking = false;
+        AskNewest(effects);
     }
 
     /// <summary>Takes the reads that can be answered, now that the state is at that position.</summary>
@@ -117,8 +128,11 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
         Invariant.That(number <= _last);
-        if (_commands.Remove(number, out var command) && command.Call is { } call)
-            effects.Answer(call, new StateChanged(result));
+        if (!_commands.Remove(number, out var command)) return;
+        if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
+        if (_commands.Count < Window) return;
+        var next = _commands.ElementAt(Window - 1);
+        Give(next.Key, next.Value, effects);
     }
 
     /// <summary>
@@ -155,7 +169,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         var number = ++_last;
         var given = new Command(command) { Call = call };
         _commands.Add(number, given);
-        Give(number, given, effects);
+        if (_commands.Count <= Window) Give(number, given, effects);
         return number;
     }
 
@@ -169,12 +183,13 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         else effects.Send(node, new CommandGiven(view, number, command.Content, command.Previous));
     }
 
-    private void AskNewest(ulong number, Effects effects)
+    private void AskNewest(Effects effects)
     {
-        if (_reads[number].From is not null || Leader is not var (view, node, here)) return;
-        Invariant.That(number <= _last);
-        if (here is not null) here.OnNewestWanted(self, number, effects);
-        else effects.Send(node, new NewestWanted(view, number));
+        if (_isAsking || _reads.Count == 0 || Leader is not var (view, node, here)) return;
+        _isAsking = _reads.Values.Any(read => read.From is null);
+        if (!_isAsking) return;
+        if (here is not null) here.OnNewestWanted(self, _last, effects);
+        else effects.Send(node, new NewestWanted(view, _last));
     }
 
     private sealed class Command(StateCommand content)
