@@ -41,7 +41,7 @@ public sealed partial record UseTopic(
     public override ClientAccess Needs =>
         Topic == Topics.Fencing || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
             ? ClientAccess.Administer
-            : Act == TopicAct.Open && Cursor == "" ? ClientAccess.Read : ClientAccess.Use;
+            : Act == TopicAct.Open && Cursor == "" && Once == "" ? ClientAccess.Read : ClientAccess.Use;
 }
 
 public enum TopicAct

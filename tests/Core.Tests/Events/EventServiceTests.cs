@@ -132,6 +132,14 @@ public sealed class EventServiceTests
         Assert.All(wrong, request => Assert.Equal(RefusalReason.Invalid, Ask(request).Refusal));
     }
 
+    /// <summary>The state keeps few results, and a repeated request whose result is gone is done twice.</summary>
+    [Fact]
+    public void A_user_who_may_only_read_has_no_result_kept()
+    {
+        var open = new UseTopic("t", TopicAct.Open, "", null, "", News.Patience);
+        Assert.Equal((ClientAccess.Read, ClientAccess.Use), (open.Needs, (open with { Once = "key" }).Needs));
+    }
+
     private TestProgram Ask(ClientRequest request, int? node = null) =>
         new TestProgram(_cluster, node ?? _cluster.Nodes.Length - 1).Ask(request);
 

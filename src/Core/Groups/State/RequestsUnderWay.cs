@@ -60,6 +60,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         var (command, call, patience) = asked;
         var outcome = Objection(command);
         if (patience < TimeSpan.Zero || patience > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
+        if (call is not null && ClusterEntry.IsMeant(command.Once)) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
         {
             if (call is not null) effects.Answer(call.Value, new StateChanged(new StateResult(refused, 0)));

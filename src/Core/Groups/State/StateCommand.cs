@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 /// <param name="Conditions">What must be so, or nothing is changed.</param>
 /// <param name="Once">
 /// Chosen by the program: a second command with the same text changes nothing and gets the result of the first. Empty
-/// if the command is no repetition and will not be repeated.
+/// if the command is no repetition and will not be repeated. Texts that begin with <c>cluster/</c> are for components.
 /// </param>
 [Wire]
 public sealed partial record StateCommand(
