@@ -38,6 +38,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
             await RunAsync("config", "history"));
     }
 
+    /// <summary>MB10, MB14: the members agree on each change of the set of configured nodes.</summary>
     [Fact]
     public async Task Nodes_come_and_go_while_the_cluster_runs()
     {

@@ -1,0 +1,62 @@
+using System.Runtime.CompilerServices;
+
+namespace Ocf.Client;
+
+/// <summary>The events of membership in the drafts of the OCF event interface (paper 4.2.3 and 4.8.3).</summary>
+public enum MembershipEvent
+{
+    /// <summary>Other members than before have quorum.</summary>
+    NewMembership,
+
+    /// <summary>This node is in a partition without quorum.</summary>
+    NotPrimary,
+
+    /// <summary>Quorum is back, with the same lives of the same nodes that had it last.</summary>
+    PrimaryRestored,
+
+    /// <summary>This node has left the cluster, or has ended.</summary>
+    Evicted,
+}
+
+/// <summary>A change of the membership, compared with the last membership that had quorum.</summary>
+/// <param name="Event">What has happened.</param>
+/// <param name="Sequence">Counts the new memberships of this watch from one, without gaps.</param>
+/// <param name="Now">The whole membership after the change.</param>
+/// <param name="Joined">Of a new membership: the new members. A node that started again has left and joined.</param>
+/// <param name="Left">Of a new membership: the members that are gone.</param>
+public sealed record MembershipChange(
+    MembershipEvent Event, long Sequence, Membership Now, IReadOnlyList<Member> Joined, IReadOnlyList<Member> Left);
+
+/// <summary>Turns a watch of whole memberships into one of their changes.</summary>
+public static class MembershipChanges
+{
+    /// <summary>
+    /// The changes in <see cref="Cluster.WatchMembershipAsync"/>. The first comes with quorum, and names all members as
+    /// joined. A view that is renewed with the same members is no change.
+    /// </summary>
+    public static async IAsyncEnumerable<MembershipChange> ChangesAsync(
+        this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        var (primary, sequence) = (Membership.Unknown, 0L);
+        MembershipEvent? outage = MembershipEvent.Evicted;
+        await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
+        {
+            if (now.IsQuorate)
+            {
+                Member[] joined = [.. now.Members.Except(primary.Members)];
+                Member[] left = [.. primary.Members.Except(now.Members)];
+                if (joined.Length + left.Length > 0)
+                    yield return new(MembershipEvent.NewMembership, ++sequence, now, joined, left);
+                else if (outage is not null)
+                    yield return new(MembershipEvent.PrimaryRestored, sequence, now, [], []);
+                (primary, outage) = (now, null);
+                continue;
+            }
+
+            var lost = now.Members.Count == 0 ? MembershipEvent.Evicted : MembershipEvent.NotPrimary;
+            if (outage == lost || outage == MembershipEvent.Evicted) continue;
+            outage = lost;
+            yield return new(lost, sequence, now, [], []);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using Ocf.Client;
+
+namespace Ocf.Tests;
+
+/// <summary>MB1, MB3, MB5, MB7, MB8: a program that wants only the changes of the membership.</summary>
+public sealed class MembershipChangeTests
+{
+    /// <param name="views">Each letter is a member, a capital one in its second life. Two have quorum.</param>
+    [Theory]
+    [InlineData("a,ab,abc,abc,ac", "1 NewMembership +ab -, 2 NewMembership +c -, 3 NewMembership + -b")]
+    [InlineData("abc,a,a,abc", "1 NewMembership +abc -, 1 NotPrimary + -, 1 PrimaryRestored + -")]
+    [InlineData("abc,a,abC", "1 NewMembership +abc -, 1 NotPrimary + -, 2 NewMembership +c -c")]
+    [InlineData(",ab,,A,Ab", "1 NewMembership +ab -, 1 Evicted + -, 2 NewMembership +a -a")]
+    public async Task Each_change_is_told_once(string views, string told)
+    {
+        var watch = views.Split(',').Select(view => new Membership("a", 0, view.Length > 1, [.. view.Select(Life)]));
+        var changes = await watch.ToAsyncEnumerable().ChangesAsync()
+            .Select(each => $"{each.Sequence} {each.Event} +{Names(each.Joined)} -{Names(each.Left)}").ToListAsync();
+        Assert.Equal(told, string.Join(", ", changes));
+    }
+
+    private static Member Life(char letter) => new($"{char.ToLowerInvariant(letter)}", char.IsUpper(letter) ? 2UL : 1);
+
+    private static string Names(IEnumerable<Member> members) => string.Concat(members.Select(member => member.Name));
+}
