@@ -15,11 +15,12 @@ internal sealed class Mailbox(IGate gate)
     /// <summary>Datagrams refused because the node could not keep up.</summary>
     public long Refused { get; private set; }
 
-    public bool IsStopping => Within(() => _stopping);
+    public bool IsStopping => Volatile.Read(ref _stopping);
 
     /// <summary>False if it was refused.</summary>
-    public bool Post(Work work) => Within(() =>
+    public bool Post(Work work)
     {
+        using var hold = new GateHold(gate);
         if (work.Kind == WorkKind.Message && _messages >= NodePump.MaxWaiting)
         {
             Refused++;
@@ -30,57 +31,37 @@ internal sealed class Mailbox(IGate gate)
         _work.Enqueue(work);
         gate.Pulse();
         return true;
-    });
+    }
 
-    public void PostDurable(long sequence) => Within(() =>
+    public void PostDurable(long sequence)
     {
+        using var hold = new GateHold(gate);
         _durable = Math.Max(_durable ?? sequence, sequence);
         gate.Pulse();
-        return true;
-    });
+    }
 
-    public void Stop() => Within(() =>
+    public void Stop()
     {
+        using var hold = new GateHold(gate);
         _stopping = true;
         gate.Pulse();
-        return true;
-    });
+    }
 
     /// <summary>Waits for something to do and takes it. False when there is to be no more.</summary>
     /// <param name="patience">Milliseconds until an alarm is due: -1 for none, 0 for now.</param>
     public bool Take(Work[] batch, Func<int> patience, out int count, out long? durable)
     {
-        gate.Enter();
-        try
+        using var hold = new GateHold(gate);
+        while (!_stopping && _durable is null && _work.Count == 0 && patience() is var wait && wait != 0)
+            gate.Wait(wait);
+        durable = _durable;
+        _durable = null;
+        for (count = 0; count < batch.Length && !_stopping && _work.TryDequeue(out var work); count++)
         {
-            while (!_stopping && _durable is null && _work.Count == 0 && patience() is var wait && wait != 0)
-                gate.Wait(wait);
-            durable = _durable;
-            _durable = null;
-            for (count = 0; count < batch.Length && !_stopping && _work.TryDequeue(out var work); count++)
-            {
-                batch[count] = work;
-                if (work.Kind == WorkKind.Message) _messages--;
-            }
+            batch[count] = work;
+            if (work.Kind == WorkKind.Message) _messages--;
+        }
 
-            return !_stopping;
-        }
-        finally
-        {
-            gate.Exit();
-        }
-    }
-
-    private bool Within(Func<bool> action)
-    {
-        gate.Enter();
-        try
-        {
-            return action();
-        }
-        finally
-        {
-            gate.Exit();
-        }
+        return !_stopping;
     }
 }

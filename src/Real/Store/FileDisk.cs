@@ -16,7 +16,7 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <summary>Bytes that may wait for the disk before the node must be taken for stuck.</summary>
     public const int MaxWaiting = 32 << 20;
 
-    private readonly object _gate = new();
+    private readonly SystemGate _gate = new();
     private readonly RecordFiles _files;
     private readonly Action<long> _durable;
     private readonly WireWriter _writer = new();
@@ -65,10 +65,10 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <summary>Writes what waits, then closes.</summary>
     public void Dispose()
     {
-        lock (_gate)
+        using (new GateHold(_gate))
         {
             _stopping = true;
-            Monitor.Pulse(_gate);
+            _gate.Pulse();
         }
 
         if (Thread.CurrentThread != _thread) _thread.Join();
@@ -109,7 +109,7 @@ public sealed class FileDisk : IDisk, IDisposable
 
     private void Queue(long sequence, in StoreChange change)
     {
-        lock (_gate)
+        using (new GateHold(_gate))
         {
             if (_failed) return;
             _waiting.Add(change);
@@ -117,7 +117,7 @@ public sealed class FileDisk : IDisk, IDisposable
             _sequence = sequence;
             if (_waitingBytes <= MaxWaiting)
             {
-                Monitor.Pulse(_gate);
+                _gate.Pulse();
                 return;
             }
         }
@@ -130,9 +130,9 @@ public sealed class FileDisk : IDisk, IDisposable
         while (true)
         {
             long sequence;
-            lock (_gate)
+            using (new GateHold(_gate))
             {
-                while (_waiting.Count == 0 && !_stopping) Monitor.Wait(_gate);
+                while (_waiting.Count == 0 && !_stopping) _gate.Wait(Timeout.Infinite);
                 if (_waiting.Count == 0 || _failed) return;
                 (_waiting, _writing) = (_writing, _waiting);
                 _waitingBytes = 0;
@@ -156,7 +156,7 @@ public sealed class FileDisk : IDisk, IDisposable
 
     private void Fail(string reason)
     {
-        lock (_gate)
+        using (new GateHold(_gate))
         {
             if (_failed) return;
             _failed = true;

@@ -1,0 +1,31 @@
+using Ocf.Real;
+
+namespace Ocf.Tests;
+
+/// <summary>LV7: an ordinary thread of a node cannot hold up its heartbeats on a busy machine.</summary>
+public sealed class SystemGateTests
+{
+    [Fact]
+    public void The_thread_in_the_gate_inherits_the_priority_of_the_node_that_waits()
+    {
+        var gate = new SystemGate();
+        var isRealtime = true;
+        var node = new Thread(() =>
+        {
+            Volatile.Write(ref isRealtime, Scheduling.TryRaise());
+            gate.Enter();
+            gate.Exit();
+        });
+        gate.Enter();
+        node.Start();
+        var isRaised = SpinWait.SpinUntil(() => IsRealtime() || !Volatile.Read(ref isRealtime), 20_000);
+        gate.Exit();
+        node.Join();
+        Assert.SkipUnless(isRealtime, "this machine allows no realtime threads");
+        Assert.True(isRaised);
+    }
+
+    /// <summary>Field 18 of proc(5) is the priority in effect. Field 3 follows the name.</summary>
+    private static bool IsRealtime() =>
+        File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ')[18 - 3].StartsWith('-');
+}
