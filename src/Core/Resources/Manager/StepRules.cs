@@ -12,7 +12,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // By resource: the nodes that a step of the schedule waits for, until they are off.
     private readonly NodeSet[] _heldBack = new NodeSet[situation.Configuration.Resources.Count];
 
-    // By resource, for clones: the nodes that get an order together with the step in question.
+    // For clones, by resource and by start or promotion: the nodes that get an order together with this step.
     private NodeSet[]? _admitted;
 
     /// <summary>The steps that are judged from now on are ordered together.</summary>
@@ -32,8 +32,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
             (AgentAction.Start, ResourceState.Stopped) => IsItsTurn(resource, node, action)
                 && !MeetsForbidden(resource, node)
                 && HasRoom(resource, node, definition.MaxActive, NotStopped(resource)),
-            (AgentAction.Promote, ResourceState.Started) =>
-                HasRoom(resource, node, definition.CloneOptions?.PromotedMax ?? 0, MayBePromoted(resource)),
+            (AgentAction.Promote, ResourceState.Started) => HasRoom(
+                resource, node, definition.CloneOptions?.PromotedMax ?? 0, MayBePromoted(resource), isPromotion: true),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed or ResourceState.Departed) =>
                 IsItsTurn(resource, node, action),
             (AgentAction.Demote, ResourceState.Promoted) => true,
@@ -113,15 +113,16 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     }
 
     /// <summary>Whether one more may have the role, counting every node that perhaps has it.</summary>
-    private bool HasRoom(int resource, NodeId node, int most, NodeSet others)
+    private bool HasRoom(int resource, NodeId node, int most, NodeSet others, bool isPromotion = false)
     {
         Invariant.That(!others.Overlaps(plan.NotKnownOff)); // Those are counted by themselves.
         var lost = plan.NotKnownOff & MayRun(resource);
-        others = (others | (_admitted?[resource] ?? NodeSet.Empty)) - node;
+        var place = 2 * resource + (isPromotion ? 1 : 0);
+        others = (others | (_admitted?[place] ?? NodeSet.Empty)) - node;
         if (others.Count >= most) return false;
         var hasRoom = others.Count + lost.Count < most;
         if (!hasRoom) _heldBack[resource] |= lost;
-        else if (most > 1) (_admitted ??= new NodeSet[_heldBack.Length])[resource] += node;
+        else if (most > 1) (_admitted ??= new NodeSet[2 * _heldBack.Length])[place] += node;
         return hasRoom;
     }
 
