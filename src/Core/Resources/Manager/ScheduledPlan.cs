@@ -65,8 +65,8 @@ internal sealed class ScheduledPlan
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
-        _plan.Actions.Clear();
-        AddNext();
+        if (MayFreeSteps(resource, before.State, now.State)) AddNext();
+        else _plan.Actions.RemoveAll(step => _situation.UnderWay(step.Resource, step.Node) is not null);
         var related = _model.Related[resource];
         foreach (var group in _situation.Configuration.Groups)
             if (_model.Related[group.Members[0].Index] == related)
@@ -88,9 +88,21 @@ internal sealed class ScheduledPlan
         Invariant.That(_model.Related.Count == _isOvertaken.Length);
     }
 
+    /// <summary>
+    /// Most reports say that an action has begun, or that one of several probes has ended. A look at all steps for each
+    /// of them would take most of the time of a large cluster.
+    /// </summary>
+    private bool MayFreeSteps(int resource, ResourceState before, ResourceState now)
+    {
+        Invariant.That(before != now);
+        if (before != ResourceState.Unknown) return !now.IsChanging();
+        return _model.GroupOf(resource) is not { Members.Count: 1, CloneOptions: null }
+            || _model.KeptApart[resource].Count > 0 || _situation.Table.In(resource, ResourceState.Unknown).IsEmpty;
+    }
+
     private void AddNext()
     {
-        Invariant.That(_plan.Actions.Count == 0);
+        _plan.Actions.Clear();
         Array.Clear(_isUnclear);
         for (var i = 0; i < _isUnclear.Length; i++)
             _isUnclear[_model.Related[i]] |= _situation.Table.In(i, ResourceState.Unknown).Overlaps(_situation.Members);
