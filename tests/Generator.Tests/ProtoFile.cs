@@ -88,7 +88,10 @@ internal static class ProtoFile
     }
 
     private static IEnumerable<Declaration> DeclaredAs(string parent) =>
-        Declarations.All.Where(each => each.Symbol.BaseType?.Name == parent).Select(each => each.Type);
+        Declarations.All.Where(each => Derives(each.Symbol, parent)).Select(each => each.Type);
+
+    private static bool Derives(Microsoft.CodeAnalysis.ITypeSymbol type, string ancestor) =>
+        type.BaseType is { } parent && (parent.Name == ancestor || Derives(parent, ancestor));
 
     /// <summary>Values of all enumerations share one scope, so each begins with the name of its own.</summary>
     private static string ValueOf(string enumeration, string value) =>
