@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 /// </summary>
 public sealed class GuestPairTests(ITestOutputHelper output)
 {
-    [Fact(Explicit = true)]
+    [Fact(Explicit = true), Trait("run", "on-request")]
     public async Task A_frozen_machine_is_switched_off_by_its_board_before_its_resource_is_taken_over()
     {
         using var folder = new TemporaryFolder();
