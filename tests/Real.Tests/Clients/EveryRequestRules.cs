@@ -83,7 +83,13 @@ public abstract class EveryRequestRules
     {
         const int calls = 3000;
         using var program = await ConnectAsync(ClientAccess.Administer);
-        for (var call = 1UL; call <= calls; call++) await program.AskAsync(call, DeclaredRequests.Of(name));
+        for (var call = 1UL; call <= calls; call++)
+        {
+            await program.AskAsync(call, DeclaredRequests.Of(name));
+            // As a real node does. Calls about locks that are open together all have room for their answers.
+            if (call % ProgramCalls.MaxOpen == 0) LetNodeWork();
+        }
+
         LetNodeWork();
         var (known, lost) = (new HashSet<ulong>(), 0);
         while (known.Count < calls)

@@ -42,7 +42,7 @@ public sealed class EveryRequestTests : EveryRequestRules
 
     protected override void LetNodeWork()
     {
-        for (var end = _world.Simulation.Now + TimeSpan.TicksPerSecond; _world.Simulation.Now < end;) Step();
+        for (var end = _world.Simulation.Now + TimeSpan.TicksPerSecond / 10; _world.Simulation.Now < end;) Step();
     }
 
     protected override Task PauseAsync()
