@@ -15,9 +15,18 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Converges(ITruth truth) : IChecker
 {
-    public Aspect Judges => Aspect.None;
+    // With shutdown-lock: the nodes that may have left in good order at some time, and so may hold a lock.
+    private NodeSet _mayHoldLock;
 
-    public string? Look() => null;
+    public Aspect Judges => truth.Cluster.Properties.ShutdownLock ? Aspect.Views : Aspect.None;
+
+    public string? Look()
+    {
+        foreach (var node in truth.Cluster.AllNodes)
+            if (truth.Cluster.Properties.ShutdownLock && (truth is not IExactTruth exact || exact.IsLetGo(node)))
+                _mayHoldLock += node;
+        return null;
+    }
 
     public string? Missing()
     {
@@ -144,8 +153,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (!truth.IsWanted(group.Index) || !CanBeFenced(truth.Cluster.AllNodes - core)) return false;
         if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
         // The group may be locked to a node that has left.
-        if (truth.Cluster.Properties.ShutdownLock && group.CloneOptions is null && core != truth.Cluster.AllNodes)
-            return false;
+        if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
         // What is said of the nodes may leave none for it, and the cluster may not hold its ticket.
         if (truth.Cluster.Locations.Any(each => each.Resources.Any(id => Concerns(group, id)))
             || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && Concerns(group, each.Dependent))
