@@ -15,7 +15,7 @@ namespace Ocf.Locks;
 /// members knows all that there are, once every other node is known to be off: it grants nothing before that. This is
 /// the whole recovery, and it is the same after the loss of a member, of a master and of the network.
 /// </remarks>
-public sealed class LockManager : IComponent, IDescribed, IReported
+public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 {
     private const int Level = 2;
 
@@ -102,6 +102,10 @@ public sealed class LockManager : IComponent, IDescribed, IReported
             return awaited;
         }
     }
+
+    public bool IsCongested => _post.IsCongested;
+
+    public bool IsStale(Alarm alarm) => alarm is LockPatienceOver over && _wishes.IsStale(over);
 
     public void Step(in Input input, Effects effects)
     {

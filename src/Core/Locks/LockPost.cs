@@ -21,6 +21,8 @@ internal sealed class LockPost(NodeId self)
 
     public NodeId Self => self;
 
+    public bool IsCongested => _boxes?.Any(box => box?.Ready.Count > Link.MaxQueued) == true;
+
     /// <summary>For the master of a name.</summary>
     public void Add(NodeId master, LockOrder order, Effects effects) => SendSoon(master, effects).Orders.Add(order);
 

@@ -82,6 +82,8 @@ internal sealed class LockWishes(
         Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
     }
 
+    public bool IsStale(LockPatienceOver over) => Waiting(over.Number, over.Turn) is null;
+
     /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
     public void OnLongWait(LongWaitDue due, Instant now, Effects effects)
     {

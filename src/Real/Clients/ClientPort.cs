@@ -11,11 +11,15 @@ namespace Ocf.Real;
 /// </summary>
 /// <param name="post">Has the node's thread tell its components.</param>
 /// <param name="call">Runs on the node's thread.</param>
-internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec codec, Routes routes) : IClients
+internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec codec, Stack stack) : IClients
 {
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
     private readonly ConcurrentDictionary<ulong, IClientSession> _sessions = new();
-    private readonly bool _isEndHeard = routes.HearersOf(typeof(CallEnded)).Length > 0;
+    private readonly bool _isEndHeard = stack.Routes.HearersOf(typeof(CallEnded)).Length > 0;
     private long _lastSession;
+    private long _admitted;
+    private volatile bool _isCongested;
 
     public IMessageReader Codec => codec;
 
@@ -33,7 +37,7 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
-        var session = new ClientSession(this, program, new ProgramCalls(id, access, routes), onAsked);
+        var session = new ClientSession(this, program, new ProgramCalls(id, access, stack.Routes), onAsked);
         _sessions[id] = session;
         try
         {
@@ -61,6 +65,24 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
         call(done.SetResult);
         return done.Task;
     }
+
+    /// <summary>
+    /// Lets a request pass that keeps something in the cluster, once no component is congested. The request waits in
+    /// its socket and is not refused, because it may be a part of a message whose other parts were taken.
+    /// </summary>
+    public async ValueTask AdmitAsync(CancellationToken stopping)
+    {
+        if (Interlocked.Increment(ref _admitted) % ProgramCalls.MaxOpen == 0) call(LookAtBacklogs);
+        while (_isCongested)
+        {
+            await Task.Delay(Pause, stopping).ConfigureAwait(false);
+            call(LookAtBacklogs);
+            await CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
+        }
+    }
+
+    private void LookAtBacklogs() =>
+        _isCongested = stack.Components.Any(each => each is IBacklog { IsCongested: true });
 
     void IClients.Tell(Answered answered, Standing standing)
     {

@@ -33,7 +33,10 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
             for (var taken = 1; await frames.ReadAsync(stopping).ConfigureAwait(false) is { } frame; taken++)
             {
                 onAsked(calls);
-                if (!TryTake(frame.Span)) break;
+                var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
+                if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
+                    await port.AdmitAsync(stopping).ConfigureAwait(false);
+                if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
@@ -92,12 +95,11 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     }
 
     /// <summary>False if the program is to be sent away.</summary>
-    private bool TryTake(ReadOnlySpan<byte> frame)
+    private bool TryTake(ClientAsk? ask)
     {
-        var isKnown = ClientFrames.TryDecode<ClientAsk>(frame, port.Codec, out var ask);
         lock (calls)
         {
-            Pass(calls.Take(isKnown ? ask : null));
+            Pass(calls.Take(ask));
             return !calls.IsHopeless;
         }
     }

@@ -9,9 +9,12 @@ namespace Ocf.Real;
 /// </summary>
 public sealed class RealClock : IClock
 {
+    private const int FewTimers = 1024;
+
     private readonly long _began = Stopwatch.GetTimestamp();
-    private readonly PriorityQueue<(int Component, Alarm Alarm), (long Due, long Order)> _timers = new();
+    private PriorityQueue<(int Component, Alarm Alarm), (long Due, long Order)> _timers = new();
     private long _order;
+    private int _sweepAt = FewTimers;
 
     public Instant Now => new(Stopwatch.GetElapsedTime(_began).Ticks);
 
@@ -19,6 +22,9 @@ public sealed class RealClock : IClock
 
     /// <summary>The longest that an alarm came late: how starved this node has been, for its status.</summary>
     public TimeSpan WorstLateness { get; private set; }
+
+    /// <summary>How many alarms are set.</summary>
+    internal int Count => _timers.Count;
 
     public void WakeAfter(TimeSpan delay, int component, Alarm alarm) =>
         _timers.Enqueue((component, alarm), (Now.Ticks + delay.Ticks, _order++));
@@ -39,6 +45,7 @@ public sealed class RealClock : IClock
     /// </summary>
     internal void Fire(NodeHost host)
     {
+        if (Count >= _sweepAt) DropStale(host.Stack);
         var now = Now.Ticks;
         while (!host.IsHalted && _timers.TryPeek(out var timer, out var at) && at.Due <= now)
         {
@@ -47,5 +54,14 @@ public sealed class RealClock : IClock
             if (late > WorstLateness) WorstLateness = late;
             host.OnAlarm(timer.Component, timer.Alarm);
         }
+    }
+
+    /// <summary>An alarm is never cancelled, and a request may leave one that is due in a day.</summary>
+    private void DropStale(Stack stack)
+    {
+        var live = _timers.UnorderedItems.Where(timer =>
+            stack.Components[timer.Element.Component] is not IBacklog owner || !owner.IsStale(timer.Element.Alarm));
+        _timers = new(live);
+        _sweepAt = Math.Max(FewTimers, 2 * Count);
     }
 }

@@ -86,7 +86,7 @@ internal sealed class RealNode : IDisposable
             SawRole = (resource, isPromoted) => _voice?.TellRole(resource, isPromoted),
         };
         Stack = Composition.Build(configuration, self);
-        Clients = new ClientPort(Pump.PostCommand, Pump.PostCall, Codec, Stack.Routes);
+        Clients = new ClientPort(Pump.PostCommand, Pump.PostCall, Codec, Stack);
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients);
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, events);
         _host = new NodeHost(self, Stack, ports, _voice);

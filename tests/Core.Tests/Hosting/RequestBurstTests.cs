@@ -41,6 +41,17 @@ public sealed class RequestBurstTests
         Assert.Empty(open.Except(Node.Answers.Select(each => each.Call)));
     }
 
+    /// <summary>X10: no call stays open, and yet the commands pile up.</summary>
+    [Fact]
+    public void Withdrawn_requests_congest_a_node_until_the_cluster_has_caught_up()
+    {
+        var state = Assert.IsType<ReplicatedState>(Node.Stack?.Of<ReplicatedState>());
+        for (var i = 0; i < 4100; i++) Node.Raise(new CallEnded(Ask(new ListSubordinates("p"))));
+        Assert.True(state.IsCongested);
+        RunInOneView();
+        Assert.False(state.IsCongested);
+    }
+
     [Fact]
     public void Many_parties_die_together()
     {

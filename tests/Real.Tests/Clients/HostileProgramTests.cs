@@ -3,6 +3,7 @@ using Ocf.Generator.Tests;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Locks;
 using Ocf.Nodes;
 using Ocf.Real;
 
@@ -78,6 +79,26 @@ public sealed class HostileProgramTests : IDisposable
         await AssertIsWellAsync();
         for (ClientTold? told = null; told is not { Call: last }; told = await client.HearAsync())
             Assert.True(told?.Status is null or ClientStatus.Answered or ClientStatus.Lost);
+    }
+
+    /// <summary>X10: a timeout that was not reached is forgotten, and one that is due still comes.</summary>
+    [Fact]
+    public async Task Requests_that_are_over_leave_no_alarms()
+    {
+        using var client = await _local.ConnectAsync();
+        var take = new TakeLock("x", LockMode.Exclusive, TimeSpan.FromHours(1), "", "");
+        await client.AskAsync(1, take);
+        Assert.True(await client.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
+        using var waiter = await _local.ConnectAsync();
+        await waiter.AskAsync(1, take with { Patience = TimeSpan.FromSeconds(2) });
+        for (var call = 2UL; call < 5000; call++)
+        {
+            await client.AskAsync(call, take);
+            await client.AskAsync(call, null);
+        }
+
+        Assert.True(await waiter.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.TimedOut } });
+        Assert.InRange(await _local.Node.AskAsync(_ => _local.Node.Clock.Count), 1, 1200);
     }
 
     /// <summary>X4: the node may still be answering the cancelled call.</summary>

@@ -14,7 +14,7 @@ namespace Ocf.Groups;
 /// One member, the sequencer, puts everything in order. This order is also causal and that of each sender, so weaker
 /// guarantees need nothing of their own. What must not be heard before all nodes have it is sent as safe.
 /// </remarks>
-public sealed class GroupMessaging : IComponent, IDescribed, IReported
+public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
     private const int Level = 2;
 
@@ -68,6 +68,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported
         new("members of groups", _table.Count),
         new("programs in groups", _programs.Count),
     ];
+
+    public bool IsCongested => _own.IsCongested;
 
     public void Step(in Input input, Effects effects)
     {

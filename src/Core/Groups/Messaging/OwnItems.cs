@@ -34,6 +34,9 @@ internal sealed class OwnItems(NodeId self)
 
     public bool IsFull => _given.Count + _new.Count >= Max || _bytes >= MaxBytes;
 
+    /// <summary>Items that cannot be refused, such as the rest of a message, have doubled the limit.</summary>
+    public bool IsCongested => _given.Count + _new.Count >= 2 * Max || _bytes >= 2 * MaxBytes;
+
     public bool IsOwn(GroupItem item) => item.From.Node == self && item.From.Life == Life;
 
     public ProgramCall NextCall()

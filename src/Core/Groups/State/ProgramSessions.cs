@@ -88,9 +88,10 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public void OnDue(SessionDue due, Effects effects)
     {
-        if (_calls.TryGetValue(due.Session, out var call) && call.Timer == due.Revision)
-            Give(call, SessionStep.Overdue, due.Revision, effects);
+        if (!IsStale(due)) Give(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
+
+    public bool IsStale(SessionDue due) => !_calls.TryGetValue(due.Session, out var call) || call.Timer != due.Revision;
 
     public void OnKnownOff(NodeSet off, Effects effects)
     {

@@ -15,7 +15,7 @@ namespace Ocf.Groups;
 /// other has, the numbers grow, and a node is in one view at a time, so nobody votes: the coordinator of the view asks
 /// its members how far their logs go, and names the one that leads. A view without quorum agrees on nothing.
 /// </remarks>
-public sealed class ReplicatedState : IComponent, IDescribed, IReported
+public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklog
 {
     private readonly NodeId _self;
     private readonly ClusterConfiguration _configuration;
@@ -77,6 +77,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported
         new("revision", (long)_machine.At.Position),
         new("entries", _machine.Count),
     ];
+
+    public bool IsCongested => _requests.IsCongested;
+
+    public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)
+        ? !_requests.IsUnderWay(number)
+        : alarm is SessionDue due && _sessions.IsStale(due);
 
     public void Step(in Input input, Effects effects)
     {

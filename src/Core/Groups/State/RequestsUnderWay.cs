@@ -31,6 +31,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
 
     public int Count => _commands.Count + _reads.Count;
 
+    public bool IsCongested => _commands.Count > 4 * MaxCommands;
+
     /// <summary>The log has another leader, or none.</summary>
     /// <param name="here">The leader itself, if it is this node.</param>
     public void Follow(ViewId view, NodeId? leader, LogLeader? here, Effects effects)

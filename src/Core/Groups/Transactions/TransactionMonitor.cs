@@ -13,7 +13,7 @@ namespace Ocf.Groups;
 /// What is decided lies in the replicated state, and this node keeps nothing of its own. So it does not matter whether
 /// a program, its node or a store is lost: any program that can reach the store asks its own node for the rest.
 /// </remarks>
-public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported
+public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IReported, IBacklog
 {
     private const int Level = 2;
 
@@ -51,6 +51,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         new("transactions of programs here", Count),
         new("committed for programs here", _committed),
     ];
+
+    public bool IsStale(Alarm alarm) => alarm is TransactionDue due && !_transactions.ContainsKey(due.Number);
 
     public void Step(in Input input, Effects effects)
     {
