@@ -63,7 +63,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (ask is null)
             return Refuse(0, ClientStatus.Invalid, "these bytes are no request that this release knows");
         var call = ask.Call;
-        if (ask.Request is null) return _open.Contains(call) ? Drop(call) : null;
+        if (ask.Request is null) return _open.Contains(call) ? Drop(call, isLost: false) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a program");
         if (!(access >= request.Needs)) return Refuse(call, ClientStatus.Forbidden, NotAllowed);
@@ -131,12 +131,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         Losses++;
         _lost.Enqueue(call);
-        return Drop(call);
+        return Drop(call, isLost: true);
     }
 
-    private CallEnded? Drop(ulong call)
+    private CallEnded? Drop(ulong call, bool isLost)
     {
         _spent = Math.Max(_spent, call);
-        return _open.Remove(call) ? new CallEnded(new ClientCall(session, call)) : null;
+        return _open.Remove(call) ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
     }
 }

@@ -51,5 +51,5 @@ public sealed record Answered(ClientCall Call, ClientAnswer Answer, bool IsLast)
 /// <summary>
 /// The program wants no more answers to a call, or has ended: whatever a component keeps for the call can go.
 /// </summary>
-/// <param name="HasDied">The connection has ended before the call.</param>
+/// <param name="HasDied">The program did not end the call itself: the connection ended, or the call was lost.</param>
 public sealed record CallEnded(ClientCall Call, bool HasDied = false) : Event;

@@ -119,6 +119,15 @@ public sealed class RequestBurstTests
         }
     }
 
+    /// <summary>S7: the writer may be in the middle of its work, so the value of its lock must become stale.</summary>
+    [Fact]
+    public void A_lost_call_is_no_clean_release()
+    {
+        var calls = new ProgramCalls(1, ClientAccess.Use, Composition.RoutesOf(_cluster.Configuration));
+        calls.Take(new ClientAsk(1, new TakeLock("x", LockMode.Exclusive, default, "", "")));
+        Assert.Equal(new CallEnded(new ClientCall(1, 1), HasDied: true), calls.Lose(1));
+    }
+
     private ClientCall Ask(ClientRequest request) => StatePrograms.Ask(Node, call => request with { Call = call });
 
     private void RunInOneView()
