@@ -110,13 +110,15 @@ public sealed class BadAgentTests : IDisposable
     [Fact]
     public async Task An_agent_inherits_no_file_and_no_secret()
     {
+        Environment.SetEnvironmentVariable("DOTNET_TEST_SECRET", "1");
         _folder.Script("resource.d/test/looks", "ls -l /proc/$$/fd; env; exit 0");
         var run = await _bench.RunAsync(
             new AgentInvocation(new AgentName("test", "looks"), "r", "start", TimeSpan.FromSeconds(10)));
         var lines = run.Output.Split('\n');
         var files = lines.Where(line => line.Contains(" -> ") && !line.Contains("pipe:")).ToArray();
         Assert.All(files, file => Assert.EndsWith("/looks", file));
-        Assert.DoesNotContain(lines, line => line.StartsWith("DOTNET"));
+        // The place of the runtime is passed on purpose, for agents in .NET.
+        Assert.DoesNotContain(lines, line => line.StartsWith("DOTNET") && !line.StartsWith("DOTNET_ROOT="));
     }
 
     private static void ReplaceBy(string path, Func<string, object> make)
