@@ -100,7 +100,7 @@ internal sealed class OcfProgram : IDisposable
         $"exit {(HasExited ? _process.ExitCode : "none")}\n--- stdout\n{Output}--- stderr\n{Error}";
 
     /// <summary>What <c>./ocf</c> would run: with <c>OCF_NATIVE=1</c> the program as nodes have it.</summary>
-    private static string Tested { get; } = Environment.GetEnvironmentVariable("OCF_NATIVE") == "1"
+    public static string Tested { get; } = Environment.GetEnvironmentVariable("OCF_NATIVE") == "1"
         ? Path.Combine(Root(), "artifacts", "native", "current", "ocf")
         : Managed;
 

@@ -51,7 +51,7 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
         using var machine = new OcfProgram(
             Beside.Me("machine.sh"), new DirectoryInfo("/"),
             [
-                _folder.Path, Beside.Me(script), OcfProgram.Managed, _folder.At("cluster.yaml"),
+                _folder.Path, Beside.Me(script), OcfProgram.Tested, _folder.At("cluster.yaml"),
                 runtime, .. more,
             ]);
         await machine.EndAsync(600);

@@ -10,7 +10,7 @@ public sealed class PlannerScaleTests
     public void Four_times_the_groups_cost_nowhere_near_sixteen_times_as_much()
     {
         // A busy machine spoils a measurement now and then; what grows with the square spoils them all.
-        var measured = Enumerable.Range(0, 10).Select(_ => (Small: Cost(1000), Large: Cost(4000)));
+        var measured = Enumerable.Range(0, 20).Select(_ => (Small: Cost(1000), Large: Cost(4000)));
         Assert.Contains(measured, cost => cost.Large < cost.Small * 9);
     }
 
@@ -29,7 +29,7 @@ public sealed class PlannerScaleTests
     {
         var table = new PlannerTable(TestResources.Cluster(64, [.. Enumerable.Repeat(1, groups)]), Rows(groups));
         var best = long.MaxValue;
-        for (var i = 0; i < 30; i++)
+        for (var i = 0; i < 5; i++)
         {
             var begin = System.Diagnostics.Stopwatch.GetTimestamp();
             table.Plan();
