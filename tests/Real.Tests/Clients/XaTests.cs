@@ -78,6 +78,8 @@ public sealed class XaTests : IDisposable
             if (call != "one-phase") await transaction.OpenAsync(other.As("other"));
             await transaction.CommitAsync();
         });
+        // A branch that ended as decided is forgotten after the answer. A later write of this node follows that.
+        if (fault is null) await new Cluster(_local.Socket).State.SetAsync("after", transaction.Id);
         var kept = (await Transactions.ListAsync())
             .SingleOrDefault(each => each.Id == transaction.Id && each.Progress != TransactionProgress.Open);
         return $"{fault?.GetType().Name.Replace("Exception", "") ?? "committed"}; {kept?.Progress}; "

@@ -107,6 +107,17 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             _outcome = TransactionOutcome.Unknown;
             Tell(null, effects);
         }
+        else if (_outcome == TransactionOutcome.Mixed)
+        {
+            Tell(null, effects);
+        }
+    }
+
+    /// <summary>The state has the contradiction that the program reported.</summary>
+    public void OnContradictionKept(Effects effects)
+    {
+        Invariant.That(_outcome == TransactionOutcome.Mixed);
+        Tell(null, effects);
     }
 
     /// <summary>A request of the program has ended, and perhaps the program with it.</summary>
@@ -169,12 +180,16 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     private void EndSingle(BranchState state, Effects effects)
     {
         if (state == BranchState.Contradicted)
-            effects.Raise(new ComponentCommand(TransactionCommands.Finish(_branches, begun.Text)));
+        {
+            GiveUp(effects);
+            KeepContradiction(_branches, effects);
+            return;
+        }
+
         var outcome = state switch
         {
             BranchState.Done => TransactionOutcome.Committed,
             BranchState.Refused => TransactionOutcome.RolledBack,
-            BranchState.Contradicted => TransactionOutcome.Mixed,
             _ => TransactionOutcome.Unknown,
         };
         End(outcome, effects);
@@ -205,13 +220,30 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <summary>The program has carried out what was decided, or knows why it could not.</summary>
     private void Finish(IReadOnlyList<BranchReport> branches, Effects effects)
     {
-        if (branches.Any(each => each.State == BranchState.Contradicted)) _outcome = TransactionOutcome.Mixed;
+        if (branches.Any(each => each.State == BranchState.Contradicted))
+        {
+            KeepContradiction(branches, effects);
+            return;
+        }
+
         var command = TransactionCommands.Finish(branches, begun.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
         // A program that was late has yet to hear that all is to be rolled back.
         var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut;
         _branches = [.. branches.Where(each => each.State is BranchState.Worked or BranchState.Prepared)];
         Tell(isLost ? BranchAction.Rollback : null, effects);
+    }
+
+    /// <summary>
+    /// The program hears of a contradiction only when the state has it, because this node may be lost before. Without
+    /// quorum the program waits no longer than its patience.
+    /// </summary>
+    private void KeepContradiction(IReadOnlyList<BranchReport> branches, Effects effects)
+    {
+        _outcome = TransactionOutcome.Mixed;
+        var command = TransactionCommands.Finish(branches, begun.Text);
+        effects.Raise(new ComponentCommand(command, new Contradiction(number)));
+        effects.After(begun.Patience, new TransactionDue(number));
     }
 
     /// <param name="action">What the program has to do with each branch; null for nothing.</param>

@@ -69,5 +69,7 @@ internal sealed record Naming(ulong Number, ulong Revision);
 
 internal sealed record Decision(ulong Number);
 
+internal sealed record Contradiction(ulong Number);
+
 /// <summary>A program has waited for a decision as long as it wanted to.</summary>
 internal sealed record TransactionDue(ulong Number) : Alarm;

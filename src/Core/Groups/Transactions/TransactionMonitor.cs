@@ -160,6 +160,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 if (decided.IsCommitted) _committed++;
                 ForgetIfOver(decision.Number, decided);
                 break;
+            case Contradiction kept when _transactions.TryGetValue(kept.Number, out var mixed):
+                mixed.OnContradictionKept(effects);
+                break;
             case DecideSubordinate decide:
                 Subordinates.Decide(decide, done, effects);
                 break;

@@ -106,6 +106,22 @@ public sealed class TransactionMonitorTests
         Assert.Equal(2, Entries(TransactionEntries.ContradictedPrefix));
     }
 
+    /// <summary>TX6: a contradiction that is told before most nodes have it would be lost with this node.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_contradiction_is_told_once_it_is_agreed_or_the_patience_is_over(bool isSingle)
+    {
+        var user = isSingle ? new TransactionUser(_cluster, 0, _orders).Begin() : Begun(0);
+        user.Report(BranchState.Worked);
+        if (!isSingle) user.Obey();
+        _cluster.Isolate(0);
+        user.Report(BranchState.Contradicted);
+        Assert.Null(user.Told);
+        _cluster.RunSeconds(60);
+        Assert.Equal(TransactionOutcome.Mixed, user.Told?.Outcome);
+    }
+
     /// <summary>The decision would count as a repetition: it would be told, and not written.</summary>
     [Fact]
     public void No_program_can_use_the_key_by_which_a_decision_is_made_once()
