@@ -42,6 +42,9 @@ public interface IExactTruth : ITruth
     /// <summary>The keys of all orders whose programs were told that they are done.</summary>
     IReadOnlySet<string> OrdersDone { get; }
 
+    /// <summary>The nodes from which an order of an operator, at any time so far, may take the group.</summary>
+    NodeSet OrderedOff(int group);
+
     /// <summary>How many times its daemon was started.</summary>
     int LifeOf(NodeId node);
 

@@ -27,6 +27,7 @@ public sealed class ResourceTruth(int nodes)
     private long _unavailable;
     private NodeSet _mayRunOn;
     private NodeSet _withoutStorage;
+    private bool _hasMigrated;
 
     // From a start until the same node stops it: another that starts it meanwhile takes it over.
     private bool _isHeld;
@@ -45,6 +46,14 @@ public sealed class ResourceTruth(int nodes)
 
     /// <summary>The starts that began since a checker last looked.</summary>
     public IReadOnlyList<BegunStart> Starting => _starting;
+
+    /// <summary>Where it is active, and a stop or a migration began since a checker last looked.</summary>
+    public NodeSet Stopping { get; private set; }
+
+    /// <summary>
+    /// At some time it has failed, its agent has misbehaved, it has run on too many nodes, or it has begun to migrate.
+    /// </summary>
+    public bool IsDisturbed { get; set; }
 
     public NodeId? Owner { get; private set; }
 
@@ -75,6 +84,7 @@ public sealed class ResourceTruth(int nodes)
     {
         _failedSince[node.Index] = boot;
         Failures++;
+        IsDisturbed = true;
         IsHopeless |= exitCode == NotConfigured;
         _failedIn[node.Index] = life;
     }
@@ -85,11 +95,14 @@ public sealed class ResourceTruth(int nodes)
         _mayRunOn += node;
     }
 
+    public void StopBegins(NodeId node) => Stopping |= ActiveOn & NodeSet.Of(node);
+
     /// <summary>It may become active on the target at any moment, and is so on one of the two until then.</summary>
     public void MoveBegins(NodeId source, NodeId target)
     {
         _starting.Add(new BegunStart(source, MayRunOn - source - target));
         _mayRunOn += target;
+        _hasMigrated = true;
     }
 
     public void Started(NodeId node, long now)
@@ -162,5 +175,7 @@ public sealed class ResourceTruth(int nodes)
     {
         TakeoverNow = false;
         _starting.Clear();
+        Stopping = NodeSet.Empty;
+        IsDisturbed |= _hasMigrated;
     }
 }

@@ -20,6 +20,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : ProgramWor
         var action = dice.OneOf(OperatorAction.Move, OperatorAction.Unmove);
         var order = new OrderGiven(
             action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once);
+        World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));
         new Program(this, order, dice).GoOn();
     }
 

@@ -26,6 +26,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         var command = new OperatorCommand(action, node, subject) { Patience = Patience };
         var given = new GivenCommand(command, listener, listener.Life);
         _open.Add(command, given);
+        world.Truth.Orders.Add(action, node, subject);
         listener.Schedule(0, NodeInput.Command, 0, command);
         ExpectHearing(given);
         return given;

@@ -30,6 +30,7 @@ internal sealed class PhysicalTruth
             each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
+        Orders = new OrdersGiven(world.Configuration);
     }
 
     /// <summary>What changed since the flags were last taken down.</summary>
@@ -41,6 +42,8 @@ internal sealed class PhysicalTruth
     public Beliefs Beliefs { get; }
 
     public FencingHistory Fencing { get; }
+
+    public OrdersGiven Orders { get; }
 
     public int ResourceCount => _resources.Length;
 
@@ -129,9 +132,11 @@ internal sealed class PhysicalTruth
     {
         if (call.News is { } news) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
-        if (call.Action is not (AgentAction.Start or AgentAction.Promote)) return;
+        var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
+        if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote)) return;
         Changed |= Aspect.Resources;
-        (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
+        if (stops) _resources[call.Resource].StopBegins(node);
+        else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
     }
 
     public void ActionSucceeded(AgentCall call, NodeId node)
@@ -146,6 +151,8 @@ internal sealed class PhysicalTruth
         Changed |= Aspect.Resources;
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
+        _resources[resource].IsDisturbed |=
+            _resources[resource].PresentOn.Count > _world.Configuration.Resources[resource].MaxActive;
         if (owner is not null)
             _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
                 : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver
@@ -211,6 +218,7 @@ internal sealed class PhysicalTruth
     {
         if (!IsActive(resource, node)) return;
         Changed |= Aspect.Resources;
+        _resources[resource].IsDisturbed = true;
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Die));

@@ -68,6 +68,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 : null,
         };
         _running.Add(run);
+        if (run.Fault is { How: not ResourceFaultKind.Slow }) _world.Truth.Resource(call.Resource).IsDisturbed = true;
         _world.Truth.ActionBegins(call, _node.Id);
         run.Journey?.Begin();
         var usual = ModelOf(call.Resource).Of(call.Action);

@@ -140,6 +140,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public IReadOnlySet<string> OrdersDone => world.OrdersDone;
 
+    public NodeSet OrderedOff(int group) => world.Truth.Orders.Off(group);
+
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
     public int MissedNews(int resource) => world.Truth.MissedNews(resource);

@@ -1,5 +1,6 @@
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
@@ -25,4 +26,27 @@ public sealed class HealthyNodeTests
             """,
             Planting.Hears<Heartbeat>("liveness", beat => beat with { Round = 0, Doubts = NodeSet.Empty }),
             "L2");
+
+    /// <summary>LV7: the network is that of the swarm.</summary>
+    [Fact]
+    public void No_node_is_left_out_in_a_day_of_loss_and_long_delays()
+    {
+        var day = ScenarioTexts.Read("""
+            ocf: 1
+            name: day
+            limit: 25h
+            cluster:
+              nodes: {count: 3}
+              fencing: [{id: pdu, agent: "sim:power-switch"}]
+            network:
+              default: {latency: "pareto(300us, 1.1)", loss: 1%, duplicate: 1%, reorder: 2%}
+            steps:
+              - {at: 24h, standby: n1}
+            expect:
+              invariants: [no-needless-fencing]
+            """);
+        var run = ScenarioRunner.Run(day, 1);
+        Assert.True(run.VirtualTime > TimeSpan.FromHours(24));
+        Assert.DoesNotContain(run.Story, told => told.What is ViewChanged { View.Nodes.Count: < 3 });
+    }
 }

@@ -26,6 +26,9 @@ public sealed record ResourceGroup(
     /// <summary>Null if the group runs on one node only.</summary>
     public CloneOptions? CloneOptions => Members is [var first, ..] ? first.CloneOptions : null;
 
+    /// <summary>Whether that is the id of the group or of a member.</summary>
+    public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
+
     /// <summary>Why a member cannot move alive although it has <c>allow-migrate</c>; null if all such can.</summary>
     public string? MigrationObstacle => this switch
     {

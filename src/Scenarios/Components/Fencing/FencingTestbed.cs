@@ -16,8 +16,9 @@ public static class FencingTestbed
         "L2",
         "no-needless-fencing",
         FailureKind.Liveness,
-        "no node is fenced without need",
-        "A node was fenced that was well, or was fenced over and over. Look for a stale decision.",
+        "nothing is fenced or stopped without need",
+        "A node was fenced that was well, or was fenced over and over, or a resource that was well was stopped. Look "
+        + "for a stale decision.",
         static truth => truth is IExactTruth exact ? new Thrifty(exact) : null)
     {
         WhyUnknown = "no report shows whether a node was well when it was fenced",

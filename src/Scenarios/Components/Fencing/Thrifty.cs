@@ -10,6 +10,7 @@ namespace Ocf.Scenarios;
 /// failed, and has links to a majority at least as good as theirs; to go on asking after hearing that it is off, though
 /// it was not on since; and two nodes that cut each other off. One repetition, until it is answered, is no offence: the
 /// proof may have become worthless when the asker heard that another member agreed with a later life of the node.
+/// <see cref="NeedlessStops"/> is the rest of the promise.
 /// </summary>
 internal sealed class Thrifty(IExactTruth truth) : IChecker
 {
@@ -24,7 +25,9 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
     private long _seen;
 
-    public Aspect Judges => Aspect.Fencing;
+    public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views;
+
+    private NeedlessStops Stops => field ??= new NeedlessStops(truth, HasLasted);
 
     public string? Look()
     {
@@ -34,7 +37,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         for (var i = entries.Count - fresh; i < entries.Count; i++)
             if (Judge(entries[i]) is { } offence)
                 return offence;
-        return null;
+        return Stops.Look();
     }
 
     private string? Judge(FencingEntry entry) => entry.Kind switch

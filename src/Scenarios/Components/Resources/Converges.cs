@@ -155,9 +155,9 @@ internal sealed class Converges(ITruth truth) : IChecker
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
         // What is said of the nodes may leave none for it, and the cluster may not hold its ticket.
-        if (truth.Cluster.Locations.Any(each => each.Resources.Any(id => Concerns(group, id)))
-            || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && Concerns(group, each.Dependent))
-            || truth.Cluster.Tickets.Any(each => Concerns(group, each.Resource))
+        if (truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has))
+            || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent))
+            || truth.Cluster.Tickets.Any(each => group.Has(each.Resource))
             || truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None)
             return false;
         // There may be no room for it: which groups get the room is a matter of the scheduler.
@@ -184,14 +184,14 @@ internal sealed class Converges(ITruth truth) : IChecker
                 nodes += node;
         foreach (var colocation in truth.Cluster.Colocations)
         {
-            if (!Concerns(group, colocation.Dependent)) continue;
+            if (!group.Has(colocation.Dependent)) continue;
             if (colocation.Score >= Score.Infinity) nodes &= Places(colocation.Primary, colocation.PrimaryRole);
             if (colocation.Score <= Score.MinusInfinity) nodes -= Places(colocation.Primary, colocation.PrimaryRole);
         }
 
         foreach (var order in truth.Cluster.Orders)
         {
-            if (!Concerns(group, order.Then) || order.Kind != OrderKind.Mandatory) continue;
+            if (!group.Has(order.Then) || order.Kind != OrderKind.Mandatory) continue;
             var places = Places(order.First, order.FirstAction == "promote" ? Role.Promoted : Role.Started);
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
             if (places.Count < first.CloneOptions?.Min) return NodeSet.Empty;
@@ -203,9 +203,6 @@ internal sealed class Converges(ITruth truth) : IChecker
     }
 
     private static string Words(int nodes) => nodes == 1 ? "exactly one node" : $"{nodes} nodes";
-
-    private static bool Concerns(ResourceGroup group, string id) =>
-        group.Id == id || group.Members.Any(member => member.Id == id);
 
     private NodeSet Places(string id, Role role)
     {

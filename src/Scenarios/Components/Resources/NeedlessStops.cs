@@ -1,0 +1,83 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The part of L2 about resources: a resource that is well is not stopped or migrated without a reason in the history
+/// of the run. A reason counts for the rest of the run, because a node may act on it much later.
+/// </summary>
+/// <remarks>
+/// Groups that constraints, rules or capacities place are not judged: only a second scheduler could say where they
+/// belong.
+/// </remarks>
+/// <param name="hasLasted">Whether a time is so long ago that no decision from before it can be under way.</param>
+internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLasted)
+{
+    /// <summary>Resources leave a node that was fenced so often (FE15).</summary>
+    private const int FencingsOfUnsteadyNode = 3;
+
+    private NodeSet _hadQuorum;
+
+    // Nodes that had a reason to stop everything.
+    private NodeSet _troubled;
+
+    public string? Look()
+    {
+        foreach (var node in truth.Cluster.AllNodes - _troubled)
+            if ((HasLostQuorum(node) && MayLoseQuorum(node)) || !truth.HasStorage(node) || truth.HasFailedAction(node)
+                || truth.FenceAttempts(node) >= FencingsOfUnsteadyNode)
+                _troubled += node;
+        for (var i = 0; i < truth.ResourceCount; i++)
+            foreach (var node in truth.Resource(i).Stopping - _troubled)
+                if (truth.Cluster.Resources[i] is var resource && !HasReason(GroupOf(resource), node))
+                    return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
+        return null;
+    }
+
+    private ResourceGroup GroupOf(Resource resource) => truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
+
+    /// <summary>A node that starts beside its resources has lost the quorum of its last life.</summary>
+    private bool HasLostQuorum(NodeId node)
+    {
+        if (truth.Quorate(node)) _hadQuorum += node;
+        return _hadQuorum.Contains(node) && truth.ViewOf(node) is not null && !truth.Quorate(node);
+    }
+
+    /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>
+    private bool MayLoseQuorum(NodeId node)
+    {
+        var well = NodeSet.Empty;
+        foreach (var each in truth.Cluster.AllNodes)
+            if (hasLasted(truth.WellSince(each)))
+                well += each;
+        return !well.Contains(node) || !MostVotes.Have(well, truth.Cluster);
+    }
+
+    private bool HasReason(ResourceGroup group, NodeId node) =>
+        IsPlacedByMore(group) || HasRival(group, node) || truth.OrderedOff(group.Index).Contains(node)
+        || group.Members.Any(member => truth.Resource(member.Index).IsDisturbed);
+
+    /// <summary>Whether another node could take the group, and scores as much as this node with its stickiness.</summary>
+    private bool HasRival(ResourceGroup group, NodeId node)
+    {
+        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
+        var kept = Math.Min((long)group.Scores[node.Index] + Math.Max(1, group.Stickiness), Score.Infinity);
+        foreach (var other in truth.Cluster.AllNodes - node)
+            if (group.Scores[other.Index] >= kept)
+                return true;
+        return false;
+    }
+
+    private bool IsPlacedByMore(ResourceGroup group)
+    {
+        var cluster = truth.Cluster;
+        return cluster.Properties is not
+            { PlacementStrategy: PlacementStrategy.Default, NodeHealthStrategy: NodeHealthStrategy.None }
+            || cluster.Locations.Any(each => each.Resources.Any(group.Has))
+            || cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
+            || cluster.Orders.Any(each => group.Has(each.Then))
+            || cluster.Tickets.Any(each => group.Has(each.Resource));
+    }
+}
