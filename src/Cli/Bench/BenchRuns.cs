@@ -5,8 +5,8 @@ using Ocf.Sim;
 namespace Ocf.Cli;
 
 /// <summary>
-/// What the benchmark measures: idle clusters of growing size, five nodes under faults, searches, and the checker of
-/// histories on a sound and on a wrong one. On one core, but for the search of whole runs.
+/// What the benchmark measures: idle clusters of growing size, five nodes under faults, a thousand resources,
+/// searches, and the checker of histories on a sound and on a wrong one. On one core, but for the search of whole runs.
 /// </summary>
 internal static class BenchRuns
 {
@@ -23,8 +23,9 @@ internal static class BenchRuns
     private static readonly TimeSpan FaultsWallTime = TimeSpan.FromSeconds(2);
 
     private const int Operations = 10_000;
+    private const int Resources = 1000;
 
-    public static int Count => Idle.Length + 3 + SearchBench.Count;
+    public static int Count => Idle.Length + 4 + SearchBench.Count;
 
     /// <param name="scale">A hundredth for a test, one for a measurement.</param>
     public static IEnumerable<BenchRow> All(double scale)
@@ -38,16 +39,24 @@ internal static class BenchRuns
                 "idle", nodes, result.VirtualTime, result.WallTime, result.Events, result.AllocatedBytes);
         }
 
-        yield return Faults(FaultsWallTime * scale);
+        yield return Measure("faults", EmbeddedScenario.Read("Bench.faults.yaml"), FaultsWallTime * scale);
+        yield return Measure("resources", WithResources((int)(Resources * Math.Min(scale, 1))), FaultsWallTime * scale);
         foreach (var row in SearchBench.All(scale)) yield return row;
         var operations = (int)(Operations * scale);
         yield return HistoryBench.Run("history", operations, isViolated: false);
         yield return HistoryBench.Run("violated", operations, isViolated: true);
     }
 
-    private static BenchRow Faults(TimeSpan enough)
+    private static Scenario WithResources(int count)
     {
-        var scenario = EmbeddedScenario.Read("Bench.faults.yaml");
+        var resources = Enumerable.Range(1, count)
+            .Select(i => $"{{id: r{i}, agent: \"ocf:heartbeat:Dummy\", monitor: 10s}}");
+        var text = EmbeddedScenario.Text("Bench.resources.yaml").Replace("RESOURCES", string.Join(", ", resources));
+        return EmbeddedScenario.Parse(text, "resources");
+    }
+
+    private static BenchRow Measure(string workload, Scenario scenario, TimeSpan enough)
+    {
         ScenarioRunner.Run(scenario, 0);
         var virtualTime = TimeSpan.Zero;
         var events = 0L;
@@ -63,6 +72,6 @@ internal static class BenchRuns
 
         var wall = clock.Elapsed;
         bytes = GC.GetAllocatedBytesForCurrentThread() - bytes;
-        return new BenchRow("faults", scenario.Cluster.Nodes.Count, virtualTime, wall, events, bytes);
+        return new BenchRow(workload, scenario.Cluster.Nodes.Count, virtualTime, wall, events, bytes);
     }
 }

@@ -109,7 +109,7 @@ public sealed record ClusterConfiguration(
     public int FindGroupWith(string id)
     {
         for (var i = 0; i < Groups.Count; i++)
-            if (Groups[i].Id == id || Groups[i].Members.Any(member => member.Id == id))
+            if (Groups[i].Has(id))
                 return i;
         return -1;
     }

@@ -24,6 +24,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
 
+    // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
+    private int _held;
+
     /// <summary>The last entry of the log that it has applied.</summary>
     public LogPoint At { get; private set; }
 
@@ -63,7 +66,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The nodes whose programs hold something or wait for it, by their numbers.</summary>
     public IEnumerable<StateHolder> Holders()
     {
-        if (_entries.Count == 0) return [];
+        if (_held == 0) return [];
         var holders = new StateHolder?[NodeSet.Capacity];
         foreach (var entry in _entries)
         {
@@ -139,7 +142,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _resultsInOrder.Clear();
         _changes.Clear();
         Array.Clear(_callers);
-        (Bytes, Digest, At) = (0, 0, snapshot.At);
+        (Bytes, Digest, At, _held) = (0, 0, snapshot.At, 0);
         foreach (var caller in snapshot.Head.Callers) _callers[caller.Node.Index] = caller;
         foreach (var piece in snapshot.Pieces)
         {
@@ -258,6 +261,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         var known = Find(entry.Key);
         if (known is not null) Take(known);
         _entries.Add(entry);
+        if (entry.Holder is not null) _held++;
         Bytes += entry.CountBytes();
         Digest ^= StateDigest.Of(entry);
         _changes.Add(new StateChange(entry.Key, known, entry, reason));
@@ -266,7 +270,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private void Take(StateEntry entry)
     {
         var isThere = _entries.Remove(entry);
-        Invariant.That(isThere);
+        if (entry.Holder is not null) _held--;
+        Invariant.That(isThere && _held >= 0);
         Bytes -= entry.CountBytes();
         Digest ^= StateDigest.Of(entry);
     }

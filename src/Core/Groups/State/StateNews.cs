@@ -17,9 +17,11 @@ internal static class StateNews
         // A procedure changes only its own entries, and nothing else changes those.
         if (IsMirrored(machine, first.Key))
         {
-            var written = changes.Select(change => change.After).OfType<StateEntry>();
-            var removed = changes.Select(change => change.After is null ? change.Before : null).OfType<StateEntry>();
-            effects.Raise(new MirroredEntriesChanged([.. written], [.. removed], IsWhole: false));
+            var (written, removed) = (new List<StateEntry>(changes.Count), new List<StateEntry>());
+            for (var i = 0; i < changes.Count; i++)
+                if (changes[i].After is { } after) written.Add(after);
+                else if (changes[i].Before is { } before) removed.Add(before);
+            effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false));
             return;
         }
 

@@ -39,10 +39,7 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
     {
         if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position - 1;
         if (machine.Changes.Count == 0) return;
-        StateChange[] parts = machine.Changes is [var only]
-            ? [only]
-            : [.. machine.Changes.Reverse().DistinctBy(each => each.Key).Reverse()];
-        var change = new Change(machine.At.Position, parts);
+        var change = new Change(machine.At.Position, [.. machine.Changes]);
         _recent.Enqueue(change);
         if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
         Invariant.That(_recentAfter < change.Revision);
@@ -81,6 +78,8 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
         Invariant.That(change.Parts.Count > 0);
         var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
         if (parts.Length == 0) return;
+        // An entry that the command changed twice is told as the command has left it.
+        if (parts.Length > 1) parts = [.. Enumerable.Reverse(parts).DistinctBy(part => part.Key).Reverse()];
         Tell(
             watch, change.Revision, isWhole: false, parts.Select(part => part.After).OfType<StateEntry>(),
             parts.Where(part => part.After is null).Select(part => new EntryGone(part.Key, part.Reason)), effects);
@@ -128,6 +127,6 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
             && (ClusterEntry.IsMeant(read.Key) || !ClusterEntry.IsMeant(key))
         : key == read.Key;
 
-    /// <param name="Parts">Each entry that the command changed, as the command has left it.</param>
+    /// <param name="Parts">What the command changed, in order.</param>
     private readonly record struct Change(ulong Revision, IReadOnlyList<StateChange> Parts);
 }

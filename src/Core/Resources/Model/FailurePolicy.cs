@@ -16,5 +16,6 @@ public sealed record FailurePolicy(
     private (string Action, OnFail Response)[] All =>
         [("start", Start), ("monitor", Monitor), ("promote", Promote), ("demote", Demote), ("stop", Stop)];
 
-    public bool Has(OnFail response) => All.Any(each => each.Response == response);
+    public bool Has(OnFail response) =>
+        Start == response || Monitor == response || Promote == response || Demote == response || Stop == response;
 }

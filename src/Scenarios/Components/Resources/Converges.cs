@@ -39,6 +39,14 @@ internal sealed class Converges(ITruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
         var properties = truth.Cluster.Properties;
         if (!truth.AreSwitchesHealthy || !properties.FencingEnabled || properties.MaintenanceMode) return null;
+        return FindIdle(core);
+    }
+
+    /// <summary>The first group that does not run as it could, in a sentence.</summary>
+    private string? FindIdle(NodeSet core)
+    {
+        // A failure may keep a node empty until an operator has cleaned up.
+        if (truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby))) return null;
         foreach (var group in truth.Cluster.Groups)
         {
             var nodes = MustRun(group, core) ? NodesFor(group, core) : NodeSet.Empty;
@@ -167,10 +175,9 @@ internal sealed class Converges(ITruth truth) : IChecker
         return !MayBeStuckForGood(group, core);
     }
 
-    /// <summary>A failure may keep the group down, or a node empty, until an operator has cleaned up.</summary>
-    private bool MayWaitForOperator(ResourceGroup group) =>
-        group.Members.Any(each => each.OnFail.Has(OnFail.Block) || each.OnFail.Has(OnFail.Stop))
-        || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby));
+    /// <summary>A failure may keep the group down until an operator has cleaned up.</summary>
+    private static bool MayWaitForOperator(ResourceGroup group) =>
+        group.Members.Any(each => each.OnFail.Has(OnFail.Block) || each.OnFail.Has(OnFail.Stop));
 
     /// <summary>
     /// The nodes on which the group can run. What depends on other resources needs them to run first: those are judged
@@ -217,17 +224,19 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// <summary>A member that cannot stop a resource is cut off only if those that can have most votes.</summary>
     private bool MayBeStuckForGood(ResourceGroup group, NodeSet core)
     {
-        var stuck = NodeSet.Empty;
-        var isGroupStuck = false;
-        foreach (var node in core)
-        foreach (var resource in truth.Cluster.Resources)
-        {
-            if (!truth.MayBeStuck(resource.Index, node)) continue;
-            stuck += node;
-            isGroupStuck |= group.Members.Contains(resource);
-        }
+        if (StuckWith(group.Members, core).IsEmpty) return false;
+        var stuck = StuckWith(truth.Cluster.Resources, core);
+        return stuck == core || !HasMostVotes(core - stuck);
+    }
 
-        return isGroupStuck && (stuck == core || !HasMostVotes(core - stuck));
+    private NodeSet StuckWith(IReadOnlyList<Resource> resources, NodeSet nodes)
+    {
+        var stuck = NodeSet.Empty;
+        foreach (var node in nodes)
+        foreach (var resource in resources)
+            if (truth.MayBeStuck(resource.Index, node))
+                stuck += node;
+        return stuck;
     }
 
     private bool MayRunOn(ResourceGroup group, NodeId node)
