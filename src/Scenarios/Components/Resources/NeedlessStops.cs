@@ -18,6 +18,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     /// <summary>Resources leave a node that was fenced so often (FE15).</summary>
     private const int FencingsOfUnsteadyNode = 3;
 
+    private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
     private NodeSet _hadQuorum;
 
     // Nodes that had a reason to stop everything.
@@ -38,11 +39,14 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
 
     private ResourceGroup GroupOf(Resource resource) => truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
 
-    /// <summary>A node that starts beside its resources has lost the quorum of its last life.</summary>
+    /// <summary>A node that starts again beside its resources must wait a while for its first view.</summary>
     private bool HasLostQuorum(NodeId node)
     {
-        if (truth.Quorate(node)) _hadQuorum += node;
-        return _hadQuorum.Contains(node) && truth.ViewOf(node) is not null && !truth.Quorate(node);
+        ref var since = ref _unquorateSince[node.Index];
+        var hasWaited = truth.Now - since > truth.Cluster.Timing.Patience.Ticks;
+        if (truth.Quorate(node)) (_hadQuorum, since) = (_hadQuorum + node, null);
+        else if (_hadQuorum.Contains(node)) since ??= truth.Now;
+        return hasWaited || (since is not null && truth.ViewOf(node) is not null);
     }
 
     /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>
@@ -50,7 +54,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     {
         var well = NodeSet.Empty;
         foreach (var each in truth.Cluster.AllNodes)
-            if (hasLasted(truth.WellSince(each)))
+            if (hasLasted(truth.WellSince(each)) && !truth.IsLetGo(each))
                 well += each;
         return !well.Contains(node) || !MostVotes.Have(well, truth.Cluster);
     }
