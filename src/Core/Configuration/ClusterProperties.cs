@@ -39,6 +39,9 @@ public sealed record ClusterProperties(
     /// <summary>How long the half of a split with the less important resources waits before it fences.</summary>
     public TimeSpan PriorityFencingDelay { get; init; }
 
+    /// <summary>How long a node has a slow disk or bad links before resources avoid it; zero for never.</summary>
+    public TimeSpan SickNodeHandover { get; init; }
+
     /// <summary>The most actions under way in the cluster; zero for no limit.</summary>
     public int BatchLimit { get; init; }
 

@@ -114,6 +114,8 @@ public sealed class SettingList
         if (properties.ShutdownLock) Lesser("properties.shutdown-lock", Text(true));
         if (properties.ShutdownLockLimit > TimeSpan.Zero)
             Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));
+        if (properties.SickNodeHandover > TimeSpan.Zero)
+            Lesser("properties.sick-node-handover", Text(properties.SickNodeHandover));
         if (properties.PriorityFencingDelay > TimeSpan.Zero)
             Lesser("properties.priority-fencing-delay", Text(properties.PriorityFencingDelay));
         if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));

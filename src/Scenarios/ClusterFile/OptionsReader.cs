@@ -107,6 +107,7 @@ internal sealed class OptionsReader(ValueReader values)
             StopAllResources = values.Flag(properties.Take("stop-all-resources"), "'stop-all-resources'", false),
             ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
+            SickNodeHandover = TimeOrZero("sick-node-handover"),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             BatchLimit = Limit("batch-limit", 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),

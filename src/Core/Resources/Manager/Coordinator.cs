@@ -31,6 +31,8 @@ internal sealed class Coordinator
         Reports = new MemberReports(view);
         Actions = new OrderedActions(view);
         Missing = new MissingNodes(view);
+        if (_configuration.Properties.SickNodeHandover is { Ticks: > 0 } handover)
+            Sick = new SickNodes(_configuration.AllNodes, handover);
         _lost = new LostNodes(view);
         _said = new WhatIsSaid(_configuration);
         Dates = new DateRules(_configuration);
@@ -47,6 +49,8 @@ internal sealed class Coordinator
     public OrderedActions Actions { get; }
 
     public MissingNodes Missing { get; }
+
+    public SickNodes? Sick { get; }
 
     public Departure Departure { get; }
 
@@ -226,7 +230,7 @@ internal sealed class Coordinator
         Members = _view.Members,
         Quorate = _view.IsQuorate,
         Reported = reports.Reported,
-        KnownOff = _fencing.KnownOff, Unsteady = _fencing.Unsteady,
+        KnownOff = _fencing.KnownOff, Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
         Missed = Missing.Missed,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

@@ -38,3 +38,6 @@ public sealed record CommandOverdue(long Id) : Alarm;
 /// still heard have had their time too.
 /// </summary>
 public sealed record ViewLasted(ViewId View, bool IsPatienceOver) : Alarm;
+
+/// <summary>A node has had symptoms, or none, for long enough, if that is still their last change.</summary>
+public sealed record ConditionLasted(NodeId Node, long Change) : Alarm;

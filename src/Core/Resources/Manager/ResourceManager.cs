@@ -70,7 +70,15 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving => _coordinator.Departure.IsLeaving;
 
-    public IEnumerable<string> Warnings => IsLeaving ? ["is leaving the cluster"] : [];
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            if (IsLeaving) yield return "is leaving the cluster";
+            foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
+                yield return $"takes {_configuration.NameOf(node)} for sick, so resources prefer other nodes";
+        }
+    }
 
     public NodeSet Standby => _decisions.State.Standby;
 
@@ -142,6 +150,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _quorumLoss?.OnDue(lost, effects);
                 break;
             case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
+            case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
             case DateDue due when _coordinator.Dates.Take(due.Date, effects):
                 _coordinator.Replan(effects);
                 break;
@@ -153,6 +162,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver:
+                if (input.Event is ConnectivityChanged heard) _coordinator.Sick?.OnHeard(heard.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;

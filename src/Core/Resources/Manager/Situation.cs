@@ -39,7 +39,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     public required NodeSet Standby { get; init; }
 
-    /// <summary>Nodes that were cut off so often of late that resources prefer others.</summary>
+    /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
     /// <summary>Nodes on which everything is left alone.</summary>

@@ -1,0 +1,66 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The nodes that hand their resources over while they still can (<c>sick-node-handover</c>, paper 4.2.1): their
+/// heartbeats have long told of a slow disk, or of bad links to most peers. Every node keeps this set, because a sick
+/// coordinator is soon replaced.
+/// </summary>
+/// <param name="handover">For how long a node must show its symptoms.</param>
+internal sealed class SickNodes(NodeSet all, TimeSpan handover)
+{
+    /// <summary>
+    /// A node must be without symptoms so many times as long. Its resources may have been the load that made it slow.
+    /// </summary>
+    private const int Convalescence = 10;
+
+    private readonly long[] _changes = new long[all.IndexLimit];
+    private NodeSet _withSymptoms;
+
+    public NodeSet Nodes { get; private set; }
+
+    public void OnHeard(Connectivity contacts, Effects effects)
+    {
+        Invariant.That(handover > TimeSpan.Zero);
+        var found = contacts.SlowDisks | WithBadLinks(contacts);
+        // Else resources would flee from the node that noticed first (no-resource-moves-when-all-disks-are-slow).
+        if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
+        foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
+        {
+            var wait = found.Contains(node) ? handover : new TimeSpan(Convalescence * handover.Ticks);
+            effects.After(wait, new ConditionLasted(node, ++_changes[node.Index]));
+        }
+
+        _withSymptoms = found;
+        Invariant.That(all.Contains(_withSymptoms));
+    }
+
+    /// <summary>True if the set has changed.</summary>
+    public bool OnLasted(ConditionLasted lasted)
+    {
+        Invariant.That(lasted.Change <= _changes[lasted.Node.Index]);
+        if (lasted.Change != _changes[lasted.Node.Index]) return false;
+        var before = Nodes;
+        Nodes = _withSymptoms.Contains(lasted.Node) ? Nodes + lasted.Node : Nodes - lasted.Node;
+        return Nodes != before;
+    }
+
+    /// <summary>A single bad link does not say which of its ends is at fault.</summary>
+    private static NodeSet WithBadLinks(Connectivity contacts)
+    {
+        var (heard, bad) = (contacts.Hears + contacts.Self, NodeSet.Empty);
+        foreach (var node in heard)
+        {
+            var doubted = contacts.Said[node.Index].Doubts & heard - node;
+            foreach (var peer in heard - node)
+                if (contacts.Said[peer.Index].Doubts.Contains(node))
+                    doubted += peer;
+            if (doubted.Count > 1 && 2 * doubted.Count >= heard.Count) bad += node;
+        }
+
+        Invariant.That(heard.Contains(bad));
+        return bad;
+    }
+}
