@@ -193,7 +193,9 @@ internal sealed class Converges(ITruth truth) : IChecker
         {
             if (!group.Has(colocation.Dependent)) continue;
             if (colocation.Score >= Score.Infinity) nodes &= Places(colocation.Primary, colocation.PrimaryRole);
-            if (colocation.Score <= Score.MinusInfinity) nodes -= Places(colocation.Primary, colocation.PrimaryRole);
+            if (colocation.Score > Score.MinusInfinity) continue;
+            if (MayWaitInPlace(colocation.Primary)) return NodeSet.Empty;
+            nodes -= Places(colocation.Primary, colocation.PrimaryRole);
         }
 
         foreach (var order in truth.Cluster.Orders)
@@ -207,6 +209,17 @@ internal sealed class Converges(ITruth truth) : IChecker
         }
 
         return nodes;
+    }
+
+    /// <summary>
+    /// A group gets its node before orders are looked at, as in Pacemaker. So a group that waits for another one keeps
+    /// its rivals from a node on which it does not run (a-resource-that-waits-for-an-order-keeps-its-node).
+    /// </summary>
+    private bool MayWaitInPlace(string id)
+    {
+        var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)];
+        return truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
+            && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
     }
 
     private static string Words(int nodes) => nodes == 1 ? "exactly one node" : $"{nodes} nodes";
