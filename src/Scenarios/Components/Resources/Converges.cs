@@ -192,9 +192,11 @@ internal sealed class Converges(ITruth truth) : IChecker
         foreach (var colocation in truth.Cluster.Colocations)
         {
             if (!group.Has(colocation.Dependent)) continue;
+            var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
+            if (MayBeStuckForGood(primary, core)) return NodeSet.Empty;
             if (colocation.Score >= Score.Infinity) nodes &= Places(colocation.Primary, colocation.PrimaryRole);
             if (colocation.Score > Score.MinusInfinity) continue;
-            if (MayWaitInPlace(colocation.Primary)) return NodeSet.Empty;
+            if (MayWaitInPlace(primary)) return NodeSet.Empty;
             nodes -= Places(colocation.Primary, colocation.PrimaryRole);
         }
 
@@ -203,7 +205,7 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (!group.Has(order.Then) || order.Kind != OrderKind.Mandatory) continue;
             var places = Places(order.First, order.FirstAction == "promote" ? Role.Promoted : Role.Started);
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            if (places.Count < first.CloneOptions?.Min) return NodeSet.Empty;
+            if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core)) return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.
             if (places.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= places;
         }
@@ -215,12 +217,9 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// A group gets its node before orders are looked at, as in Pacemaker. So a group that waits for another one keeps
     /// its rivals from a node on which it does not run (a-resource-that-waits-for-an-order-keeps-its-node).
     /// </summary>
-    private bool MayWaitInPlace(string id)
-    {
-        var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)];
-        return truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
-            && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
-    }
+    private bool MayWaitInPlace(ResourceGroup group) =>
+        truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
+        && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
 
     private static string Words(int nodes) => nodes == 1 ? "exactly one node" : $"{nodes} nodes";
 

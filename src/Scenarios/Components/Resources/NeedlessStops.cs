@@ -56,6 +56,11 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
         foreach (var each in truth.Cluster.AllNodes)
             if (hasLasted(truth.WellSince(each)) && !truth.IsLetGo(each))
                 well += each;
+        // A link that is down may cost either end, also if the other end is slower than this one.
+        foreach (var other in truth.Cluster.AllNodes - well)
+        foreach (var third in well - node)
+            if (truth.IsUp(other) && !truth.AreInContact(node, other) && truth.AreInContact(third, other))
+                return true;
         return !well.Contains(node) || !MostVotes.Have(well, truth.Cluster);
     }
 
