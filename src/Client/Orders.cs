@@ -4,7 +4,8 @@ namespace Ocf.Client;
 
 /// <summary>
 /// What an operator can tell the cluster. Each method ends when the cluster has carried the order out. If the node ends
-/// meanwhile, the order is given again to the next one, and the cluster carries it out once.
+/// meanwhile, the order is given again to the next one, and the cluster carries it out once. A restart, reload, cleanup
+/// or refresh is carried out again only if the view changes before the cluster has confirmed it.
 /// </summary>
 /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be. The message says why.</exception>
 /// <exception cref="OutcomeUnknownException">It may have been done, or may yet be.</exception>
@@ -90,8 +91,8 @@ public sealed class Orders
 
     private async Task GiveAsync(OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
-        // With this name the cluster recognises a repetition. What changes nothing that it keeps is not repeated.
-        var once = OperatorActionKind.Of(action).Change is null ? "" : Guid.NewGuid().ToString("N");
+        // With this name the cluster recognises a repetition.
+        var once = Guid.NewGuid().ToString("N");
         var end = DateTime.UtcNow + Patience;
         var mayBeDone = false;
         var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);

@@ -40,7 +40,7 @@ public sealed record WorkloadKind(string Name, Message? Command = null)
     public static WorkloadKind GroupMember { get; } = new("group-member");
 
     /// <summary>
-    /// Programs on the nodes that move a resource, and give each order again, whether they were answered or not.
+    /// Programs on the nodes that give each order about a resource again, whether they were answered or not.
     /// </summary>
     public static WorkloadKind RepeatedOrders { get; } = new("repeated-orders") { UsesResource = true };
 

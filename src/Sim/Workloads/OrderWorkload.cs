@@ -6,8 +6,8 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>
-/// Programs on the nodes that move a resource. MODEL: each gives its order on some node, and again on others until it
-/// hears that it is done. Then it may give the order once more, as if that answer had been lost.
+/// Programs on the nodes that move, restart or clean up a resource. MODEL: each gives its order on some node, and again
+/// on others until it hears that it is done. Then it may give the order once more, as if that answer had been lost.
 /// </summary>
 internal sealed class OrderWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
 {
@@ -16,8 +16,10 @@ internal sealed class OrderWorkload(World world, Workload workload) : ProgramWor
 
     protected override void BeginOn(SimNode node, Dice dice)
     {
-        var once = string.Create(CultureInfo.InvariantCulture, $"{Id}-{++_last}");
-        var action = dice.OneOf(OperatorAction.Move, OperatorAction.Unmove);
+        var action = dice.CoinFlip()
+            ? dice.OneOf(OperatorAction.Move, OperatorAction.Unmove)
+            : dice.OneOf(OperatorAction.Restart, OperatorAction.Cleanup);
+        var once = string.Create(CultureInfo.InvariantCulture, $"{++_last}-{action}-{Id}");
         var order = new OrderGiven(
             action, World.Configuration.NameOf(node.Id), _resource, TimeSpan.FromSeconds(20), false, once);
         World.Truth.Orders.Add(action, node.Id, World.Configuration.FindGroupWith(_resource));

@@ -72,12 +72,15 @@ public sealed class AnsweredTests
         } && revision % 50 == session % 50 ? null : answered),
         "L3");
 
-    [Fact]
-    public void An_order_that_is_carried_out_again_is_caught() => PlantedBugTests.AssertCaught(
+    /// <summary>The members are not given the keys of one kind of order.</summary>
+    [Theory]
+    [InlineData("Move")]
+    [InlineData("Restart")]
+    public void An_order_that_is_carried_out_again_is_caught(string action) => PlantedBugTests.AssertCaught(
         """
         ocf: 1
         name: repeated
-        summary: Programs give each order to move a resource again, while its coordinators change.
+        summary: Programs give each order again, while its coordinators change.
         seeds: 1..3
         limit: 2m
         cluster:
@@ -93,8 +96,10 @@ public sealed class AnsweredTests
         expect:
           invariants: [operators-answered]
         """,
-        Planting.Does<OperatorStateChosen>(
-            "manager", chosen => chosen with { State = chosen.State with { Taken = [] } }),
+        Planting.Does<OperatorStateChosen>("manager", chosen => chosen with
+        {
+            State = chosen.State with { Taken = [.. chosen.State.Taken.Where(key => !key.Contains(action))] },
+        }),
         "L3");
 
     /// <summary>

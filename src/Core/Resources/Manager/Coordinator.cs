@@ -38,7 +38,7 @@ internal sealed class Coordinator
         Dates = new DateRules(_configuration);
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, Reports, Actions);
-        Requests = new OperatorRequests(view, Reports, decisions);
+        Requests = new OperatorRequests(view, Reports, decisions, Spread);
         _lastTargets = new LastTargets(_configuration.Groups.Count);
         Plan = new Plan(_configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
@@ -152,7 +152,8 @@ internal sealed class Coordinator
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
     {
-        if (_view.IsReportFor(from, request.View) && Locks.MustReleaseFor(request, effects)) return;
+        var isFresh = _view.IsReportFor(from, request.View) && !_decisions.HasTaken(request.Once);
+        if (isFresh && Locks.MustReleaseFor(request, effects)) return;
         if (!Requests.TryTake(from, request, effects, out var isDecision)) return;
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) Spread(effects);

@@ -83,6 +83,12 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     /// </summary>
     public Func<OperatorState, NodeId, string, OperatorState>? Change { get; init; }
 
+    /// <summary>
+    /// Whether a repetition is recognised by its key. An order to leave is for one life of one node and needs no
+    /// quorum, so no coordinator could keep its key.
+    /// </summary>
+    public bool TakesKey => Action != OperatorAction.Leave;
+
     /// <summary>Of an action and the one that it undoes, the later order about the same thing counts.</summary>
     public OperatorAction Undoes { get; init; } = Action;
 

@@ -80,7 +80,7 @@ internal sealed class OperatorCommands(ManagerView view)
         };
         var why = node is null ? $"there is no node '{order.Node}'"
             : subject < 0 ? $"there is no {what} '{order.Subject}'"
-            : order.Once != "" && kind.Change is null ? $"'{kind.Word}' takes no key: to repeat it is another order"
+            : order.Once != "" && !kind.TakesKey ? $"'{kind.Word}' takes no key: to repeat it is another order"
             : order.Patience <= TimeSpan.Zero || order.Patience > OrderGiven.MaxPatience ? "no answer can take so long"
             : "";
         var command = new OperatorCommand(order.Action, node ?? view.Self, subject)

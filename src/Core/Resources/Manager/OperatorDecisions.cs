@@ -90,7 +90,18 @@ internal sealed class OperatorDecisions
         Keep(next, effects);
         Invariant.That(_holders.IsEmpty);
         Invariant.That(State.Epoch == view.Id.Packed); // Else the command would be confirmed, and lost.
-        if (request.Once != "") effects.Raise(new OrderTaken(request.Once, State.Epoch));
+    }
+
+    public bool HasTaken(string once) => State.Taken.Contains(once);
+
+    /// <summary>Remembers an order that changes nothing else in the state; false if the state has its key.</summary>
+    public bool TryKeepKey(string once, Effects effects)
+    {
+        Invariant.That(_view.IsCoordinator && once != "");
+        if (HasTaken(once)) return false;
+        Keep(State.Numbered(_view.Id.Packed, once), effects);
+        Invariant.That(HasTaken(once));
+        return true;
     }
 
     /// <summary>Has the members that are behind keep the state; true if there are any.</summary>

@@ -7,7 +7,13 @@ namespace Ocf.Resources;
 /// The coordinator's side of operators' commands: each is carried out once in a view, and confirmed to the node that
 /// passed it on once no crash can undo it. That node may then ask to be told when the cluster has settled.
 /// </summary>
-internal sealed class OperatorRequests(ManagerView view, MemberReports reports, OperatorDecisions decisions)
+/// <remarks>
+/// The key of an order such as a restart is kept only when the members have heard the order. A key that was kept
+/// earlier could outlive the order, and the next coordinator would confirm what no node has done.
+/// </remarks>
+/// <param name="spread">Has all members keep the newest operator state.</param>
+internal sealed class OperatorRequests(
+    ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> spread)
 {
     /// <summary>No more can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
@@ -37,23 +43,30 @@ internal sealed class OperatorRequests(ManagerView view, MemberReports reports, 
         if (request.After > _takenUpTo[from.Index]) return false;
         var isKept = OperatorActionKind.Of(request.Action).Change is not null;
         var isNew = request.Id > _takenUpTo[from.Index];
-        if (isNew)
+        var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
+        var isToBeDone = isNew && first is null && !decisions.HasTaken(request.Once);
+        if (isNew) _takenUpTo[from.Index] = request.Id;
+        if (isToBeDone)
         {
-            _takenUpTo[from.Index] = request.Id;
-            isDecision = isKept && !decisions.State.Taken.Contains(request.Once);
-            if (isDecision) decisions.Change(request, view.Current, effects);
-            else if (!isKept) effects.Send(view.Members, OrderFor(request, view.Current.Id));
+            isDecision = isKept;
+            if (isKept) decisions.Change(request, view.Current, effects);
+            else effects.Send(view.Members, OrderFor(request, view.Current.Id));
+            if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return true;
         var resource = view.Configuration.FindResource(request.Subject);
-        var asked = !isNew || isKept ? NodeSet.Empty : request.Action switch
+        var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {
             OperatorAction.Restart => reports.Table.RunningOn(resource) & view.Members,
             OperatorAction.Refresh or OperatorAction.Reload => view.Members,
             _ => reports.Table.FailedOn(resource),
         };
-        _unconfirmed.Add(new Unconfirmed(from, request.Id, resource, request.Action) { Asked = asked });
+        _unconfirmed.Add(new Unconfirmed(from, request.Id, resource, request.Action)
+        {
+            Asked = asked,
+            Once = isKept ? "" : request.Once,
+        });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
         return true;
     }
@@ -86,13 +99,26 @@ internal sealed class OperatorRequests(ManagerView view, MemberReports reports, 
     /// <summary>Confirms what has been done, if every member of the view holds the newest state.</summary>
     public void ConfirmKept(Effects effects)
     {
+        KeepKeys(effects);
         if (view.Current is null || !decisions.Behind.IsEmpty) return;
         Invariant.That(view.IsHead);
         Invariant.That(_unconfirmed.Count == 0 || reports.AreComplete);
         foreach (var each in _unconfirmed)
-            if (each.Asked.IsEmpty)
+            if (each.IsDone)
                 effects.Send(each.From, new OperatorRequestDone(view.Current.Id, each.Id));
-        _unconfirmed.RemoveAll(each => each.Asked.IsEmpty);
+        _unconfirmed.RemoveAll(each => each.IsDone);
+    }
+
+    private void KeepKeys(Effects effects)
+    {
+        if (!view.IsCoordinator) return;
+        foreach (var each in _unconfirmed)
+        {
+            if (!each.Asked.IsEmpty || each.Once == "") continue;
+            Invariant.That(reports.AreComplete);
+            if (decisions.TryKeepKey(each.Once, effects)) spread(effects);
+            each.Once = "";
+        }
     }
 
     public void OnSettledWanted(NodeId from) => _awaitingCalm += from;
@@ -110,5 +136,10 @@ internal sealed class OperatorRequests(ManagerView view, MemberReports reports, 
     {
         /// <summary>Members that have yet to do what the command asks of them.</summary>
         public NodeSet Asked { get; set; }
+
+        /// <summary>The key of the command, while the operator state has yet to get it; else empty.</summary>
+        public string Once { get; set; } = "";
+
+        public bool IsDone => Asked.IsEmpty && Once == "";
     }
 }

@@ -65,11 +65,16 @@ public sealed partial record OperatorState(
     /// <summary>The state after a command, with the number that the coordinator of that view gives it.</summary>
     public OperatorState After(ulong epoch, OperatorAction action, NodeId node, string group, string once = "")
     {
-        Invariant.That(epoch >= Epoch && !Taken.Contains(once));
         var change = OperatorActionKind.Of(action).Change
             ?? throw new InvariantViolation($"the operator's action {action} changes nothing that members keep");
-        var next = change(this, node, group);
-        next = next with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
+        return change(this, node, group).Numbered(epoch, once);
+    }
+
+    /// <summary>The same state with the next number of that view, and with the key of a command.</summary>
+    internal OperatorState Numbered(ulong epoch, string once)
+    {
+        Invariant.That(epoch >= Epoch && !Taken.Contains(once));
+        var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
         if (once != "") next = next with { Taken = [.. Taken.TakeLast(MaxTaken - 1), once] };
         // Also what is so already gets a number: what only a lost coordinator holds must not count when it is back.
         Invariant.That(next.IsNewerThan(this));

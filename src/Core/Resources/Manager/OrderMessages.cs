@@ -10,8 +10,8 @@ namespace Ocf.Resources;
 /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
 /// </param>
 /// <param name="Once">
-/// Chosen by the program: a second order with the same text changes nothing, and is answered as the first. It is for
-/// orders that change what the members keep; empty for any other one.
+/// Chosen by the program: a second order with the same text changes nothing, and is answered as the first. Empty
+/// for none, and for an order to leave.
 /// </param>
 [Wire(7, 11), Since(2)]
 public sealed partial record OrderGiven(

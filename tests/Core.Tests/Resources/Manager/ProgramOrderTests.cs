@@ -53,7 +53,7 @@ public sealed class ProgramOrderTests
     }
 
     [Fact]
-    public void What_the_members_do_not_keep_takes_no_key()
+    public void An_order_to_leave_takes_no_key()
     {
         var cluster = Formed();
         Give(cluster, 0, OperatorAction.Leave, "n1", "", once: "a");

@@ -26,6 +26,41 @@ public sealed class RestartTests
         Assert.Equal(OperatorOutcome.Done, Assert.Single(cluster[2].Raised.OfType<OperatorAnswer>()).Outcome);
     }
 
+    /// <summary>X12: the repetitions come while the first order is under way, and to the next coordinator.</summary>
+    [Fact]
+    public void A_restart_that_is_repeated_with_its_key_stops_the_resource_once()
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(3, 1));
+        cluster.Agents.Calls.Clear();
+        var restart = new OperatorCommand(OperatorAction.Restart, default, 0) { Once = "a" };
+        cluster[1].Raise(restart);
+        cluster[2].Raise(restart);
+        cluster.Run(3).AssertAllRun();
+        Assert.Single(cluster.Agents.Calls, call => call.Call.Action == AgentAction.Stop);
+        cluster[0].PowerOff();
+        cluster.Run(15).Agents.Calls.Clear();
+        cluster[2].Raise(restart);
+        cluster.Run(3).AssertAllRun();
+        Assert.DoesNotContain(cluster.Agents.Calls, call => call.Call.Action == AgentAction.Stop);
+        Assert.Equal(
+            [OperatorOutcome.Done, OperatorOutcome.Done],
+            cluster[2].Raised.OfType<OperatorAnswer>().Select(answer => answer.Outcome));
+    }
+
+    /// <summary>X12: a key that outlived the lost order would confirm a restart that never happens.</summary>
+    [Fact]
+    public void A_restart_that_was_lost_with_its_coordinator_is_ordered_by_the_next_one()
+    {
+        var cluster = ResourceCluster.Up(TestResources.Cluster(3, 1));
+        cluster[1].Raise(new OperatorCommand(OperatorAction.Move, new NodeId(1), 0));
+        cluster.Run(3).Agents.Calls.Clear();
+        cluster.World.Lose = (from, _, message) => from.Index == 0 && message is RestartWanted;
+        cluster[2].Raise(new OperatorCommand(OperatorAction.Restart, default, 0) { Once = "a" });
+        cluster.Run(1)[0].PowerOff();
+        cluster.Run(15).AssertAllRun();
+        Assert.Single(cluster.Agents.Calls, call => call.Call.Action == AgentAction.Stop);
+    }
+
     [Fact]
     public void A_refresh_looks_on_every_node_and_stops_nothing()
     {
