@@ -27,6 +27,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>A program that reads nothing for so long is sent away.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
+    /// <summary>A program of a later release learns here what it may ask instead.</summary>
+    private static readonly string Unreadable =
+        $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
+
     private readonly SortedSet<ulong> _open = [];
     private readonly Queue<ClientTold> _waiting = new();
     private readonly Queue<ulong> _lost = new();
@@ -60,8 +64,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <returns>What the components are to be told of it; null for nothing.</returns>
     public Event? Take(ClientAsk? ask)
     {
-        if (ask is null)
-            return Refuse(0, ClientStatus.Invalid, "these bytes are no request that this release knows");
+        if (ask is null) return Refuse(0, ClientStatus.Invalid, Unreadable);
         var call = ask.Call;
         if (ask.Request is null) return _open.Contains(call) ? Drop(call, isLost: false) : null;
         if (ask.Request is not ClientRequest request)

@@ -24,10 +24,13 @@ internal sealed class SimConnection(World world, SimNode node, ProgramCalls call
     /// <summary>How many of its calls were lost because it did not read.</summary>
     public int Losses => calls.Losses;
 
-    public void Ask(ulong call, Message? request)
+    public void Ask(ulong call, Message? request) => Say(new ClientAsk(call, request));
+
+    /// <param name="ask">Null for bytes that the node cannot read.</param>
+    public void Say(ClientAsk? ask)
     {
         if (HasEnded) return;
-        Pass(calls.Take(new ClientAsk(call, request)));
+        Pass(calls.Take(ask));
         if (calls.IsHopeless) End();
     }
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Locks;
 
 namespace Ocf.Tests;
 
@@ -16,6 +17,28 @@ internal static class DeclaredRequests
     public static TheoryData<string> Names => [.. All.Select(type => type.Name)];
 
     public static ClientRequest Of(string name) => (ClientRequest)MakeEmpty(All.Single(type => type.Name == name));
+
+    /// <summary>Every request, about things that are called "x", and with that time wherever it takes one.</summary>
+    public static IEnumerable<ClientRequest> Filled(TimeSpan patience) =>
+        All.Select(type => (ClientRequest)Fill(type, type.Name, patience));
+
+    /// <param name="key">The key by which a repetition is recognised.</param>
+    private static object Fill(Type type, string key, TimeSpan patience)
+    {
+        var constructor = type.GetConstructors()[0];
+        return constructor.Invoke([.. constructor.GetParameters().Select(parameter => parameter switch
+        {
+            { Name: "Patience" } => patience,
+            { Name: "Once" } => key,
+            { Name: "Node" } => EmptyOf(parameter.ParameterType), // The node of the program.
+            { HasDefaultValue: true } => parameter.DefaultValue,
+            _ when parameter.ParameterType == typeof(string) => "x",
+            _ when parameter.ParameterType == typeof(bool) => true,
+            _ when parameter.ParameterType == typeof(LockMode) => LockMode.Exclusive,
+            _ when parameter.ParameterType == typeof(IReadOnlyList<StateWrite>) => new StateWrite[] { new("x", "x") },
+            _ => IsOptional(parameter) ? null : EmptyOf(parameter.ParameterType),
+        })]);
+    }
 
     private static object MakeEmpty(Type type)
     {

@@ -1,15 +1,129 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Nodes;
 
 namespace Ocf.Tests;
 
 /// <summary>
 /// Rules for every request that a component declares (paper 4.1), on simulated and on real nodes. A new request is
-/// covered without a line here.
+/// covered without a line here, unless it changes something and takes no key (<see cref="Repetitions"/>).
 /// </summary>
 public abstract class EveryRequestRules
 {
+    private static readonly TimeSpan Long = TimeSpan.FromMinutes(10);
+
     public static TheoryData<string> Names => DeclaredRequests.Names;
+
+    private static IEnumerable<ClientRequest> Empty => Names.Select(name => DeclaredRequests.Of(name.Data));
+
+    /// <summary>
+    /// X1: a field of a later release is passed over. A request of a later release is refused with the level that the
+    /// node speaks, and the connection goes on.
+    /// </summary>
+    [Fact]
+    public async Task Is_understood_from_a_program_of_a_later_release()
+    {
+        await BecomeQuorateAsync();
+        foreach (var request in Empty)
+        {
+            using var program = await ConnectAsync(ClientAccess.Administer);
+            await program.SayAsync(LaterFrame(request, tag: 1 << 20));
+            Assert.EndsWith($"protocol level is {ProtocolLevel.Newest}", (await program.HearAsync())?.Why);
+            await program.SayAsync(LaterFrame(request, (ulong)request.Tag));
+            Assert.Equal((request, (1UL, ClientStatus.Answered)), (request, await StatusAsync(program)));
+        }
+    }
+
+    /// <summary>
+    /// X2, X3: the connection is readable exactly while an answer waits, so a program can take one answer or all of
+    /// them without waiting. X7: an answer stays as it is while later ones come.
+    /// </summary>
+    [Fact]
+    public async Task Can_be_polled_for_and_taken_answer_by_answer()
+    {
+        await BecomeQuorateAsync();
+        foreach (var request in Empty)
+        {
+            using var program = await ConnectAsync(ClientAccess.Administer);
+            Assert.False(program.IsReadable);
+            for (var call = 1UL; call <= 3; call++) await program.AskAsync(call, request);
+            var taken = new List<(ClientTold Told, byte[] Bytes)>();
+            while (taken.DistinctBy(each => each.Told.Call).Count() < 3)
+            {
+                while (!program.IsReadable) await PauseAsync();
+                var told = await program.HearAsync();
+                Assert.NotNull(told);
+                taken.Add((told, ClientFrames.Encode(told)));
+            }
+
+            if (taken.Count(each => each.Told.IsLast) == 3) Assert.False(program.IsReadable);
+            Assert.All(taken, each => Assert.Equal(each.Bytes, ClientFrames.Encode(each.Told)));
+        }
+    }
+
+    /// <summary>X6: all is asked before and after a change of the view, on one connection that watches it.</summary>
+    [Fact]
+    public async Task Has_its_place_in_the_order_of_views()
+    {
+        using var program = await ConnectAloneAsync();
+        var (last, view, over) = (1UL, 0UL, new HashSet<ulong>());
+        await program.AskAsync(last, new WatchMembership());
+        foreach (var request in Empty) await program.AskAsync(++last, request);
+        StartOtherNodes();
+        ClientTold next;
+        do next = await NextAsync();
+        while (next is not { Call: 1, Answer: MembershipTold { IsQuorate: true, Members.Count: 3 } });
+        Assert.InRange(((MembershipTold)next.Answer).View, 1UL, view);
+        foreach (var request in Empty)
+        {
+            await program.AskAsync(++last, request);
+            do next = await NextAsync();
+            while (next.Call != last);
+            await program.AskAsync(last, null);
+        }
+
+        async Task<ClientTold> NextAsync()
+        {
+            var told = await program.HearAsync();
+            Assert.Equal(ClientStatus.Answered, told?.Status);
+            Assert.True(told!.Standing.View >= view, $"{told} comes after an answer of view {view}");
+            Assert.True(told.IsLast ? over.Add(told.Call) : !over.Contains(told.Call), $"{told} follows the last one");
+            view = told.Standing.View;
+            return told;
+        }
+    }
+
+    /// <summary>
+    /// X11: a small timeout ends the wait for quorum. A lock waits for its holder instead, because it is not charged
+    /// for a recovery of the cluster.
+    /// </summary>
+    [Fact]
+    public async Task Ends_after_a_small_timeout()
+    {
+        var hasty = DeclaredRequests.Filled(TimeSpan.FromMilliseconds(1))
+            .Where(request => request.GetType().GetProperty("Patience") is not null)
+            .ToLookup(request => request is LockRequest);
+        await BecomeQuorateAsync();
+        using (var holder = await ConnectAsync(ClientAccess.Administer))
+        {
+            await holder.AskAsync(1, new TakeLock("x", LockMode.Exclusive, Long, "", ""));
+            Assert.True(await holder.HearAsync() is { Answer: LockTold { Outcome: LockOutcome.Granted } });
+            await AssertEndAsync(await ConnectAsync(ClientAccess.Administer), hasty[true]);
+        }
+
+        await AssertEndAsync(await ConnectAloneAsync(), hasty[false]);
+    }
+
+    /// <summary>X12: a request takes a key or says why it needs none. Its repetition gets the same answer.</summary>
+    [Fact]
+    public async Task Is_done_once_when_it_is_repeated()
+    {
+        await BecomeQuorateAsync();
+        foreach (var request in DeclaredRequests.Filled(Long))
+            if (Repetitions.Of(request) is Repetition.Recognised or Repetition.Idempotent)
+                Assert.Equal((request, await AnswerAsync(request)), (request, await AnswerAsync(request)));
+    }
 
     /// <summary>X4, X11, X13: the call, the view and the quorum stand in each answer. No time is no wait.</summary>
     [Theory]
@@ -32,7 +146,7 @@ public abstract class EveryRequestRules
         using var program = await ConnectAsync(ClientAccess.Administer);
         await program.AskAsync(0, DeclaredRequests.Of(name));
         Assert.Equal((0UL, ClientStatus.Invalid), await StatusAsync(program));
-        await program.AskAsync(1, new Nodes.WatchMembership());
+        await program.AskAsync(1, new WatchMembership());
         Assert.Equal((1UL, ClientStatus.Answered), await StatusAsync(program));
         await program.AskAsync(1, DeclaredRequests.Of(name));
         while (await StatusAsync(program) is var (call, status) && status != ClientStatus.Invalid)
@@ -103,7 +217,18 @@ public abstract class EveryRequestRules
         Assert.NotEqual(0, lost);
     }
 
+    /// <summary>The time of the world, since any moment.</summary>
+    protected abstract TimeSpan Now { get; }
+
+    /// <summary>How long an answer may take that waits for nothing.</summary>
+    protected abstract TimeSpan Promptly { get; }
+
     protected abstract Task BecomeQuorateAsync();
+
+    /// <summary>As an administrator, to the only node that runs in a cluster of three.</summary>
+    protected abstract Task<IAskingProgram> ConnectAloneAsync();
+
+    protected abstract void StartOtherNodes();
 
     /// <param name="access">What the user of the program may do.</param>
     protected abstract Task<IAskingProgram> ConnectAsync(ClientAccess? access);
@@ -121,15 +246,42 @@ public abstract class EveryRequestRules
     /// <summary>Lets a moment pass.</summary>
     protected abstract Task PauseAsync();
 
+    /// <summary>The frame of call 1, with a field in its request that this release does not know.</summary>
+    private static byte[] LaterFrame(ClientRequest request, ulong tag)
+    {
+        var writer = new WireWriter();
+        writer.UInt(1 << 3);
+        writer.UInt(1);
+        var part = writer.Begin(2 << 3 | 2);
+        writer.UInt(tag);
+        request.Encode(writer);
+        writer.UInt(1000 << 3);
+        writer.UInt(7);
+        writer.EndAlways(part);
+        return [0, 0, 0, (byte)writer.Length, .. writer.Written];
+    }
+
+    private async Task AssertEndAsync(IAskingProgram program, IEnumerable<ClientRequest> requests)
+    {
+        using var ending = program;
+        Assert.NotEmpty(requests);
+        foreach (var request in requests)
+        {
+            var began = Now;
+            await program.AskAsync(1, request);
+            var told = await program.HearAsync();
+            Assert.Equal((request, ClientStatus.Answered, true), (request, told?.Status, told?.IsLast));
+            Assert.True(Now - began < Promptly, $"{request} is answered after {Now - began}");
+        }
+    }
+
+    private async Task<Message> AnswerAsync(ClientRequest request)
+    {
+        using var program = await ConnectAsync(ClientAccess.Administer);
+        await program.AskAsync(1, request);
+        return Assert.IsAssignableFrom<ClientAnswer>((await program.HearAsync())?.Answer);
+    }
+
     private static async Task<(ulong, ClientStatus)?> StatusAsync(IAskingProgram program) =>
         await program.HearAsync() is { } told ? (told.Call, told.Status) : null;
-}
-
-/// <summary>A program that says whatever a test wants.</summary>
-public interface IAskingProgram : IDisposable
-{
-    Task AskAsync(ulong call, Message? request);
-
-    /// <summary>What it is told next; null at the end of the connection.</summary>
-    Task<ClientTold?> HearAsync();
 }

@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Net;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Locks;
@@ -9,8 +11,32 @@ namespace Ocf.Tests;
 public sealed class EveryRequestTests : EveryRequestRules, IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
+    private LoopbackCluster? _three;
 
-    public void Dispose() => _local.Dispose();
+    protected override TimeSpan Now => Stopwatch.GetElapsedTime(0);
+
+    /// <summary>The simulated node is held to a closer limit, because no busy machine delays it.</summary>
+    protected override TimeSpan Promptly => TimeSpan.FromSeconds(20);
+
+    public void Dispose()
+    {
+        _three?.Dispose();
+        _local.Dispose();
+    }
+
+    protected override async Task<IAskingProgram> ConnectAloneAsync()
+    {
+        // An address of the loopback that no other test binds.
+        _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1"));
+        _three.Start(0);
+        return await _local.ConnectWithAsync(ClientAccess.Administer, _three[0]);
+    }
+
+    protected override void StartOtherNodes()
+    {
+        _three?.Start(1);
+        _three?.Start(2);
+    }
 
     protected override async Task BecomeQuorateAsync()
     {

@@ -49,6 +49,28 @@ public sealed class GroupTests : IDisposable
         Assert.Equal(sizes, heard);
     }
 
+    /// <summary>
+    /// X3: a reader that waits ends when another task leaves. X7: a message stays valid while the connection reads on.
+    /// </summary>
+    [Fact]
+    public async Task Messages_can_be_kept_and_a_waiting_reader_ends_with_its_group()
+    {
+        await using var group = await Cluster.JoinAsync("chat");
+        await using var heard = group.ReadAsync().OfType<GroupMessage>().GetAsyncEnumerator();
+        var kept = new List<GroupMessage>();
+        foreach (var text in new[] { "first", "other" })
+        {
+            await group.SendAsync(text);
+            Assert.True(await heard.MoveNextAsync());
+            kept.Add(heard.Current);
+        }
+
+        var waiting = heard.MoveNextAsync();
+        await group.DisposeAsync();
+        Assert.False(await waiting);
+        Assert.Equal(["first", "other"], kept.Select(message => message.Text));
+    }
+
     /// <summary>GM9: a program that joins while others speak has the same state as they have.</summary>
     [Fact]
     public async Task A_new_member_goes_on_from_the_state_of_another_one()

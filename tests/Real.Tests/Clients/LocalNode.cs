@@ -50,7 +50,8 @@ internal sealed class LocalNode : IDisposable
     }
 
     /// <summary>As a user who may do so much.</summary>
-    public async Task<RawClient> ConnectWithAsync(ClientAccess? access)
+    /// <param name="other">A node without a socket of its own, in the place of this one.</param>
+    public async Task<RawClient> ConnectWithAsync(ClientAccess? access, RealNode? other = null)
     {
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         var path = new UnixDomainSocketEndPoint(_folder.At("user.sock"));
@@ -58,13 +59,13 @@ internal sealed class LocalNode : IDisposable
         listener.Listen();
         var program = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         await program.ConnectAsync(path);
-        _ = ServeAsync(await listener.AcceptAsync(), access);
+        _ = ServeAsync(other ?? Node, await listener.AcceptAsync(), access);
         return new RawClient(new NetworkStream(program, ownsSocket: true));
     }
 
-    private async Task ServeAsync(Socket program, ClientAccess? access)
+    private static async Task ServeAsync(RealNode node, Socket program, ClientAccess? access)
     {
-        using (program) await Node.Clients.ServeAsync(program, access, _ => { }, default);
+        using (program) await node.Clients.ServeAsync(program, access, _ => { }, default);
     }
 
     public async Task<RawClient> ConnectAsync()
@@ -90,6 +91,8 @@ internal sealed class LocalNode : IDisposable
 internal sealed class RawClient(NetworkStream stream) : IAskingProgram
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+
+    public bool IsReadable => stream.Socket.Poll(0, SelectMode.SelectRead);
 
     public Task AskAsync(ulong call, Message? request) =>
         SayAsync(ClientFrames.Encode(new ClientAsk(call, request)));

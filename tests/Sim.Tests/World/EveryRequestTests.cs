@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -12,15 +13,13 @@ namespace Ocf.Sim.Tests;
 /// <summary>The rules for every request, on a simulated node. Time passes only while a program listens.</summary>
 public sealed class EveryRequestTests : EveryRequestRules
 {
-    private readonly World _world = new(
-        IdleBench.Cluster(1), RunOptions.Default.BuildStack, new CodecFormat(Composition.Codec), new SeededChoices(1),
-        new WorldOptions());
+    private World _world;
 
-    public EveryRequestTests()
-    {
-        _world.Begin();
-        while (Node.Stack?.Of<IQuorum>().IsQuorate != true) Step();
-    }
+    public EveryRequestTests() => Begin(nodes: 1);
+
+    protected override TimeSpan Now => TimeSpan.FromTicks(_world.Simulation.Now);
+
+    protected override TimeSpan Promptly => TimeSpan.FromMilliseconds(50);
 
     private SimNode Node => _world.Nodes[0];
 
@@ -28,6 +27,19 @@ public sealed class EveryRequestTests : EveryRequestRules
 
     protected override Task<IAskingProgram> ConnectAsync(ClientAccess? access) =>
         Task.FromResult<IAskingProgram>(new Program(this, Node.Programs.Open(_world, Node, access)));
+
+    protected override Task<IAskingProgram> ConnectAloneAsync()
+    {
+        Begin(nodes: 3);
+        foreach (var other in _world.Nodes.Skip(1)) other.StopDaemon("is killed");
+        while (Node.Stack?.Of<IQuorum>().IsQuorate != false) Step();
+        return ConnectAsync(ClientAccess.Administer);
+    }
+
+    protected override void StartOtherNodes()
+    {
+        foreach (var other in _world.Nodes.Skip(1)) other.StartDaemon();
+    }
 
     protected override void KillNode() => Node.StopDaemon("is killed");
 
@@ -51,6 +63,16 @@ public sealed class EveryRequestTests : EveryRequestRules
         return Task.CompletedTask;
     }
 
+    [MemberNotNull(nameof(_world))]
+    private void Begin(int nodes)
+    {
+        _world = new World(
+            IdleBench.Cluster(nodes), RunOptions.Default.BuildStack, new CodecFormat(Composition.Codec),
+            new SeededChoices(1), new WorldOptions());
+        _world.Begin();
+        while (_world.Nodes.Any(node => node.Stack?.Of<IQuorum>().IsQuorate != true)) Step();
+    }
+
     private void Step()
     {
         Assert.True(_world.Simulation.Step(TimeSpan.FromHours(1).Ticks), "nothing came about in an hour");
@@ -59,6 +81,17 @@ public sealed class EveryRequestTests : EveryRequestRules
 
     private sealed class Program(EveryRequestTests test, SimConnection connection) : IAskingProgram
     {
+        private ClientTold? _next;
+
+        public bool IsReadable => (_next ??= connection.Read()) is not null;
+
+        public Task SayAsync(byte[] bytes)
+        {
+            var frame = bytes.AsSpan(ClientFrames.HeaderLength);
+            connection.Say(ClientFrames.TryDecode<ClientAsk>(frame, Composition.Codec, out var ask) ? ask : null);
+            return Task.CompletedTask;
+        }
+
         public Task AskAsync(ulong call, Message? request)
         {
             connection.Ask(call, request);
@@ -67,13 +100,8 @@ public sealed class EveryRequestTests : EveryRequestRules
 
         public Task<ClientTold?> HearAsync()
         {
-            var told = connection.Read();
-            while (told is null && !connection.HasEnded)
-            {
-                test.Step();
-                told = connection.Read();
-            }
-
+            while (!IsReadable && !connection.HasEnded) test.Step();
+            (var told, _next) = (_next, null);
             return Task.FromResult(told);
         }
 

@@ -1,0 +1,70 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Resources;
+
+namespace Ocf.Tests;
+
+/// <summary>What a request does that a program asks again after it has lost its node (X12).</summary>
+internal enum Repetition
+{
+    /// <summary>The request has a key, <c>Once</c>, by which the cluster recognises the repetition.</summary>
+    Recognised,
+
+    /// <summary>The request needs more than the right to read, and changes nothing.</summary>
+    OnlyReads,
+
+    /// <summary>The request names the state that it wants, so the repetition finds nothing left to do.</summary>
+    Idempotent,
+
+    /// <summary>What the request holds has ended with the lost connection, so the repetition begins anew.</summary>
+    BeginsAnew,
+
+    /// <summary>The request names a call of its own connection, and no other connection has that call.</summary>
+    NamesItsCall,
+
+    /// <summary>The repetition counts as another request. <c>docs/PROGRAMS.md</c> lists these.</summary>
+    Counts,
+}
+
+/// <summary>Why the requests that may change something, and take no key, need none.</summary>
+internal static class Repetitions
+{
+    private static readonly (Repetition Reason, Type[] Requests)[] Declared =
+    [
+        (Repetition.OnlyReads,
+            [
+                typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
+                typeof(TraceResource),
+            ]),
+        (Repetition.Idempotent,
+            [
+                typeof(SetAttribute), typeof(EndBranch), typeof(RecoverBranches), typeof(DecideSubordinate),
+                typeof(PurgeLocks),
+            ]),
+        (Repetition.BeginsAnew,
+            [
+                typeof(HoldEntry), typeof(JoinGroup), typeof(JoinBarrier), typeof(JoinVoting), typeof(TakeLock),
+                typeof(OpenLockspace), typeof(BeginTransaction),
+            ]),
+        (Repetition.NamesItsCall,
+            [
+                typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
+                typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches),
+            ]),
+        (Repetition.Counts, [typeof(SayInGroup), typeof(FenceNode), typeof(ReportHealth), typeof(PrepareBranch)]),
+    ];
+
+    public static Repetition Of(ClientRequest request)
+    {
+        var type = request.GetType();
+        if (type.GetProperty("Once") is not null) return Repetition.Recognised;
+        foreach (var (reason, requests) in Declared)
+            if (requests.Contains(type))
+                return reason;
+        Assert.True(
+            request.Needs == ClientAccess.Read,
+            $"{type.Name} may change something: give it a key 'Once', or say in Repetitions why it needs none");
+        return Repetition.OnlyReads;
+    }
+}
