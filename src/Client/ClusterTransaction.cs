@@ -68,9 +68,9 @@ public sealed class ClusterTransaction : IAsyncDisposable
     public async Task<NodeStoreBranch> OpenAsync(NodeStore store, CancellationToken cancellation = default) =>
         (NodeStoreBranch)await JoinAsync(store, cancellation).ConfigureAwait(false);
 
-    /// <summary>Begins to work in a resource manager of X/Open XA, on the connection that is returned.</summary>
-    public async Task<IXaResource> OpenAsync(XaStore store, CancellationToken cancellation = default) =>
-        ((XaBranch)await JoinAsync(store, cancellation).ConfigureAwait(false)).Resource;
+    /// <summary>Begins to work in a resource manager of X/Open XA.</summary>
+    public async Task<XaBranch> OpenAsync(XaStore store, CancellationToken cancellation = default) =>
+        (XaBranch)await JoinAsync(store, cancellation).ConfigureAwait(false);
 
     /// <summary>Begins a subordinate transaction, which commits or rolls back with this one.</summary>
     public async Task<ClusterTransaction> OpenAsync(SubordinateStore store, CancellationToken cancellation = default) =>

@@ -6,11 +6,11 @@ namespace Ocf.Client;
 /// </summary>
 public interface IXaResource : IAsyncDisposable
 {
-    /// <summary><c>xa_start</c>: the work on this connection belongs to a new branch from now on.</summary>
-    Task<XaCode> StartAsync(Xid xid, CancellationToken cancellation);
+    /// <summary><c>xa_start</c>: the work on this connection belongs to the branch from now on.</summary>
+    Task<XaCode> StartAsync(Xid xid, XaStart how, CancellationToken cancellation);
 
-    /// <summary><c>xa_end</c>, with <c>TMSUCCESS</c> or <c>TMFAIL</c>.</summary>
-    Task<XaCode> EndAsync(Xid xid, bool isSuccess, CancellationToken cancellation);
+    /// <summary><c>xa_end</c>: the work on this connection belongs to the branch no longer.</summary>
+    Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation);
 
     /// <summary><c>xa_prepare</c>.</summary>
     Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation);
@@ -26,6 +26,32 @@ public interface IXaResource : IAsyncDisposable
 
     /// <summary>A whole scan with <c>xa_recover</c>: branches that are prepared, or ended heuristically.</summary>
     Task<IReadOnlyList<Xid>> RecoverAsync(CancellationToken cancellation);
+}
+
+/// <summary>The flags of <c>xa_start</c>.</summary>
+public enum XaStart
+{
+    /// <summary><c>TMNOFLAGS</c>: the branch is new.</summary>
+    New = 0,
+
+    /// <summary><c>TMJOIN</c>: the branch was begun before, perhaps on another connection.</summary>
+    Join = 0x00200000,
+
+    /// <summary><c>TMRESUME</c>: this connection has suspended the branch.</summary>
+    Resume = 0x08000000,
+}
+
+/// <summary>The flags of <c>xa_end</c>.</summary>
+public enum XaEnd
+{
+    /// <summary><c>TMSUSPEND</c>: this connection will resume the branch.</summary>
+    Suspend = 0x02000000,
+
+    /// <summary><c>TMSUCCESS</c>: the work of this connection is complete.</summary>
+    Success = 0x04000000,
+
+    /// <summary><c>TMFAIL</c>: the branch can only be rolled back.</summary>
+    Fail = 0x20000000,
 }
 
 /// <summary>The id of a branch in X/Open XA.</summary>

@@ -4,25 +4,66 @@ namespace Ocf.Client;
 /// A branch in an <see cref="XaStore"/>, and what each return code means for it. A heuristic outcome that agrees with
 /// the decision is forgotten at once. The resource manager keeps any other, so that the report cannot get lost.
 /// </summary>
-internal sealed class XaBranch(Xid xid, IXaResource resource) : ITransactionBranch
+public sealed class XaBranch : ITransactionBranch
 {
-    // The connection works for the branch; and no recovery would find the branch if this program left it.
-    private bool _isActive;
+    private readonly Xid _xid;
+    private readonly Func<CancellationToken, Task<IXaResource>> _open;
+    private readonly List<IXaResource> _joined = [];
+
+    // The connections that work for the branch or have suspended it, and whether they have.
+    private readonly List<(IXaResource Connection, bool IsSuspended)> _working = [];
+
+    // No recovery would find the branch if this program left it.
     private bool _isUnprepared;
 
-    public IXaResource Resource => resource;
+    // A call has failed, so work that the program takes for done may be missing.
+    private bool _isSpoilt;
 
-    public async Task StartAsync(CancellationToken cancellation)
+    internal XaBranch(Xid xid, IXaResource resource, Func<CancellationToken, Task<IXaResource>> open) =>
+        (_xid, Resource, _open) = (xid, resource, open);
+
+    /// <summary>The connection that has begun the branch. The work on it belongs to the transaction.</summary>
+    public IXaResource Resource { get; }
+
+    /// <summary>Opens a further connection that works for the branch, and is closed with the branch.</summary>
+    /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
+    public async Task<IXaResource> JoinAsync(CancellationToken cancellation = default)
     {
-        var code = await resource.StartAsync(xid, cancellation).ConfigureAwait(false);
-        (_isActive, _isUnprepared) = (code == XaCode.Ok, code == XaCode.Ok || IsRollback(code));
-        if (code != XaCode.Ok) throw FaultOf("xa_start", code);
+        if (_working.Count == 0) throw new InvalidOperationException("the work in the branch has ended");
+        var connection = await _open(cancellation).ConfigureAwait(false);
+        _joined.Add(connection);
+        await ChangeAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Join, cancellation))
+            .ConfigureAwait(false);
+        _working.Add((connection, false));
+        return connection;
     }
 
+    /// <summary>Frees a connection of the branch for other work, until it is resumed.</summary>
+    /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
+    public async Task SuspendAsync(IXaResource connection, CancellationToken cancellation = default)
+    {
+        var place = _working.IndexOf((connection, false));
+        if (place < 0) throw new InvalidOperationException("the connection does not work for the branch");
+        await ChangeAsync("xa_end", () => connection.EndAsync(_xid, XaEnd.Suspend, cancellation)).ConfigureAwait(false);
+        _working[place] = (connection, true);
+    }
+
+    /// <summary>Has a connection work for the branch again.</summary>
+    /// <exception cref="XaException">The resource manager refuses. The transaction will be rolled back.</exception>
+    public async Task ResumeAsync(IXaResource connection, CancellationToken cancellation = default)
+    {
+        var place = _working.IndexOf((connection, true));
+        if (place < 0) throw new InvalidOperationException("the connection has not suspended the branch");
+        await ChangeAsync("xa_start", () => connection.StartAsync(_xid, XaStart.Resume, cancellation))
+            .ConfigureAwait(false);
+        _working[place] = (connection, false);
+    }
+
+    /// <inheritdoc/>
     public async Task<BranchVote> PrepareAsync(CancellationToken cancellation)
     {
         await EndWorkAsync(cancellation).ConfigureAwait(false);
-        var code = await resource.PrepareAsync(xid, cancellation).ConfigureAwait(false);
+        var code = await Resource.PrepareAsync(_xid, cancellation).ConfigureAwait(false);
         _isUnprepared = !(code is XaCode.Ok or XaCode.ReadOnly or XaCode.UnknownXid || IsRollback(code));
         return code switch
         {
@@ -33,10 +74,11 @@ internal sealed class XaBranch(Xid xid, IXaResource resource) : ITransactionBran
         };
     }
 
+    /// <inheritdoc/>
     public async Task CommitAtOnceAsync(CancellationToken cancellation)
     {
         await EndWorkAsync(cancellation).ConfigureAwait(false);
-        var code = await resource.CommitAsync(xid, isOnePhase: true, cancellation).ConfigureAwait(false);
+        var code = await Resource.CommitAsync(_xid, isOnePhase: true, cancellation).ConfigureAwait(false);
         _isUnprepared = code is XaCode.Retry or < XaCode.Ok and not (XaCode.ResourceError or XaCode.UnknownXid);
         if (code is XaCode.HeuristicCommit or XaCode.HeuristicRollback)
             await ForgetAsync(cancellation).ConfigureAwait(false);
@@ -50,43 +92,80 @@ internal sealed class XaBranch(Xid xid, IXaResource resource) : ITransactionBran
         };
     }
 
+    /// <inheritdoc/>
     public async Task<bool> CommitAsync(CancellationToken cancellation)
     {
-        var code = await resource.CommitAsync(xid, isOnePhase: false, cancellation).ConfigureAwait(false);
+        var code = await Resource.CommitAsync(_xid, isOnePhase: false, cancellation).ConfigureAwait(false);
         if (code == XaCode.HeuristicCommit) await ForgetAsync(cancellation).ConfigureAwait(false);
         if (code is XaCode.Ok or XaCode.UnknownXid or XaCode.HeuristicCommit) return true;
         if (IsHeuristic(code) || IsRollback(code) || code == XaCode.ResourceError) return false;
         throw new XaException("xa_commit", code);
     }
 
+    /// <inheritdoc/>
     public async Task<bool> RollbackAsync(CancellationToken cancellation)
     {
-        if (_isActive) await resource.EndAsync(xid, isSuccess: false, cancellation).ConfigureAwait(false);
-        (_isActive, _isUnprepared) = (false, false);
-        var code = await resource.RollbackAsync(xid, cancellation).ConfigureAwait(false);
+        while (TakeWorking() is { } connection)
+            await connection.EndAsync(_xid, XaEnd.Fail, cancellation).ConfigureAwait(false);
+        _isUnprepared = false;
+        var code = await Resource.RollbackAsync(_xid, cancellation).ConfigureAwait(false);
         if (code == XaCode.HeuristicRollback) await ForgetAsync(cancellation).ConfigureAwait(false);
         if (code is XaCode.Ok or XaCode.UnknownXid or XaCode.HeuristicRollback || IsRollback(code)) return true;
         return IsHeuristic(code) ? false : throw new XaException("xa_rollback", code);
     }
 
+    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await using var closing = resource.ConfigureAwait(false);
-        if (_isUnprepared) await RollbackAsync(default).ConfigureAwait(false);
+        await using var closing = Resource.ConfigureAwait(false);
+        try
+        {
+            if (_isUnprepared) await RollbackAsync(default).ConfigureAwait(false);
+        }
+        finally
+        {
+            foreach (var connection in _joined) await connection.DisposeAsync().ConfigureAwait(false);
+        }
+    }
+
+    internal async Task StartAsync(CancellationToken cancellation)
+    {
+        var code = await Resource.StartAsync(_xid, XaStart.New, cancellation).ConfigureAwait(false);
+        _isUnprepared = code == XaCode.Ok || IsRollback(code);
+        if (code != XaCode.Ok) throw FaultOf("xa_start", code);
+        _working.Add((Resource, false));
+    }
+
+    private async Task ChangeAsync(string call, Func<Task<XaCode>> ask)
+    {
+        // An exception spoils the branch as a code does.
+        (var wasSpoilt, _isSpoilt) = (_isSpoilt, true);
+        if (await ask().ConfigureAwait(false) is not XaCode.Ok and var code) throw FaultOf(call, code);
+        _isSpoilt = wasSpoilt;
+    }
+
+    private IXaResource? TakeWorking()
+    {
+        if (_working is not [.., var (connection, _)]) return null;
+        _working.RemoveAt(_working.Count - 1);
+        return connection;
     }
 
     private async Task EndWorkAsync(CancellationToken cancellation)
     {
-        _isActive = false;
-        var code = await resource.EndAsync(xid, isSuccess: true, cancellation).ConfigureAwait(false);
-        // Whatever the code is, nothing will prepare or commit the branch any more.
-        if (code != XaCode.Ok) throw RolledBack("xa_end", code);
+        if (_isSpoilt) throw new TransactionRolledBackException("a connection could not join, suspend or resume");
+        while (TakeWorking() is { } connection)
+        {
+            var code = await connection.EndAsync(_xid, XaEnd.Success, cancellation).ConfigureAwait(false);
+            // Whatever the code is, nothing will prepare or commit the branch any more.
+            if (code != XaCode.Ok) throw RolledBack("xa_end", code);
+        }
     }
 
     /// <summary>If this fails the decision has to stay, or recovery would take the branch for a lost one.</summary>
     private async Task ForgetAsync(CancellationToken cancellation)
     {
-        var code = await resource.ForgetAsync(xid, cancellation).ConfigureAwait(false);
+        var code = await Resource.ForgetAsync(_xid, cancellation).ConfigureAwait(false);
         if (code is not (XaCode.Ok or XaCode.UnknownXid)) throw new XaException("xa_forget", code);
     }
 

@@ -48,5 +48,5 @@ public sealed class XaStore(string name, Func<CancellationToken, Task<IXaResourc
     }
 
     private async Task<XaBranch> OpenAsync(string branch, CancellationToken cancellation) =>
-        new(Xid.Of(branch), await open(cancellation).ConfigureAwait(false));
+        new(Xid.Of(branch), await open(cancellation).ConfigureAwait(false), open);
 }

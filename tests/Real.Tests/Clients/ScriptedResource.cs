@@ -11,9 +11,11 @@ internal sealed class ScriptedResource(string call = "", XaCode code = XaCode.Ok
 
     public XaStore As(string name) => new(name, _ => Task.FromResult<IXaResource>(this));
 
-    public Task<XaCode> StartAsync(Xid xid, CancellationToken cancellation) => Answer("start");
+    public Task<XaCode> StartAsync(Xid xid, XaStart how, CancellationToken cancellation) =>
+        Answer(how switch { XaStart.Join => "join", XaStart.Resume => "resume", _ => "start" });
 
-    public Task<XaCode> EndAsync(Xid xid, bool isSuccess, CancellationToken cancellation) => Answer("end");
+    public Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation) =>
+        Answer(how == XaEnd.Suspend ? "suspend" : "end");
 
     public Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation) => Answer("prepare");
 

@@ -66,6 +66,29 @@ public sealed class XaTests : IDisposable
         Assert.Equal(["commit"], resource.Calls);
     }
 
+    /// <summary>TX2: the program overlooks the exception, and its work may have gone elsewhere.</summary>
+    [Theory]
+    [InlineData("join")]
+    [InlineData("suspend")]
+    [InlineData("resume")]
+    public async Task A_branch_is_rolled_back_after_a_refusal_to(string call)
+    {
+        var resource = new ScriptedResource(call, XaCode.ProtocolError);
+        await using (var transaction = await Transactions.BeginAsync())
+        {
+            var branch = await transaction.OpenAsync(resource.As("tested"));
+            await Assert.ThrowsAsync<XaException>(async () =>
+            {
+                await branch.SuspendAsync(branch.Resource);
+                await branch.ResumeAsync(branch.Resource);
+                await branch.JoinAsync();
+            });
+            await Assert.ThrowsAsync<TransactionRolledBackException>(() => transaction.CommitAsync());
+        }
+
+        Assert.Equal([call, "end", "rollback"], resource.Calls.TakeLast(3));
+    }
+
     private async Task<string> RunAsync(string call, XaCode code)
     {
         var resource = new ScriptedResource(call, code);

@@ -1,0 +1,119 @@
+namespace Ocf.Client;
+
+/// <summary>
+/// A connection to an <see cref="XaResourceManager"/>: what XA calls a thread of control, so it takes one call at a
+/// time. It works for one branch, and may have suspended others. Only this connection can resume those.
+/// </summary>
+public sealed class XaConnection : IXaResource
+{
+    private readonly XaResourceManager _manager;
+    private readonly HashSet<XaWork> _suspended = [];
+    private XaWork? _active;
+
+    internal XaConnection(XaResourceManager manager) => _manager = manager;
+
+    /// <summary>Where the program does its work, such as a <see cref="NodeStoreBranch"/>.</summary>
+    /// <exception cref="InvalidOperationException">The connection works for no branch now.</exception>
+    public ITransactionBranch Branch =>
+        _active?.Branch ?? throw new InvalidOperationException("the connection works for no branch: call xa_start");
+
+    /// <inheritdoc/>
+    public async Task<XaCode> StartAsync(Xid xid, XaStart how, CancellationToken cancellation)
+    {
+        if (!Enum.IsDefined(how) || !XaResourceManager.IsValid(xid)) return XaCode.InvalidArgument;
+        if (_active is not null) return XaCode.ProtocolError;
+        if (how != XaStart.New)
+            return Enter(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+        var work = new XaWork();
+        var code = await _manager.BeginAsync(xid, work, cancellation).ConfigureAwait(false);
+        if (code == XaCode.Ok) _active = work;
+        return code;
+    }
+
+    /// <inheritdoc/>
+    public async Task<XaCode> EndAsync(Xid xid, XaEnd how, CancellationToken cancellation) => Enum.IsDefined(how)
+        ? Leave(xid, how) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false)
+        : XaCode.InvalidArgument;
+
+    /// <inheritdoc/>
+    public async Task<XaCode> PrepareAsync(Xid xid, CancellationToken cancellation) =>
+        await _manager.FinishAsync(
+            xid,
+            async branch => await branch.PrepareAsync(cancellation).ConfigureAwait(false) == BranchVote.ReadOnly
+                ? XaCode.ReadOnly
+                : XaCode.Ok,
+            cancellation).ConfigureAwait(false)
+        ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+
+    /// <inheritdoc/>
+    public async Task<XaCode> CommitAsync(Xid xid, bool isOnePhase, CancellationToken cancellation)
+    {
+        if (!isOnePhase) return await _manager.EndPreparedAsync(xid, true, cancellation).ConfigureAwait(false);
+        return await FinishAsync(xid, branch => branch.CommitAtOnceAsync(cancellation), cancellation)
+            .ConfigureAwait(false) ?? await _manager.RefuseAsync(xid, cancellation).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async Task<XaCode> RollbackAsync(Xid xid, CancellationToken cancellation) =>
+        await FinishAsync(xid, branch => branch.RollbackAsync(cancellation), cancellation).ConfigureAwait(false)
+        ?? await _manager.EndPreparedAsync(xid, false, cancellation).ConfigureAwait(false);
+
+    /// <summary>Forgets nothing: a cluster keeps a heuristic outcome until an administrator resolves it.</summary>
+    public Task<XaCode> ForgetAsync(Xid xid, CancellationToken cancellation) =>
+        _manager.RefuseAsync(xid, cancellation);
+
+    /// <inheritdoc/>
+    public Task<IReadOnlyList<Xid>> RecoverAsync(CancellationToken cancellation) =>
+        _manager.ListPreparedAsync(cancellation);
+
+    /// <summary>The branches whose work this connection has not ended can only be rolled back.</summary>
+    public ValueTask DisposeAsync()
+    {
+        lock (_manager.Gate)
+            foreach (var work in _suspended.Append(_active).OfType<XaWork>())
+                (work.Connections, work.IsRollbackOnly) = (work.Connections - 1, true);
+        _suspended.Clear();
+        _active = null;
+        return ValueTask.CompletedTask;
+    }
+
+    private Task<XaCode?> FinishAsync(Xid xid, Func<ITransactionBranch, Task> finish, CancellationToken cancellation) =>
+        _manager.FinishAsync(
+            xid,
+            async branch =>
+            {
+                await finish(branch).ConfigureAwait(false);
+                return XaCode.Ok;
+            },
+            cancellation);
+
+    /// <returns>Null if the tables allow no such call.</returns>
+    private XaCode? Enter(Xid xid, XaStart how)
+    {
+        lock (_manager.Gate)
+        {
+            if (_manager.Unprepared.GetValueOrDefault(xid) is not { Branch: not null } work) return null;
+            if (_suspended.Contains(work) != (how == XaStart.Resume)) return null;
+            if (_suspended.Remove(work)) work.Connections--;
+            if (work.IsRollbackOnly) return XaCode.RolledBack;
+            work.Connections++;
+            _active = work;
+            return XaCode.Ok;
+        }
+    }
+
+    /// <returns>Null if the tables allow no such call.</returns>
+    private XaCode? Leave(Xid xid, XaEnd how)
+    {
+        lock (_manager.Gate)
+        {
+            if (!_manager.Unprepared.TryGetValue(xid, out var work)) return null;
+            if (work == _active) _active = null;
+            else if (how == XaEnd.Suspend || !_suspended.Remove(work)) return null;
+            work.IsRollbackOnly |= how == XaEnd.Fail;
+            if (how == XaEnd.Suspend && !work.IsRollbackOnly) _suspended.Add(work);
+            else work.Connections--;
+            return work.IsRollbackOnly ? XaCode.RolledBack : XaCode.Ok;
+        }
+    }
+}
