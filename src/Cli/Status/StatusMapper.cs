@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ocf.Kernel;
 using Ocf.Real;
 
 namespace Ocf.Cli;
@@ -22,8 +23,19 @@ internal static class StatusMapper
     {
         KnowsAllResources = status.KnowsAll,
         Devices = status.Fencing.Devices,
-        Components = [.. status.Sections.Where(section => section.Values.Count > 0)],
+        Components =
+        [
+            .. from section in status.Sections
+               where section.Values.Count > 0
+               select section with { Values = [.. section.Values.Select(value => Aged(value, now))] },
+        ],
     };
+
+    /// <summary>The clock of another machine may be ahead, and an age is never negative.</summary>
+    private static StatusValue Aged(StatusValue value, DateTimeOffset now) =>
+        DateTimeOffset.TryParse(value.Since, CultureInfo.InvariantCulture, out var since)
+            ? new StatusValue(value.Name, Math.Max(0, (long)(now - since).TotalSeconds))
+            : value;
 
     private static NodeState StateOf(NodeStatus status, string name)
     {

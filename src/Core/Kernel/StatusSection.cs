@@ -24,4 +24,11 @@ public sealed record StatusSection(
 /// One value of a section. Programs read it too, so it has one type: a number, a yes or no, or a text.
 /// </summary>
 /// <param name="Name">In lower case, such as <c>views in this life</c>.</param>
-public sealed record StatusValue(string Name, long? Number = null, bool? Flag = null, string? Text = null);
+public sealed record StatusValue(string Name, long? Number = null, bool? Flag = null, string? Text = null)
+{
+    /// <summary>
+    /// A time in UTC, as <c>2000-01-01T00:00:00Z</c>. A component has no calendar, so the reader of the status makes
+    /// the number of seconds since then.
+    /// </summary>
+    public string? Since { get; init; }
+}

@@ -21,6 +21,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private const int MaxTransactions = 1000;
 
     private readonly SortedDictionary<ulong, Transaction> _transactions = [];
+    private readonly DoubtfulTransactions _doubtful = new();
     private ulong _life;
     private ulong _last;
     private long _committed;
@@ -34,7 +35,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
             BeginTransaction.Wire, ReportBranches.Wire, RecoverBranches.Wire, TransactionTold.Wire,
             DecideSubordinate.Wire, ListSubordinates.Wire, SubordinatesListed.Wire,
         ],
-        Hears = [typeof(QuorumDecided), typeof(ComponentCommandDone), typeof(CallEnded)],
+        Hears = [typeof(QuorumDecided), typeof(ComponentCommandDone), typeof(ClusterEntriesChanged), typeof(CallEnded)],
         Raises = [typeof(ComponentCommand)],
         Commands =
         [
@@ -50,6 +51,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     [
         new("transactions of programs here", Count),
         new("committed for programs here", _committed),
+        .. _doubtful.Status,
     ];
 
     public bool IsStale(Alarm alarm) => alarm is TransactionDue due && !_transactions.ContainsKey(due.Number);
@@ -91,6 +93,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                     ForgetIfOver(number, transaction);
                 }
 
+                break;
+            case ClusterEntriesChanged changed:
+                _doubtful.OnChanged(changed);
                 break;
             case QuorumDecided decided:
                 _isQuorate = decided.Quorate && decided.View.Level >= Level;

@@ -1,0 +1,53 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// What the status tells of the transactions of the whole cluster that stores wait for: those that are committed and
+/// not yet in all stores, and those that wait for a superior coordinator.
+/// </summary>
+internal sealed class DoubtfulTransactions
+{
+    private const string Format = "2000-01-01T00:00:00Z";
+
+    /// <summary>The entries that say so, by key. The state that holds them bounds them.</summary>
+    private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
+
+    public IEnumerable<StatusValue> Status
+    {
+        get
+        {
+            var doubtful = new SortedDictionary<string, string>(StringComparer.Ordinal);
+            foreach (var (key, value) in _entries)
+                if (SubordinateEntry.Read(key, value) is not { } known) doubtful[NameIn(key)] = value;
+                else if (known.State == SubordinateState.Prepared) doubtful[known.Name] = known.Text;
+            yield return new StatusValue("in doubt", doubtful.Count);
+            if (doubtful.Values.Select(BeganAt).Min(StringComparer.Ordinal) is { } oldest)
+                yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
+        }
+    }
+
+    public void OnChanged(ClusterEntriesChanged changed)
+    {
+        if (changed.IsWhole) _entries.Clear();
+        foreach (var (key, value, _) in changed.Entries)
+        {
+            if (!key.StartsWith(TransactionEntries.CommitPrefix, StringComparison.Ordinal)
+                && !key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal)) continue;
+            if (value is null) _entries.Remove(key);
+            else _entries[key] = value;
+        }
+    }
+
+    /// <summary>The name of the transaction in the key <c>commit/STORE/ocf-DOMAIN-NAME/BRANCH</c>.</summary>
+    private static string NameIn(string key) =>
+        key[TransactionEntries.Prefix.Length..].Split(TransactionEntries.Separator) is [_, _, var id, ..]
+            ? id[(id.LastIndexOf('-') + 1)..]
+            : key;
+
+    /// <summary>Programs begin their text with the time; null if this one has not.</summary>
+    private static string? BeganAt(string text) =>
+        text.Split(' ')[0] is var word && word.Length == Format.Length && word[^1] == Format[^1]
+            ? word
+            : null;
+}
