@@ -17,6 +17,7 @@ network:
 workload:
   - {id: lockers, kind: dlm-locks, clients: 12, keys: 2, think: exp(200ms), from: 2s, until: 20s}
   - {id: committers, kind: transactions, clients: 4, keys: 2, think: exp(300ms), from: 2s, until: 20s}
+  - {id: appenders, kind: store-transactions, clients: 3, keys: 3, think: exp(300ms), from: 2s, until: 20s}
 
 steps:
   - {at: 4s, id: swarm, for: 12s, chaos: {mean-gap: 3s, then: heal-core}}
@@ -30,3 +31,4 @@ expect:
     - {id: fenced, that: "fenced(any)"}
     - {id: a-deadlock-is-ended, that: "deadlocks(any) > 0"}
     - {id: committed, that: "commits(any) > 1"}
+    - {id: prepared-in-a-store, that: "prepared(any) > 0"}

@@ -27,7 +27,7 @@ steps:
     chaos:
       mean-gap: 4s
       # A store has no copy on another node, so its disk is neither damaged nor replaced.
-      mix: [partition, drop, flap, slow-link, lossy-link, blackout, fast-reboot, crash, power-off, kill, pause, suspend, slow-cpu, restart, clock-jump, slow-disk, stalled-disk, torn-write, switch-error, switch-slow]
+      mix: [partition, drop, flap, slow-link, lossy-link, blackout, fast-reboot, crash, power-off, kill, pause, suspend, slow-cpu, restart, clock-jump, slow-disk, stalled-disk, full-disk, disk-error, torn-write, switch-error, switch-slow]
       then: heal-all
 
 expect:

@@ -7,21 +7,27 @@ namespace Ocf.Sim;
 internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool IsAppended)> Keys)
 {
     private StoreTold? _told;
+    private int _disk;
 
     public string Name => AppendWorkload.NameOf(Store);
 
     public bool IsRead => _told is not null;
+
+    /// <summary>The disk that was read is replaced. The store has no copy, so the empty disk has another one.</summary>
+    public bool IsGone => IsRead && _disk != Disk;
+
+    private int Disk => Store.Disk.NumberIn((ulong)Store.Life);
 
     public ReadStore Question => new([.. Keys.Select(each => each.Key)]);
 
     /// <summary>By the name of a list in all stores.</summary>
     public IEnumerable<KeyValuePair<string, IReadOnlyList<string>>> Reads => Keys.Select((each, place) =>
         KeyValuePair.Create<string, IReadOnlyList<string>>(
-            $"{Name}/{each.Key}", ValueAt(place).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+            ListOf(each.Key), ValueAt(place).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
 
-    public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => $"{Name}/{each.Key}");
+    public IEnumerable<string> Appends => Keys.Where(each => each.IsAppended).Select(each => ListOf(each.Key));
 
-    public void Learn(StoreTold told) => _told = told;
+    public void Learn(StoreTold told) => (_told, _disk) = (told, Disk);
 
     public PrepareBranch Prepare(string branch, string value, bool isAlone) => new(
         branch,
@@ -32,6 +38,8 @@ internal sealed record AppendPart(SimNode Store, IReadOnlyList<(string Key, bool
                select new StoreWrite(each.Item.Key, $"{ValueAt(each.Index)} {value}"),
         ],
         isAlone);
+
+    private string ListOf(string key) => _disk == 0 ? $"{Name}/{key}" : $"{Name}/{key} on disk {_disk + 1}";
 
     private string ValueAt(int place) => _told?.Entries[place].Value ?? "";
 }

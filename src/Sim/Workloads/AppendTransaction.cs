@@ -85,6 +85,12 @@ internal sealed class AppendTransaction(
     private void CarryOut(BranchOrder order)
     {
         var part = parts.Single(each => each.Name == order.Participant);
+        if (part.IsGone)
+        {
+            Ended();
+            return;
+        }
+
         ClientRequest request = order.Action is BranchAction.Prepare or BranchAction.CommitAtOnce
             ? part.Prepare(order.Branch, value, order.Action == BranchAction.CommitAtOnce)
             : new EndBranch(order.Branch, order.Action == BranchAction.Commit);
