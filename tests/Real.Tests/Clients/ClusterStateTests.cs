@@ -37,31 +37,29 @@ public sealed class ClusterStateTests : IDisposable
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()
     {
-        const int writers = 10;
-        var done = new int[writers];
-        using var end = new CancellationTokenSource();
+        // The cluster remembers 1,000 keys, and a writer may come back after all others have finished.
+        const int writers = 10, writes = 90;
+        var done = 0;
         var writing = Task.WhenAll(Enumerable.Range(0, writers).Select(writer => Task.Run(async () =>
         {
-            while (!end.IsCancellationRequested)
+            for (var i = 0; i < writes; i++)
             {
                 var known = await Cluster.State.GetAsync($"count/{writer}");
                 var value = int.Parse(known?.Value ?? "0") + 1;
                 Assert.True(await Cluster.State.TrySetAsync($"count/{writer}", $"{value}", known?.Revision ?? 0));
-                done[writer]++;
+                Interlocked.Increment(ref done);
             }
         })));
-        for (var i = 0; i < 3; i++)
+        for (var life = 1; life <= 3; life++)
         {
-            await Task.Delay(700);
+            while (done < 200 * life && !writing.IsCompleted) await Task.Delay(1);
             _local.Crash();
             _local.Start();
         }
 
-        await end.CancelAsync();
         await writing;
         var counts = await Cluster.State.ListAsync("count/");
-        Assert.Equal(done, counts.Select(entry => int.Parse(entry.Value)));
-        Assert.All(done, count => Assert.True(count > 0));
+        Assert.Equal(Enumerable.Repeat(writes, writers), counts.Select(entry => int.Parse(entry.Value)));
     }
 
     [Fact]

@@ -60,8 +60,8 @@ public sealed class CoordinationTests : IDisposable
     [Fact]
     public async Task A_script_proposes_and_a_program_votes_in_two_phases()
     {
-        var script = OcfProgram.RunAsync(90, "vote", "propose", "g", "up", "--state", "v2", "--socket", _local.Socket);
         await using var group = await Cluster.JoinVotingAsync("g");
+        var script = OcfProgram.RunAsync(90, "vote", "propose", "g", "up", "--state", "v2", "--socket", _local.Socket);
         await foreach (var asked in group.ReadAsync().OfType<VoteAsked>().Take(2))
         {
             Assert.True(await group.VoteAsync(asked, asked.Phase == 1 ? Vote.Continue : Vote.Approve));

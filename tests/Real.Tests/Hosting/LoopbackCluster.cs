@@ -28,7 +28,10 @@ internal sealed class LoopbackCluster : IDisposable
             ClusterProperties.Default with { FencingEnabled = false },
             [],
             []);
-        _endPoints = [.. names.Select(_ => new IPEndPoint(address, FreePort(address)))];
+        // The kernel may offer a port again that is not bound yet.
+        var ports = new HashSet<int>();
+        while (ports.Count < nodes) ports.Add(FreePort(address));
+        _endPoints = [.. ports.Select(port => new IPEndPoint(address, port))];
         _nodes = new RealNode?[nodes];
     }
 
