@@ -8,6 +8,7 @@ namespace Ocf.Cli;
 /// <summary>
 /// <c>ocf transaction crash-test</c>: while programs run transactions over the stores of three simulated nodes, a node
 /// loses its power in one step after another, and goes on from every state in which that may leave its disk.
+/// With <c>--real</c> the command runs the <see cref="CrashMatrix"/> instead.
 /// </summary>
 internal static class CrashTestCommand
 {
@@ -30,32 +31,53 @@ internal static class CrashTestCommand
             - {id: nothing-is-left-prepared, that: "up(all) and prepared(all) == 0", within: 1m, hold: 3s}
         """;
 
+    private const int UsualSteps = 50;
+
     /// <summary>By then every program has ended, and nothing is left to do.</summary>
     private static readonly TimeSpan Last = TimeSpan.FromSeconds(10);
 
     public static Command Create(Terminal terminal)
     {
-        var every = new Option<int>("--every")
+        var every = new Option<int?>("--every")
         {
-            Description = "Crash in each Nth step of a node; 1 for all",
+            Description = $"Crash in each Nth step; 1 for all (default: {UsualSteps}, and 1 with --real)",
             HelpName = "N",
-            DefaultValueFactory = _ => 50,
         };
         every.Validators.Add(result =>
         {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--every needs a number of at least 1");
+            if (result.GetValueOrDefault<int?>() < 1) result.AddError("--every needs a number of at least 1");
         });
-        var seed = SeedOptions.One();
-        var command = new Command("crash-test", "Crash simulated nodes amid transactions, and judge what is left")
+        var real = new Option<bool>("--real")
         {
-            every, seed,
+            Description = "Kill real nodes, a program, a PostgreSQL and a MariaDB, all of which the test starts",
         };
-        command.SetAction(parsed => Run(
-            parsed.GetValue(every), parsed.GetValue(seed)?.All().First() ?? 1, terminal));
+        var victim = new Option<string[]>(CrashMatrix.VictimOption)
+        {
+            Hidden = true, Arity = new ArgumentArity(3, 3), AllowMultipleArgumentsPerToken = true,
+        };
+        var seed = SeedOptions.One();
+        var command = new Command("crash-test", "Crash nodes amid transactions, and judge what is left")
+        {
+            every, seed, real, victim,
+        };
+        command.SetAction(async (parsed, stop) =>
+        {
+            if (parsed.GetValue(victim) is [_, ..] words)
+            {
+                await CrashProgram.DieAsync(words, stop);
+                return ExitCode.Success;
+            }
+
+            var first = parsed.GetValue(seed)?.All().First();
+            if (!parsed.GetValue(real)) return Run(parsed.GetValue(every) ?? UsualSteps, first ?? 1, terminal, stop);
+            return first is null
+                ? await CrashMatrix.RunAsync(parsed.GetValue(every) ?? 1, terminal.Output, stop)
+                : throw new CommandFailure(ExitCode.Usage, "real processes follow no seed: leave out --seed or --real");
+        });
         return command;
     }
 
-    private static int Run(int every, ulong seed, Terminal terminal)
+    private static int Run(int every, ulong seed, Terminal terminal, CancellationToken stop)
     {
         var scenario = ScenarioReader.Read(Cluster, "crash-test", StandardTestbed.Testbed).Value
             ?? throw new InvariantViolation("the scenario of the crash test cannot be read");
@@ -63,6 +85,7 @@ internal static class CrashTestCommand
         foreach (var node in scenario.Cluster.AllNodes)
             for (var step = (long)every; ; step += every, steps++)
             {
+                stop.ThrowIfCancellationRequested();
                 var isLate = true;
                 foreach (var (crash, run) in CrashStates.Of(
                     scenario, seed, RunOptions.Default, new CrashPoint(node, step, PowerToo: true)))

@@ -1,17 +1,23 @@
 using Ocf.Client;
 
-namespace Ocf.Tests;
+namespace Ocf.Cli;
 
 /// <summary>A moment at which something can be killed: before or after a store carries out an order.</summary>
-internal readonly record struct Moment(string Store, string Order, bool IsAfter);
-
-/// <summary>A store that tells the test before and after each order.</summary>
-internal sealed class WatchedStore(DatabaseStore store, Func<Moment, Task> pass) : ITransactionStore
+internal readonly record struct CrashMoment(string Store, string Order, bool IsAfter)
 {
+    public override string ToString() => $"{(IsAfter ? "after" : "before")} the {Order} in {Store}";
+}
+
+/// <summary>A store that says so before and after each order that must outlive a crash.</summary>
+internal sealed class WatchedStore(ITransactionStore store, Action<CrashMoment> pass) : ITransactionStore
+{
+    public const string Prepare = "prepare";
+    public const string Commit = "commit";
+
     public string Name => store.Name;
 
     public async Task<ITransactionBranch> BeginAsync(string branch, CancellationToken cancellation) =>
-        new Branch(this, (DatabaseBranch)await store.BeginAsync(branch, cancellation));
+        new Branch(this, await store.BeginAsync(branch, cancellation));
 
     public Task<IReadOnlyList<string>> ListPreparedAsync(CancellationToken cancellation) =>
         store.ListPreparedAsync(cancellation);
@@ -24,23 +30,24 @@ internal sealed class WatchedStore(DatabaseStore store, Func<Moment, Task> pass)
 
     private async Task<T> WatchAsync<T>(string order, Func<Task<T>> carryOut)
     {
-        await pass(new Moment(Name, order, IsAfter: false));
+        pass(new CrashMoment(Name, order, IsAfter: false));
         var result = await carryOut();
-        await pass(new Moment(Name, order, IsAfter: true));
+        pass(new CrashMoment(Name, order, IsAfter: true));
         return result;
     }
 
-    internal sealed class Branch(WatchedStore watched, DatabaseBranch branch) : ITransactionBranch
+    internal sealed class Branch(WatchedStore watched, ITransactionBranch branch) : ITransactionBranch
     {
-        public System.Data.Common.DbConnection Connection => branch.Connection;
+        /// <summary>The branch in which the program works.</summary>
+        public ITransactionBranch Inner => branch;
 
         public Task<BranchVote> PrepareAsync(CancellationToken cancellation) =>
-            watched.WatchAsync("prepare", () => branch.PrepareAsync(cancellation));
+            watched.WatchAsync(Prepare, () => branch.PrepareAsync(cancellation));
 
         public Task CommitAtOnceAsync(CancellationToken cancellation) => branch.CommitAtOnceAsync(cancellation);
 
         public Task<bool> CommitAsync(CancellationToken cancellation) =>
-            watched.WatchAsync("commit", () => branch.CommitAsync(cancellation));
+            watched.WatchAsync(Commit, () => branch.CommitAsync(cancellation));
 
         public Task<bool> RollbackAsync(CancellationToken cancellation) => branch.RollbackAsync(cancellation);
 

@@ -1,0 +1,109 @@
+using System.Data.Common;
+using System.Diagnostics;
+using System.Globalization;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary>A program at a <see cref="CrashSite"/> whose transactions write a number into three stores.</summary>
+internal sealed class CrashProgram(string folder, ITransactionStore[] stores)
+{
+    public IReadOnlyList<ITransactionStore> Stores => stores;
+
+    public IReadOnlyList<CrashMoment> Moments { get; } =
+    [
+        .. from order in new[] { WatchedStore.Prepare, WatchedStore.Commit }
+           from store in stores
+           from isAfter in new[] { false, true }
+           select new CrashMoment(store.Name, order, isAfter),
+    ];
+
+    public static async Task<CrashProgram> OpenAsync(string folder, CancellationToken stop) => new(folder, [
+        new PostgreSqlStore(
+            CrashSite.PostgreSql, new ShellSource(SqlShell.PostgreSql($"{folder}/{CrashSite.PostgreSql}"))),
+        new MariaDbStore(CrashSite.MariaDb, new ShellSource(SqlShell.MariaDb($"{folder}/{CrashSite.MariaDb}"))),
+        await CrashSite.ClusterAt(folder, CrashSite.Participant).Transactions.OpenNodeStoreAsync(stop),
+    ]);
+
+    /// <summary>Runs a transaction in this process, which kills itself at a moment.</summary>
+    /// <param name="words">The folder, the number to write, and the place of the moment.</param>
+    public static async Task DieAsync(string[] words, CancellationToken stop)
+    {
+        var program = await OpenAsync(words[0], stop);
+        var moment = program.Moments[int.Parse(words[2], CultureInfo.InvariantCulture)];
+        using var self = Process.GetCurrentProcess();
+        await program.WriteAsync(words[1], moment, self.Kill, stop);
+    }
+
+    /// <returns>Whether the transaction is committed; null if the program has not learnt it.</returns>
+    public async Task<bool?> WriteAsync(string number, CrashMoment moment, Action kill, CancellationToken stop)
+    {
+        try
+        {
+            var transactions = CrashSite.ClusterAt(folder, CrashSite.Coordinator).Transactions;
+            await using var transaction = await transactions.BeginAsync(cancellation: stop);
+            foreach (var store in stores)
+            {
+                var watched = new WatchedStore(store, passed => { if (passed == moment) kill(); });
+                var branch = ((WatchedStore.Branch)await transaction.JoinAsync(watched, stop)).Inner;
+                if (branch is NodeStoreBranch own) own.Set(number, "");
+                else await AskAsync(branch, $"INSERT INTO t VALUES ({number})", stop);
+            }
+
+            await transaction.CommitAsync(stop);
+            return true;
+        }
+        catch (TransactionRolledBackException)
+        {
+            return false;
+        }
+        catch (OutcomeUnknownException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The names of the stores that have the number.</summary>
+    public async Task<List<string>> FindAsync(string number, CancellationToken stop)
+    {
+        var found = new List<string>();
+        foreach (var store in stores)
+        {
+            await using var branch = await store.BeginAsync($"find/{number}", stop);
+            var value = branch is NodeStoreBranch own
+                ? await own.GetAsync(number, stop)
+                : await AskAsync(branch, $"SELECT number FROM t WHERE number = {number}", stop);
+            if (value is not null) found.Add(store.Name);
+        }
+
+        return found;
+    }
+
+    /// <summary>Ends what is left in the stores, with the help of one node.</summary>
+    /// <returns>What is still left, in a clause; null for nothing.</returns>
+    public async Task<string?> RecoverAsync(string node, CancellationToken stop)
+    {
+        var transactions = CrashSite.ClusterAt(folder, node).Transactions;
+        try
+        {
+            foreach (var store in stores) await transactions.RecoverAsync(store, stop);
+            if (await transactions.ListAsync(stop) is [var known, ..])
+                return TransactionText.Line(known, DateTimeOffset.UtcNow);
+            foreach (var store in stores)
+                if (await store.ListPreparedAsync(stop) is [var branch, ..])
+                    return $"{branch} is prepared in {store.Name}";
+            return null;
+        }
+        catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException or DbException)
+        {
+            return fault.Message;
+        }
+    }
+
+    private static async Task<object?> AskAsync(ITransactionBranch branch, string sql, CancellationToken stop)
+    {
+        await using var statement = ((DatabaseBranch)branch).Connection.CreateCommand();
+        statement.CommandText = sql;
+        return await statement.ExecuteScalarAsync(stop);
+    }
+}

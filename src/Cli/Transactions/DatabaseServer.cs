@@ -1,0 +1,102 @@
+using System.Data.Common;
+using System.Diagnostics;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// A new database server with a table <c>t</c> of numbers. It listens on a socket in its folder, and on no port.
+/// </summary>
+internal sealed class DatabaseServer(string folder, string[][] setup, string[] command, SqlShell shell) : IDisposable
+{
+    private const string PostgreSqlHome = "/usr/lib/postgresql";
+    private const string Cure = "the test needs Debian's packages postgresql and mariadb-server";
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly ServerProcess _server = new($"{folder}.log", command);
+    private readonly ShellSource _source = new(shell);
+
+    /// <summary>The server refuses to run as root, so its own user must be able to reach the folder then.</summary>
+    public static DatabaseServer PostgreSql(string folder)
+    {
+        if (!Directory.Exists(PostgreSqlHome))
+            throw new CommandFailure(ExitCode.Unavailable, $"there is no {PostgreSqlHome}; {Cure}");
+        var programs = Directory.GetDirectories(PostgreSqlHome).Order().Last() + "/bin";
+        var isRoot = Environment.IsPrivilegedProcess;
+        string[] user = isRoot ? ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"] : [];
+        return new DatabaseServer(
+            folder,
+            [
+                isRoot ? ["install", "-d", "-m", "700", "-o", "postgres", folder] : ["mkdir", "-m", "700", folder],
+                [.. user, $"{programs}/initdb", folder, "-A", "trust", "-U", "postgres", "--no-locale", "--no-sync"],
+            ],
+            [
+                .. user, $"{programs}/postgres", "-D", folder, "-h", "", "-k", folder, "-p", "5432",
+                "-c", "max_prepared_transactions=20", "-c", "shared_buffers=16MB",
+                "-c", "dynamic_shared_memory_type=mmap",
+            ],
+            SqlShell.PostgreSql(folder));
+    }
+
+    public static DatabaseServer MariaDb(string folder)
+    {
+        // Servers that share a folder for temporary tables remove each other's when they start.
+        string[] common =
+            ["--no-defaults", $"--datadir={folder}/data", $"--tmpdir={folder}", $"--user={Environment.UserName}"];
+        return new DatabaseServer(
+            folder,
+            [
+                ["mkdir", "-m", "700", folder],
+                ["mariadb-install-db", .. common, "--auth-root-authentication-method=normal", "--skip-test-db"],
+            ],
+            [
+                "/usr/sbin/mariadbd", .. common, "--skip-networking", $"--socket={folder}/socket",
+                "--innodb-buffer-pool-size=16M",
+            ],
+            SqlShell.MariaDb(folder));
+    }
+
+    public async Task CreateAsync(CancellationToken stop)
+    {
+        foreach (var step in setup)
+        {
+            using var process = new ServerProcess($"{folder}.log", step);
+            if (await process.RunAsync(stop) != 0)
+                throw new CommandFailure(
+                    ExitCode.Unavailable, $"'{string.Join(' ', step)}' has failed: {process.LastWords}; {Cure}");
+        }
+
+        await StartAsync(stop);
+        await using var create = _source.CreateCommand("CREATE TABLE t (number INT PRIMARY KEY)");
+        await create.ExecuteNonQueryAsync(stop);
+    }
+
+    /// <summary>Starts the server, unless it runs, and waits until it answers.</summary>
+    public async Task StartAsync(CancellationToken stop)
+    {
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Pause, stop))
+        {
+            // After a kill PostgreSQL ends at once until its old processes are gone.
+            _server.Start();
+            try
+            {
+                await using var connection = await _source.OpenConnectionAsync(stop);
+                return;
+            }
+            catch (DbException fault)
+            {
+                if (clock.Elapsed > Patience)
+                    throw new CommandFailure(ExitCode.Unavailable, $"{fault.Message}: {_server.LastWords}");
+            }
+        }
+    }
+
+    public void Kill() => _server.Kill();
+
+    public void Dispose()
+    {
+        _server.Dispose();
+        _source.Dispose();
+    }
+}

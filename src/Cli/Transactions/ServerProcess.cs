@@ -1,0 +1,43 @@
+using System.Diagnostics;
+
+namespace Ocf.Cli;
+
+/// <summary>A process that can be killed and started again.</summary>
+/// <param name="log">The file that gets all that the process says.</param>
+internal sealed class ServerProcess(string log, string[] command) : IDisposable
+{
+    private Process? _process;
+
+    /// <summary>The end of the log, for an error message.</summary>
+    public string LastWords => string.Join(' ', File.Exists(log) ? File.ReadLines(log).TakeLast(3) : []);
+
+    /// <summary>Starts the process, unless it runs.</summary>
+    public void Start()
+    {
+        if (_process is { HasExited: false }) return;
+        _process?.Dispose();
+        _process = Process.Start(new ProcessStartInfo(
+            "/bin/sh", ["-c", "exec \"$@\" >> \"$0\" 2>&1", log, .. command]) { WorkingDirectory = "/" });
+    }
+
+    /// <summary>Runs the process to its end.</summary>
+    /// <returns>Its exit code.</returns>
+    public async Task<int> RunAsync(CancellationToken stop)
+    {
+        Start();
+        var process = _process ?? throw new CommandFailure(ExitCode.Unavailable, "'/bin/sh' does not start");
+        await process.WaitForExitAsync(stop);
+        return process.ExitCode;
+    }
+
+    /// <summary>SIGKILL, also for its children: those of PostgreSQL would go on serving.</summary>
+    public void Kill()
+    {
+        _process?.Kill(entireProcessTree: true);
+        _process?.WaitForExit();
+        _process?.Dispose();
+        _process = null;
+    }
+
+    public void Dispose() => Kill();
+}
