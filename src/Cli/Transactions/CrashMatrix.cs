@@ -68,6 +68,8 @@ internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWrit
         var number = (++_last).ToString(CultureInfo.InvariantCulture);
         var point = $"{(victim.Length == 1 ? "node " : "")}{victim} is killed {program.Moments[moment]}";
         var (isKilled, told) = await WriteAsync(number, victim, moment, stop);
+        // An order to commit is a promise, also to a program that dies with it.
+        if (isKilled && program.Moments[moment].Order == WatchedStore.Commit) told ??= true;
         await site.StartStoresAsync(stop);
         var helper = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
         var doubt = await RecoverAsync(helper, point, stop);
