@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-with-a-slow-disk-hands-its-resources-over
 summary: The disk of n1 is slow for two minutes. The database moves away without fencing, and returns long after the disk is well.
 tags: [disk]
-seeds: 1..20
+seeds: 1..50
 limit: 8m
 
 cluster:
@@ -24,3 +24,5 @@ expect:
     - {id: not-back-early, that: "owner(db) == n1", from: 90s, until: 5m}
   eventually:
     - {id: back, that: "running(db) and owner(db) == n1", after: sick, within: 7m, hold: 30s}
+  sometimes:
+    - {id: handed-over, that: "running(db) and owner(db) != n1"}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-with-lossy-links-hands-its-resources-over
 summary: n1 loses a quarter of its packets, too few to lose contact at once. The database moves away.
 tags: [network]
-seeds: 1..20
+seeds: 1..50
 limit: 8m
 
 cluster:
@@ -18,6 +18,8 @@ steps:
   - {at: 30s, id: sick, link: {from: n1, both-ways: true, loss: 25%}, for: 3m}
 
 expect:
+  never:
+    - {id: no-other-is-fenced, that: "fenced(n2) or fenced(n3)"}
   eventually:
     - {id: moved, that: "running(db) and owner(db) != n1", after: sick, within: 2m}
   sometimes:

@@ -3,7 +3,7 @@ ocf: 1
 name: no-resource-moves-when-all-disks-are-slow
 summary: All disks are slow, so no node is a better place for the database.
 tags: [disk]
-seeds: 1..20
+seeds: 1..50
 limit: 8m
 
 cluster:
@@ -20,3 +20,7 @@ steps:
 expect:
   always:
     - {id: stays, that: "running(db) and owner(db) == n1", from: 10s}
+  eventually:
+    - {id: over, that: "done(sick) and stable", after: sick, within: 3m, hold: 30s}
+  sometimes:
+    - {id: whole, that: "done(sick) and members == all"}

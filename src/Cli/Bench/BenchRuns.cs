@@ -49,9 +49,10 @@ internal static class BenchRuns
 
     private static Scenario WithResources(int count)
     {
-        var resources = Enumerable.Range(1, count)
-            .Select(i => $"{{id: r{i}, agent: \"ocf:heartbeat:Dummy\", monitor: 10s}}");
-        var text = EmbeddedScenario.Text("Bench.resources.yaml").Replace("RESOURCES", string.Join(", ", resources));
+        var lines = EmbeddedScenario.Text("Bench.resources.yaml").Split('\n').SelectMany(line => line.Contains("-each")
+            ? Enumerable.Range(1, count).Select(number => line.Replace("-each", $"{number}"))
+            : [line]);
+        var text = string.Join('\n', lines);
         return EmbeddedScenario.Parse(text, "resources");
     }
 

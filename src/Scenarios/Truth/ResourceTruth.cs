@@ -50,10 +50,11 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>Where it is active, and a stop or a migration began since a checker last looked.</summary>
     public NodeSet Stopping { get; private set; }
 
-    /// <summary>
-    /// At some time it has failed, its agent has misbehaved, it has run on too many nodes, or it has begun to migrate.
-    /// </summary>
+    /// <summary>At some time it has failed or died, its agent has misbehaved, or it has begun to migrate.</summary>
     public bool IsDisturbed { get; set; }
+
+    /// <summary>The most nodes on which it has run at one time.</summary>
+    public int MostCopies { get; private set; }
 
     public NodeId? Owner { get; private set; }
 
@@ -108,6 +109,7 @@ public sealed class ResourceTruth(int nodes)
     public void Started(NodeId node, long now)
     {
         PresentOn += node;
+        MostCopies = Math.Max(MostCopies, PresentOn.Count);
         _mayRunOn += node;
         if (!_withoutStorage.Contains(node)) Activate(node, now);
     }

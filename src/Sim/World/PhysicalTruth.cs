@@ -52,7 +52,6 @@ internal sealed class PhysicalTruth
     /// <summary>Where the resource has the promoted role.</summary>
     public ResourceTruth Promotion(int resource) => _promotions[resource];
 
-    /// <summary>See <see cref="PeerWord.Missed"/>.</summary>
     public int Outdated(int resource) => (_outdated[resource] & _resources[resource].ActiveOn).Count;
 
     /// <summary>A parameter has changed, and nothing that runs has it yet.</summary>
@@ -151,8 +150,6 @@ internal sealed class PhysicalTruth
         Changed |= Aspect.Resources;
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
-        _resources[resource].IsDisturbed |=
-            _resources[resource].PresentOn.Count > _world.Configuration.Resources[resource].MaxActive;
         if (owner is not null)
             _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
                 : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver

@@ -67,13 +67,14 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     private bool HasReason(ResourceGroup group, NodeId node) =>
         IsPlacedByMore(group) || MayCountAsSick(node) || HasRival(group, node)
         || truth.OrderedOff(group.Index).Contains(node)
-        || group.Members.Any(member => truth.Resource(member.Index).IsDisturbed);
+        || group.Members.Any(member => truth.Resource(member.Index) is var known
+            && (known.IsDisturbed || known.MostCopies > member.MaxActive));
 
     /// <summary>The node has not been well at some time after the handover could first be due.</summary>
     private bool MayCountAsSick(NodeId node) => truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
         && !(truth.WellSince(node) < handover.Ticks);
 
-    /// <summary>Whether another node could take the group, and scores as much as this node with its stickiness.</summary>
+    /// <summary>Whether another node may score as much as this node with its stickiness.</summary>
     private bool HasRival(ResourceGroup group, NodeId node)
     {
         if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
