@@ -65,7 +65,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
         File.Delete(lab[node].Inside(LabAgents.StateFile(lab.Cluster.Resources[resource])));
     }
 
-    public void Command(OperatorAction action, NodeId node, int subject) => lab.Operator.Command(action, node, subject);
+    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default) =>
+        lab.Operator.Command(action, node, subject, lifetime);
 
     public void Command(NodeId node, Message command) => lab.Operator.Command(node, command);
 

@@ -23,7 +23,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
     /// <summary>The first command that was not answered in time, in a sentence.</summary>
     public string? Offence { get; private set; }
 
-    public void Command(OperatorAction action, NodeId node, int subject)
+    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime)
     {
         lab.Truth.Wishes.Add(action, node, subject, overtakes: _open > 0);
         var kind = OperatorActionKind.Of(action);
@@ -35,7 +35,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             OperatorSubject.Resource => lab.Cluster.Resources[subject].Id,
             _ => lab.Cluster.Groups[subject].Id,
         };
-        var request = new ControlRequest(kind.Word, name, id);
+        var request = new ControlRequest(kind.Word, name, id).For(lifetime);
         _ = AskAsync(about == OperatorSubject.Node ? lab[node] : Speaker(), request);
     }
 

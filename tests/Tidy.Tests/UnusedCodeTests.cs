@@ -20,7 +20,6 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
-        ["Ocf.Resources.ResourceManager.PreferredNode"] = "shows that a move arrived",
         ["Ocf.Resources.ResourceSummary.RunsOn"] = "programs of users call it",
         ["Ocf.Sim.CrashStates"] = "a tool for tests: tries every state in which a crash may leave a disk",
         ["Ocf.Sim.TimeMachine.TraceHash"] = "shows that a replay is the same run",

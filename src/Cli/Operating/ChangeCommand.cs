@@ -40,6 +40,8 @@ internal static class ChangeCommand
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         var command = new Command(kind.Word, kind.Summary) { socket, noWait, dryRun, timeout };
         foreach (var argument in arguments) command.Add(argument);
+        var lifetime = LifetimeOption.Create();
+        if (kind.HasLifetime) command.Add(lifetime);
         command.SetAction(async (parsed, stop) =>
         {
             var seconds = parsed.GetValue(timeout);
@@ -50,7 +52,9 @@ internal static class ChangeCommand
             var patience = TimeSpan.FromSeconds(seconds) + Grace;
             var isTrial = parsed.GetValue(dryRun);
             // A node of an earlier release does not know this verb, and so does not carry the command out.
-            var sent = isTrial ? asked with { Do = "foresee", Command = kind.Word } : asked;
+            var sent = isTrial
+                ? asked with { Do = "foresee", Command = kind.Word }
+                : asked.For(parsed.GetValue(lifetime));
             var answer = await LocalNode.AskAsync(parsed.GetValue(socket), sent, patience, stop);
             return isTrial ? Foretell(Text(asked), answer, terminal) : Tell(asked, answer, terminal);
         });

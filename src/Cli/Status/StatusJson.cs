@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Ocf.Kernel;
+using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -40,11 +41,24 @@ internal static class StatusJson
             if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
         });
         WriteTroubles(json, status);
+        WriteLocations(json, "bans", status.Bans);
+        WriteLocations(json, "moves", status.Moves);
         json.WriteStartObject("components");
         foreach (var component in status.Components) WriteComponent(json, component);
         json.WriteEndObject();
         json.WriteEndObject();
     }
+
+    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationStatus> all) =>
+        Array(json, name, all, each =>
+        {
+            json.WriteString("id", each.Id);
+            json.WriteString("resource", each.Resource);
+            json.WriteString("node", each.Node);
+            json.WriteNumber("score", each.Score);
+            if (each.PromotedOnly) json.WriteBoolean("promotedOnly", true);
+            if (each.Until is { } end) json.WriteString("until", end.UtcDateTime);
+        });
 
     private static void WriteComponent(Utf8JsonWriter json, StatusSection component)
     {

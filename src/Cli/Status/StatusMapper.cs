@@ -16,13 +16,15 @@ internal static class StatusMapper
         now,
         [.. status.Nodes.Select(node => new NodeLine(node.Name, node.Number, StateOf(status, node.Name)))],
         [.. status.Resources.GroupBy(resource => resource.Id).SelectMany(each => Instances(status, [.. each]))],
-        [.. status.Resources.Where(one => one.FailCount > 0).Select(Failure)],
+        [.. status.Resources.Where(one => one.FailCount > 0).Select(one => Failure(status, one))],
         [.. Fencing(status)],
         status.Missing,
         [.. Warnings(status)])
     {
         KnowsAllResources = status.KnowsAll,
         Devices = status.Fencing.Devices,
+        Bans = status.Bans,
+        Moves = status.Moves,
         Components =
         [
             .. from section in status.Sections
@@ -83,8 +85,9 @@ internal static class StatusMapper
         _ => CultureInfo.InvariantCulture.TextInfo.ToTitleCase(state),
     };
 
-    private static FailureLine Failure(LocalResourceStatus one) =>
-        new(one.Id, one.Node, one.Reason == "" ? "failed" : one.Reason, one.FailCount);
+    private static FailureLine Failure(NodeStatus status, LocalResourceStatus one) => new(
+        one.Id, one.Node, one.Reason == "" ? "failed" : one.Reason, one.FailCount,
+        status.Resources.First(own => own.Id == one.Id).MigrationThreshold);
 
     private static IEnumerable<FencingLine> Fencing(NodeStatus status)
     {

@@ -29,6 +29,10 @@ internal sealed record StatusReport(
 
     public IReadOnlyList<FenceDeviceStatus> Devices { get; init; } = [];
 
+    public IReadOnlyList<LocationStatus> Bans { get; init; } = [];
+
+    public IReadOnlyList<LocationStatus> Moves { get; init; } = [];
+
     public int DisabledCount => Resources.Count(resource => resource.IsDisabled);
 
     public int OnlineCount => Nodes.Count(node =>
@@ -78,7 +82,8 @@ internal sealed record ResourceLine(
     public bool IsManaged { get; init; } = true;
 }
 
-internal sealed record FailureLine(string Resource, string Node, string Reason, int Count);
+/// <param name="Threshold">Failures after which the resource leaves the node; zero for never.</param>
+internal sealed record FailureLine(string Resource, string Node, string Reason, int Count, int Threshold = 0);
 
 /// <param name="Outcome"><c>confirmed</c>, <c>failed</c>, <c>unknown</c> or <c>pending</c>.</param>
 internal sealed record FencingLine(string Target, string Origin, string Device, string Outcome, string Text);

@@ -29,6 +29,9 @@ internal sealed class StatusText(TextWriter writer)
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);
+        WriteLocations("Negative Location Constraints", status.Bans, ban =>
+            $"prevents {ban.Resource} from running {(ban.PromotedOnly ? "as Promoted " : "")}on {ban.Node}");
+        WriteLocations("Moved Resources", status.Moves, move => $"keeps {move.Resource} on {move.Node}");
         foreach (var component in status.Components) WriteComponent(component);
     }
 
@@ -113,6 +116,15 @@ internal sealed class StatusText(TextWriter writer)
             var device = action.Device == "" ? "" : $" device={action.Device}";
             Item($"off of {action.Target} {action.Outcome}: origin={action.Origin}{device} {action.Text}".TrimEnd());
         }
+    }
+
+    private void WriteLocations(string title, IReadOnlyList<LocationStatus> all, Func<LocationStatus, string> does)
+    {
+        if (all.Count == 0) return;
+        writer.WriteLine();
+        Title(title);
+        foreach (var each in all)
+            Item($"{each.Id}\t{does(each)}{(each.Until is { } end ? $" until {end:u}" : "")}");
     }
 
     private void WriteComponent(StatusSection component)

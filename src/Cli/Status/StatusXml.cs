@@ -1,163 +1,120 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using System.Xml;
+using System.Xml.Linq;
+using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
-/// <summary>The status as XML, with the elements and attributes of <c>crm_mon --output-as=xml</c>.</summary>
-internal static class StatusXml
+/// <summary>
+/// The status as <c>crm_mon --output-as=xml</c> has it, so that its schema and its readers accept it. That schema has
+/// no place for warnings, which are comments here, nor for what components tell.
+/// </summary>
+internal static partial class StatusXml
 {
-    private const string ApiVersion = "1.0";
+    /// <summary>The version of Pacemaker's schema that this follows.</summary>
+    private const string ApiVersion = "2.25";
+
+    private const string TimeFormat = "ddd MMM d HH:mm:ss yyyy";
 
     public static void Write(StatusReport status, Stream stream)
     {
         using var xml = XmlWriter.Create(stream, XmlText.Settings);
-        xml.WriteStartElement("ocf-result");
-        xml.WriteAttributeString("api-version", ApiVersion);
-        xml.WriteAttributeString("request", "ocf status -o xml");
-        WriteSummary(xml, status);
-        xml.WriteStartElement("nodes");
-        foreach (var node in status.Nodes) WriteNode(xml, status, node);
-        xml.WriteEndElement();
-        xml.WriteStartElement("resources");
-        foreach (var run in Groups(status)) WriteGroup(xml, run);
-        xml.WriteEndElement();
-        WriteTroubles(xml, status);
-        foreach (var warning in status.Warnings) Element(xml, "warning", ("text", warning));
-        foreach (var component in status.Components)
-        {
-            xml.WriteStartElement("component");
-            xml.WriteAttributeString("name", component.Component);
-            foreach (var value in component.Values)
-                Element(xml, "value", ("name", value.Name), ("value", StatusText.Of(value)));
-            xml.WriteEndElement();
-        }
-
-        xml.WriteStartElement("status");
-        xml.WriteAttributeString("code", "0");
-        xml.WriteAttributeString("message", "OK");
-        xml.WriteEndElement();
-        xml.WriteEndElement();
-    }
-
-    private static void WriteSummary(XmlWriter xml, StatusReport status)
-    {
-        xml.WriteStartElement("summary");
-        Element(xml, "stack", ("type", "ocf"), ("version", VersionAction.Version));
         Element(
-            xml,
-            "current_dc",
-            ("present", Bool(status.Coordinator != "")),
-            ("name", status.Coordinator),
-            ("with_quorum", Bool(status.IsQuorate)));
-        Element(xml, "last_update", ("time", status.UpdatedAt.UtcDateTime.ToString("O")), ("origin", status.Local));
-        Element(xml, "nodes_configured", ("number", Number(status.Nodes.Count)));
+            "pacemaker-result", ("api-version", ApiVersion), ("request", "ocf status -o xml"),
+            status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
+            Summary(status),
+            Element("nodes", status.Nodes.Select(node => Node(status, node))),
+            Element("resources", status.Resources.GroupBy(each => each.Group == "" ? each.Id : each.Group)
+                .Select(members => Group(status, members))),
+            Element("node_history", status.Failures.GroupBy(failure => failure.Node).Select(FailCounts)),
+            Element("failures", status.Failures.Select(Failure)),
+            Element("fence_history", status.Fencing.Select(FenceEvent)),
+            Element("bans", status.Bans.Select(Ban)),
+            Element("status", ("code", 0), ("message", "OK"))).Save(xml);
+    }
+
+    private static XElement Summary(StatusReport status) => Element(
+        "summary",
+        Element("stack", ("type", "ocf")),
+        status.Coordinator == "" ? Element("current_dc", ("present", false)) : Element(
+            "current_dc", ("present", true), ("version", VersionAction.Version), ("name", status.Coordinator),
+            ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.IsQuorate)),
+        Element("last_update", ("time", status.UpdatedAt.ToString(TimeFormat, CultureInfo.InvariantCulture))),
+        // The schema wants both times or none; 'ocf config history' knows this one.
+        Element("last_change", ("time", ""), ("user", ""), ("client", ""), ("origin", "")),
+        Element("nodes_configured", ("number", status.Nodes.Count)),
         Element(
-            xml,
-            "resources_configured",
-            ("number", Number(status.Resources.Count)),
-            ("disabled", Number(status.DisabledCount)),
-            ("blocked", Number(status.Resources.Count(resource => resource.IsBlocked))));
-        xml.WriteEndElement();
-    }
+            "resources_configured", ("number", status.Resources.Count), ("disabled", status.DisabledCount),
+            ("blocked", status.Resources.Count(resource => resource.IsBlocked))));
 
-    private static void WriteNode(XmlWriter xml, StatusReport status, NodeLine node) => Element(
-        xml,
-        "node",
-        ("name", node.Name),
-        ("id", Number(node.Id)),
-        ("online", Bool(node.State is NodeState.Online or NodeState.Standby or NodeState.Maintenance)),
-        ("standby", Bool(node.State == NodeState.Standby)),
-        ("maintenance", Bool(node.State == NodeState.Maintenance)),
-        ("pending", Bool(node.State == NodeState.Pending)),
-        ("unclean", Bool(node.State == NodeState.Unclean)),
-        ("is_dc", Bool(node.Name == status.Coordinator)),
-        ("resources_running", Number(status.Resources.Count(resource => resource.Node == node.Name))),
-        ("type", "member"));
+    private static XElement Node(StatusReport status, NodeLine node) => Element(
+        "node", ("name", node.Name), ("id", node.Id),
+        ("online", node.State is NodeState.Online or NodeState.Standby or NodeState.Maintenance),
+        ("standby", node.State == NodeState.Standby), ("standby_onfail", false),
+        ("maintenance", node.State == NodeState.Maintenance), ("pending", node.State == NodeState.Pending),
+        ("unclean", node.State == NodeState.Unclean), ("shutdown", false),
+        ("expected_up", node.State != NodeState.Offline), ("is_dc", node.Name == status.Coordinator),
+        ("resources_running", status.Resources.Count(resource => resource.Node == node.Name)), ("type", "member"));
 
-    private static void WriteGroup(XmlWriter xml, IReadOnlyList<ResourceLine> run)
+    /// <param name="members">Of one group, or the instances of a resource that stands alone.</param>
+    private static object Group(StatusReport status, IGrouping<string, ResourceLine> members)
     {
-        var grouped = run[0].Group != "";
-        if (grouped)
-        {
-            xml.WriteStartElement("group");
-            xml.WriteAttributeString("id", run[0].Group);
-            xml.WriteAttributeString("number_resources", Number(run.Count));
-        }
-
-        foreach (var resource in run) WriteResource(xml, resource);
-        if (grouped) xml.WriteEndElement();
+        var lines = members.Select(member => Resource(status, member));
+        return members.First().Group == "" ? lines : Element(
+            "group", ("id", members.Key), ("number_resources", members.Count()),
+            ("managed", members.All(each => each.IsManaged)), ("disabled", members.First().IsDisabled), lines);
     }
 
-    private static void WriteResource(XmlWriter xml, ResourceLine resource)
+    private static XElement Resource(StatusReport status, ResourceLine resource) => Element(
+        "resource", ("id", resource.Id), ("resource_agent", resource.Agent), ("role", resource.State),
+        ("target_role", resource.IsDisabled ? "Stopped" : "Started"), ("active", resource.Node != ""),
+        ("orphaned", false), ("blocked", resource.IsBlocked), ("managed", resource.IsManaged),
+        ("failed", resource.IsFailed), ("failure_ignored", false), ("nodes_running_on", resource.Node == "" ? 0 : 1),
+        resource.Node == ""
+            ? null
+            : Element("node", ("name", resource.Node), ("id", IdOf(status, resource.Node)), ("cached", true)));
+
+    private static XElement FailCounts(IGrouping<string, FailureLine> node) => Element(
+        "node", ("name", node.Key), node.Select(failure => Element(
+            "resource_history", ("id", failure.Resource), ("orphan", false),
+            ("migration-threshold", failure.Threshold == 0 ? Score.Infinity : failure.Threshold),
+            ("fail-count", failure.Count))));
+
+    /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
+    private static XElement Failure(FailureLine failure)
     {
-        xml.WriteStartElement("resource");
-        Attributes(
-            xml,
-            ("id", resource.Id),
-            ("resource_agent", resource.Agent),
-            ("role", resource.State),
-            ("target_role", resource.IsDisabled ? "Stopped" : "Started"),
-            ("active", Bool(resource.Node != "")),
-            ("blocked", Bool(resource.IsBlocked)),
-            ("managed", Bool(resource.IsManaged)),
-            ("failed", Bool(resource.IsFailed)),
-            ("nodes_running_on", resource.Node == "" ? "0" : "1"));
-        if (resource.Node != "") Element(xml, "node", ("name", resource.Node));
-        xml.WriteEndElement();
+        var told = Verdict().Match(failure.Reason).Groups;
+        return Element(
+            "failure", ("op_key", $"{failure.Resource}_{(told[1].Success ? told[1].Value : "monitor")}_0"),
+            ("node", failure.Node), ("exitstatus", told[2].Value == "7" ? "not running" : "error"),
+            ("exitreason", failure.Reason), ("exitcode", told[2].Success ? told[2].Value : "1"), ("call", -1),
+            ("status", told[2].Success ? "complete" : told[3].Success ? "Timed Out" : "Error"));
     }
 
-    private static void WriteTroubles(XmlWriter xml, StatusReport status)
-    {
-        xml.WriteStartElement("failures");
-        foreach (var failure in status.Failures)
-            Element(
-                xml,
-                "failure",
-                ("resource", failure.Resource),
-                ("node", failure.Node),
-                ("exitreason", failure.Reason),
-                ("count", Number(failure.Count)));
-        xml.WriteEndElement();
-        xml.WriteStartElement("fence_history");
-        foreach (var action in status.Fencing)
-            Element(
-                xml,
-                "fence_event",
-                ("action", "off"),
-                ("target", action.Target),
-                ("origin", action.Origin),
-                ("device", action.Device),
-                ("status", action.Outcome),
-                ("exit-reason", action.Text));
-        xml.WriteEndElement();
-    }
+    private static XElement FenceEvent(FencingLine action) => Element(
+        "fence_event", ("action", "off"), ("target", action.Target), ("client", "ocf"), ("origin", action.Origin),
+        ("status", action.Outcome switch { "confirmed" => "success", "pending" => "pending", _ => "failed" }),
+        ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text));
 
-    private static IEnumerable<IReadOnlyList<ResourceLine>> Groups(StatusReport status)
-    {
-        var from = 0;
-        for (var i = 1; i <= status.Resources.Count; i++)
-        {
-            var sameGroup = i < status.Resources.Count && status.Resources[i].Group != ""
-                && status.Resources[i].Group == status.Resources[from].Group;
-            if (sameGroup) continue;
-            yield return [.. status.Resources.Skip(from).Take(i - from)];
-            from = i;
-        }
-    }
+    private static XElement Ban(LocationStatus ban) => Element(
+        "ban", ("id", ban.Id), ("resource", ban.Resource), ("node", ban.Node), ("weight", ban.Score),
+        ("promoted-only", ban.PromotedOnly), ("master_only", ban.PromotedOnly));
 
-    private static void Element(XmlWriter xml, string name, params (string Name, string Value)[] attributes)
-    {
-        xml.WriteStartElement(name);
-        Attributes(xml, attributes);
-        xml.WriteEndElement();
-    }
+    private static int IdOf(StatusReport status, string node) => status.Nodes.First(each => each.Name == node).Id;
 
-    private static void Attributes(XmlWriter xml, params (string Name, string Value)[] attributes)
-    {
-        foreach (var (name, value) in attributes) xml.WriteAttributeString(name, value);
-    }
+    /// <summary>Agents print what they like, and XML has no control characters.</summary>
+    private static string Printable(string text) => string.Concat(text.Select(one => char.IsControl(one) ? ' ' : one));
 
-    private static string Bool(bool value) => value ? "true" : "false";
+    /// <param name="parts">Children, and attributes as pairs.</param>
+    private static XElement Element(string name, params object?[] parts) => new(
+        name,
+        parts.Select(part => part is (string key, { } value)
+            ? new XAttribute(key, value is string text ? Printable(text) : value)
+            : part));
 
-    private static string Number(int value) => value.ToString(CultureInfo.InvariantCulture);
+    /// <summary>What <see cref="AgentVerdict.Describe"/> writes.</summary>
+    [GeneratedRegex(@"^([a-z_-]+) (?:exited with (\d+)|(timed out)|was killed|could not be run)")]
+    private static partial Regex Verdict();
 }

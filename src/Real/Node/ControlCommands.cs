@@ -117,13 +117,15 @@ internal sealed class ControlCommands
     private Task<ControlAnswer> OperateAsync(ControlRequest request)
     {
         var isForeseen = request.Do == "foresee";
-        var word = isForeseen ? request.Command : request.Do;
+        var word = isForeseen || request.Do == "for-a-time" ? request.Command : request.Do;
         if (OperatorActionKind.All.FirstOrDefault(each => each.Word == word) is not { } kind)
         {
             var words = string.Join(", ", OperatorActionKind.All.Select(each => each.Word));
             return Refuse($"no '{word}' here, but status, watch, configuration, tell, foresee, {words}");
         }
 
+        if (request.Lifetime is { } lifetime && (lifetime < 1 || !kind.HasLifetime))
+            return Refuse("only a move or a ban has a lifetime, and that is a second or more");
         if (FindNode(request) is not { } found) return Refuse($"there is no node '{request.Node}'");
         var id = request.Resource ?? "";
         var (subject, what) = kind.Subject switch
@@ -253,6 +255,7 @@ internal sealed class ControlCommands
         {
             Patience = TimeSpan.FromSeconds(seconds),
             IsToBeCarriedOut = !request.NoWait,
+            Until = DateTimeOffset.UtcNow.ToUnixTimeSeconds() + request.Lifetime ?? 0,
         };
         var client = new TaskCompletionSource<OperatorAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
         _asked[command] = client;

@@ -45,6 +45,12 @@ public sealed record NodeStatus(
     /// <summary>What its components tell, lowest layer first; nothing from a node of an earlier release.</summary>
     public IReadOnlyList<StatusSection> Sections { get => field ?? []; init; }
 
+    /// <summary>The nodes that groups are kept off; nothing from a node of an earlier release.</summary>
+    public IReadOnlyList<LocationStatus> Bans { get => field ?? []; init; }
+
+    /// <summary>The nodes to which operators have moved groups.</summary>
+    public IReadOnlyList<LocationStatus> Moves { get => field ?? []; init; }
+
     /// <summary>Of the resource that was asked for: why it runs on each node, or does not.</summary>
     public IReadOnlyList<PlaceStatus> Places { get => field ?? []; init; }
 
@@ -118,7 +124,11 @@ public sealed record FencingEntryStatus(
 /// <summary>One resource on one node.</summary>
 /// <param name="State">In lower case: <c>unknown</c>, <c>stopped</c>, <c>starting</c>, <c>started</c>, ...</param>
 public sealed record LocalResourceStatus(
-    string Id, string Group, string Agent, string Node, string State, int FailCount, string Reason);
+    string Id, string Group, string Agent, string Node, string State, int FailCount, string Reason)
+{
+    /// <summary>Failures on one node after which the resource leaves it; zero for never.</summary>
+    public int MigrationThreshold { get; init; }
+}
 
 /// <param name="Obstacle">What keeps it from being as operators want it, in a clause; else empty.</param>
 public sealed record GroupStatus(string Id, bool Disabled, string Obstacle)
@@ -148,7 +158,11 @@ public sealed record NodeCounters(
 /// <param name="Seconds">The time within which an operator's command is to be answered; null for the usual.</param>
 /// <param name="NoWait">Whether it is answered as soon as no crash can undo it, before it is carried out.</param>
 /// <param name="Message">For <c>tell</c>: what a component is told, as it would travel.</param>
-/// <param name="Command">For <c>foresee</c>: the verb whose consequences are to be told, and not brought about.</param>
+/// <param name="Command">
+/// For <c>foresee</c>: the verb whose consequences are to be told, and not brought about. For <c>for-a-time</c>: the
+/// verb that has a lifetime.
+/// </param>
+/// <param name="Lifetime">For <c>for-a-time</c>: in seconds.</param>
 /// <param name="Change">
 /// For <c>foresee-change</c> and <c>reloadable</c>: the text of a <see cref="ConfigurationChange"/>.
 /// </param>
@@ -162,10 +176,19 @@ public sealed record ControlRequest(
     byte[]? Message = null,
     string? Command = null,
     string? Change = null,
-    IReadOnlyList<string>? Stopped = null)
+    IReadOnlyList<string>? Stopped = null,
+    int? Lifetime = null)
 {
     /// <summary>The longest that a client may have a command wait for the cluster.</summary>
     public const int MaxSeconds = 60 * 60;
+
+    /// <summary>
+    /// The same order with a lifetime, unless that is zero. It has its own verb: a node of an earlier release would
+    /// overlook the lifetime, and carry the order out for good.
+    /// </summary>
+    public ControlRequest For(TimeSpan lifetime) => lifetime == TimeSpan.Zero
+        ? this
+        : this with { Do = "for-a-time", Command = Do, Lifetime = (int)Math.Ceiling(lifetime.TotalSeconds) };
 
     /// <summary>Tells a component of the node one of its <see cref="ComponentKind.Commands"/>.</summary>
     public static ControlRequest Tell(Message command)

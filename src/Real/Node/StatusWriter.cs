@@ -39,6 +39,8 @@ internal sealed class StatusWriter(RealNode node)
         {
             Strangers = Strangers(stack),
             Maintenance = Names(manager.Maintenance),
+            Bans = [.. LocationStatus.BansOf(_configuration, manager.Decisions)],
+            Moves = [.. LocationStatus.MovesOf(_configuration, manager.Decisions)],
             Sections = stack.Status,
             Places = explained is { } group ? [.. manager.WeighPlaces(group).Select(Place)] : [],
         };
@@ -126,7 +128,7 @@ internal sealed class StatusWriter(RealNode node)
                 all.Add(new LocalResourceStatus(
                     resource.Id, name, resource.Agent, _configuration.NameOf(node.Self),
                     Word(executor.StateOf(resource.Index)), executor.FailCountOf(resource.Index),
-                    executor.ReasonOf(resource.Index)));
+                    executor.ReasonOf(resource.Index)) { MigrationThreshold = resource.MigrationThreshold });
                 if (view is null) continue;
                 foreach (var other in view.Nodes - node.Self)
                 {

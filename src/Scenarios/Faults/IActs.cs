@@ -69,7 +69,8 @@ internal interface IActs
 
     /// <summary>An operator's command, given to a node that can take it.</summary>
     /// <param name="subject">Index of the resource or group, for the commands about one.</param>
-    void Command(OperatorAction action, NodeId node, int subject);
+    /// <param name="lifetime">Of a move or ban; zero for none.</param>
+    void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default);
 
     /// <summary>A local client tells a component of its node something; a node that is down does not hear it.</summary>
     void Command(NodeId node, Message command);

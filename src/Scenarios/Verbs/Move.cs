@@ -7,7 +7,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 /// <param name="Group">Index in <c>ClusterConfiguration.Groups</c>.</param>
 /// <param name="To">The first of these; nothing happens, if there is none.</param>
-public sealed record Move(int Group, NodeSelector To) : DirectVerb
+/// <param name="Lifetime">After which the cluster takes the move back by itself; zero for never.</param>
+public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = default) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(
         "move", VerbFamily.Operator,
@@ -25,6 +26,9 @@ public sealed record Move(int Group, NodeSelector To) : DirectVerb
           to:
             $ref: "#/definitions/nodes"
             description: The target node; the first, if the word stands for several.
+          lifetime:
+            $ref: "#/definitions/time"
+            description: The cluster takes the move back after this time, which counts in whole seconds.
         examples:
           - {resource: vip, to: n2}
         """,
@@ -50,6 +54,7 @@ public sealed record Move(int Group, NodeSelector To) : DirectVerb
     internal override YamlNode Write(StepWriter steps) => new MappingBuilder()
         .Add("resource", steps.Cluster.Groups[Group].Id)
         .Add("to", steps.Nodes.Write(To))
+        .AddTime("lifetime", Lifetime)
         .Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { To = choose.Up(To) }];
@@ -59,7 +64,7 @@ public sealed record Move(int Group, NodeSelector To) : DirectVerb
         if (To.Named.IsEmpty) return Nothing;
         var to = To.Named.Lowest;
         stage.Tell("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
-        stage.Acts.Command(OperatorAction.Move, to, Group);
+        stage.Acts.Command(OperatorAction.Move, to, Group, Lifetime);
         return () => new Unmove(Group).Do(stage);
     }
 
@@ -68,7 +73,8 @@ public sealed record Move(int Group, NodeSelector To) : DirectVerb
         if (reading.Mapping(value) is not { } move) return null;
         var group = reading.Group(move.Require("resource"));
         var to = reading.Nodes(move.Require("to"), "'to'");
+        var lifetime = reading.Values.Time(move.Take("lifetime"), "'lifetime'", TimeSpan.Zero);
         move.Finish();
-        return group is { } found && to is not null ? new Move(found, to) : null;
+        return group is { } found && to is not null ? new Move(found, to, lifetime) : null;
     }
 }

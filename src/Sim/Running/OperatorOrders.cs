@@ -13,7 +13,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
 
     private readonly Dictionary<(OperatorAction Kind, int Subject), Matter> _matters = [];
 
-    public void Give(OperatorAction action, NodeId node, int subject = 0)
+    public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
         var kind = OperatorActionKind.Of(action);
         NodeId? first = kind.Subject == OperatorSubject.Node ? node : null;
@@ -21,7 +21,8 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
         matter.Open.RemoveAll(given => given.IsLost || given.Outcome is not null);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0);
-        Give(new OperatorCommand(action, node, subject), first, matter, ++matter.Turn);
+        var until = lifetime == default ? 0 : world.Nodes[node.Index].Date + (long)Math.Ceiling(lifetime.TotalSeconds);
+        Give(new OperatorCommand(action, node, subject) { Until = until }, first, matter, ++matter.Turn);
     }
 
     private void Give(OperatorCommand order, NodeId? first, Matter matter, int turn) => script.When(
@@ -29,7 +30,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         () =>
         {
             if (matter.Turn != turn || FindListener(first) is not { } listener) return;
-            var given = world.Operators.Give(listener, order.Action, order.Node, order.Resource);
+            var given = world.Operators.Give(listener, order.Action, order.Node, order.Resource, order.Until);
             matter.Open.Add(given);
             script.When(
                 () => matter.Turn != turn || given.IsLost || !listener.IsWell || given.Outcome is not null,

@@ -90,7 +90,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public void EndResource(NodeId node, int resource) => Machine(node).Agents.Die(resource);
 
-    public void Command(OperatorAction action, NodeId node, int subject)
+    public void Command(OperatorAction action, NodeId node, int subject, TimeSpan lifetime = default)
     {
         if (action == OperatorAction.Reload) world.Truth.ParameterChanged(subject);
         if (action == OperatorAction.Leave)
@@ -99,7 +99,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
             return;
         }
 
-        _orders.Give(action, node, subject);
+        _orders.Give(action, node, subject, lifetime);
     }
 
     public void Command(NodeId node, Message command) =>

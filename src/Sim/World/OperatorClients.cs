@@ -21,9 +21,9 @@ internal sealed class OperatorClients(World world) : IWorldPart
     /// <summary>The first answer that did not come, or came without having been asked for, in a sentence.</summary>
     public string? Offence { get; private set; }
 
-    public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject)
+    public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject, long until = 0)
     {
-        var command = new OperatorCommand(action, node, subject) { Patience = Patience };
+        var command = new OperatorCommand(action, node, subject) { Patience = Patience, Until = until };
         var given = new GivenCommand(command, listener, listener.Life);
         _open.Add(command, given);
         world.Truth.Orders.Add(action, node, subject);

@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using System.Text;
 using Ocf.Cli;
 using Ocf.Kernel;
+using Ocf.Real;
 
 namespace Ocf.Tests;
 
@@ -40,13 +42,19 @@ public sealed class StatusTests
                 "db", "", "ocf:heartbeat:pgsql", "Started", "alice", false, true, true, "alice could not stop it"),
             new ResourceLine("vip", "web", "ocf:heartbeat:IPaddr2", "Stopped", "", true, false, false, ""),
         ],
-        Failures = [new FailureLine("db", "alice", "start: exit code 5: no <postgres> here", 2)],
+        Failures = [new FailureLine("db", "alice", "start exited with 5: no <postgres> here", 2)],
         Fencing =
         [
             new FencingLine("bob", "alice", "", "pending", "lost"),
             new FencingLine("dave", "alice", "pdu", "confirmed", "off"),
         ],
         Warnings = ["Fencing is disabled, so a resource may run twice: set fencing-enabled: true"],
+        Bans =
+        [
+            new LocationStatus("cli-ban-db-on-dave", "db", "dave", -1_000_000, Healthy.UpdatedAt.AddHours(2)),
+            new LocationStatus("location-web-erin", "web", "erin", -100),
+        ],
+        Moves = [new LocationStatus("cli-prefer-web", "web", "alice", 1_000_000)],
         Components =
         [
             new StatusSection("view-count", [new("views", 3), new("told", Flag: true), new("by", Text: "bob")], []),
@@ -67,6 +75,21 @@ public sealed class StatusTests
 
     [Fact]
     public void Xml_of_a_cluster_in_trouble() => Golden.Verify(Bytes(stream => StatusXml.Write(Troubled, stream)));
+
+    /// <summary>The schema is in Debian's <c>pacemaker-common</c>, which <c>./test</c> installs.</summary>
+    [Fact]
+    public void The_schema_of_crm_mon_accepts_the_xml()
+    {
+        var odd = Troubled with
+        {
+            Coordinator = "",
+            Failures = [new FailureLine("db", "bob", "stop timed out: \u001b[0m", 1, 3), new("vip", "bob", "hot", 1)],
+            Fencing = [new FencingLine("bob", "alice", "pdu", "unknown", "no answer")],
+            Warnings = ["use --force -"],
+        };
+        foreach (var status in new[] { Healthy, Troubled, odd })
+            Assert.Equal("- validates\n", Validate(Bytes(stream => StatusXml.Write(status, stream))));
+    }
 
     [Fact]
     public void One_line_says_ok() =>
@@ -91,6 +114,16 @@ public sealed class StatusTests
         var member = Healthy with { KnowsAllResources = false, Resources = elsewhere };
         Assert.Equal(0, StatusOneLine.Of(member).ExitCode);
         Assert.Equal(2, StatusOneLine.Of(member with { KnowsAllResources = true }).ExitCode);
+    }
+
+    private static string Validate(string xml)
+    {
+        string[] arguments = ["--noout", "--relaxng", "/usr/share/pacemaker/api/api-result.rng", "-"];
+        using var lint = Process.Start(
+            new ProcessStartInfo("xmllint", arguments) { RedirectStandardInput = true, RedirectStandardError = true })!;
+        lint.StandardInput.Write(xml);
+        lint.StandardInput.Close();
+        return lint.StandardError.ReadToEnd();
     }
 
     private static string Text(StatusReport status)

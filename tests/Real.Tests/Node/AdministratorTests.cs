@@ -46,6 +46,22 @@ public sealed class AdministratorTests : ChangingCluster
     }
 
     [Fact]
+    public async Task The_status_shows_moves_and_bans_until_their_lifetime_is_over()
+    {
+        await StartAsync("alice bob");
+        await RunAsync("resource", "move", "web", "alice", "--lifetime", "PT1H");
+        await RunAsync("resource", "ban", "web", "bob");
+        var status = await RunAsync("status");
+        Assert.Contains("* cli-ban-web-on-bob\tprevents web from running on bob\n", status);
+        Assert.Contains("* cli-prefer-web\tkeeps web on alice until 2", status);
+        await RefusesAsync(64, "--lifetime needs a time from 1s", "resource ban web bob --lifetime soon");
+        await RunAsync("resource", "ban", "web", "bob", "--lifetime", "1s");
+        await RunAsync("resource", "move", "web", "bob");
+        await UntilStatusSaysAsync("Started bob");
+        Assert.DoesNotContain("cli-ban", await RunAsync("status"));
+    }
+
+    [Fact]
     public async Task What_is_wrong_changes_nothing()
     {
         await StartAsync("alice");

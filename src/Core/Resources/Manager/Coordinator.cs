@@ -271,7 +271,7 @@ internal sealed class Coordinator
         if (Reports.AreComplete && !hadAll) Spread(effects);
     }
 
-    private void Spread(Effects effects)
+    public void Spread(Effects effects)
     {
         Invariant.That(Reports.AreComplete);
         if (_view.Current is { } view && _decisions.Spread(view, effects)) ArmAskAgain(effects);

@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 internal sealed class DateRules(ClusterConfiguration configuration)
 {
     /// <summary>A wall clock that was set is noticed within so many seconds.</summary>
-    private const long RecheckSeconds = 10;
+    public const long RecheckSeconds = 10;
 
     private readonly Rule[] _rules =
         [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];

@@ -28,6 +28,9 @@ public interface IManager : IComponent
     /// <summary>Nodes on which operators have everything left alone; all nodes in maintenance mode.</summary>
     NodeSet Maintenance { get; }
 
+    /// <summary>What operators have decided, as far as this node knows: moves and bans among it.</summary>
+    OperatorState Decisions { get; }
+
     /// <summary>The cluster as it is now; null without quorum, or if <see cref="KnowsAll"/> is false.</summary>
     SchedulerInput? Description { get; }
 

@@ -12,6 +12,9 @@ public sealed record DeadtimeOver : Alarm;
 /// <summary>A rule that asks for the date may say something else from now on.</summary>
 public sealed record DateDue : DatedAlarm;
 
+/// <summary>A lifetime in the operator state of that number may be over.</summary>
+public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;
+
 /// <summary>
 /// The departure of a node has had time to reach the others' fencing. If it has not, the node that leaves is fenced for
 /// nothing, but nothing unsafe follows.

@@ -32,6 +32,7 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// The unconfirmed command before it, which the coordinator must have taken first; 0 if there is none.
 /// </param>
 /// <param name="Once">See <see cref="OrderGiven"/>.</param>
+/// <param name="Until">When a move or ban ends by itself, in seconds since 1970; zero for never.</param>
 [Wire(7, 2)]
 public sealed partial record OperatorRequest(
     ViewId View,
@@ -40,7 +41,8 @@ public sealed partial record OperatorRequest(
     NodeId Node,
     [Max(WireBounds.Id)] string Subject,
     [Since(2)] long After = 0,
-    [Since(2), Max(OperatorState.MaxOnce)] string Once = "") : Message
+    [Since(2), Max(OperatorState.MaxOnce)] string Once = "",
+    [Since(2)] long Until = 0) : Message
 {
     public override Channel Channel => Channel.Repeated;
 }

@@ -89,6 +89,9 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
     /// </summary>
     public bool TakesKey => Action != OperatorAction.Leave;
 
+    /// <summary>Whether the order can be given for a time (<see cref="Lifetime"/>).</summary>
+    public bool HasLifetime => Action is OperatorAction.Move or OperatorAction.Ban;
+
     /// <summary>Of an action and the one that it undoes, the later order about the same thing counts.</summary>
     public OperatorAction Undoes { get; init; } = Action;
 

@@ -187,6 +187,8 @@ internal sealed class OperatorCommands(ManagerView view)
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
         else if (waiting.IsKept || !view.IsQuorate) return;
+        else if (waiting.Command.Until != 0 && view.Current is { Level: < Lifetime.Level })
+            GiveUp(waiting, "a member runs an earlier release, which knows no lifetime; give none", effects);
         else if (waiting.Command.Once == "" || view.Current is { Level: >= OperatorState.KeysLevel })
             Send(view.Coordinator, waiting, effects);
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
@@ -232,7 +234,7 @@ internal sealed class OperatorCommands(ManagerView view)
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
         effects.Send(to, new OperatorRequest(
-            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once));
+            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until));
     }
 
     /// <summary>What was passed on may have been done; what was not certainly was not.</summary>

@@ -52,6 +52,7 @@ internal sealed class OperatorDecisions
         {
             if (record is not OperatorRecord kept) continue;
             Take(kept.State);
+            ArmLifetimes(0, effects);
             TellCare(effects);
         }
     }
@@ -86,7 +87,8 @@ internal sealed class OperatorDecisions
     public void Change(OperatorRequest request, View view, Effects effects)
     {
         Invariant.That(_view.IsCoordinator && view.Id == _view.Id);
-        var next = State.After(view.Id.Packed, request.Action, request.Node, request.Subject, request.Once);
+        var next = State.After(
+            view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until);
         Keep(next, effects);
         Invariant.That(_holders.IsEmpty);
         Invariant.That(State.Epoch == view.Id.Packed); // Else the command would be confirmed, and lost.
@@ -102,6 +104,22 @@ internal sealed class OperatorDecisions
         Keep(State.Numbered(_view.Id.Packed, once), effects);
         Invariant.That(HasTaken(once));
         return true;
+    }
+
+    /// <summary>
+    /// Takes back the moves and bans whose lifetime is over; true if there were any. That is a decision like any other,
+    /// so a clock that is set back revives nothing. Every member keeps the alarm, because it may become coordinator.
+    /// </summary>
+    /// <param name="isNewest">All members have reported, so none of them holds a newer state.</param>
+    public bool TryExpire(LifetimeDue due, bool isNewest, Effects effects)
+    {
+        if ((due.Epoch, due.Change) != (State.Epoch, State.Change)) return false;
+        Invariant.That(State.Lifetimes.Count > 0);
+        var left = State.Lifetimes.Min(each => each.Until) - due.Date;
+        var ends = left <= 0 && _view.IsCoordinator && isNewest;
+        if (ends) Keep(State.At(_view.Id.Packed, due.Date), effects);
+        else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
+        return ends;
     }
 
     /// <summary>Has the members that are behind keep the state; true if there are any.</summary>
@@ -125,7 +143,15 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.Current is not null);
         Take(state);
         effects.Write(new OperatorRecord(state));
+        ArmLifetimes(0, effects);
         TellCare(effects);
+    }
+
+    private void ArmLifetimes(long seconds, Effects effects)
+    {
+        Invariant.That(seconds is >= 0 and <= DateRules.RecheckSeconds);
+        if (State.Lifetimes.Count > 0)
+            effects.After(TimeSpan.FromSeconds(seconds), new LifetimeDue(State.Epoch, State.Change));
     }
 
     /// <summary>What is to be left alone this node must know also when it has lost all others.</summary>

@@ -21,6 +21,7 @@ public readonly partial record struct GroupOverride(
 /// members hold the newer is known. A quorate view has a member of every earlier quorate view, so it finds the newest.
 /// </summary>
 /// <param name="Taken">The keys of the last commands that had one, by which their repetitions are recognised.</param>
+/// <param name="Lifetimes">Of the moves and bans that end by themselves.</param>
 [Wire]
 public sealed partial record OperatorState(
     ulong Epoch,
@@ -28,7 +29,8 @@ public sealed partial record OperatorState(
     NodeSet Standby,
     [Max(OperatorState.MaxOverrides)] IReadOnlyList<GroupOverride> Overrides,
     [Since(2)] NodeSet Maintenance,
-    [Since(2), Max(OperatorState.MaxTaken, OperatorState.MaxOnce)] IReadOnlyList<string> Taken)
+    [Since(2), Max(OperatorState.MaxTaken, OperatorState.MaxOnce)] IReadOnlyList<string> Taken,
+    [Since(2), Max(OperatorState.MaxOverrides * (NodeSet.Capacity + 1))] IReadOnlyList<Lifetime> Lifetimes)
 {
     /// <summary>The longest key of an order, in bytes.</summary>
     public const int MaxOnce = 40;
@@ -39,7 +41,7 @@ public sealed partial record OperatorState(
     private const int MaxTaken = 100;
     private const int MaxOverrides = 10_000;
 
-    public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, []);
+    public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, [], []);
 
     public bool IsNewerThan(OperatorState other) =>
         Epoch != other.Epoch ? Epoch > other.Epoch : Change > other.Change;
@@ -63,11 +65,16 @@ public sealed partial record OperatorState(
     }
 
     /// <summary>The state after a command, with the number that the coordinator of that view gives it.</summary>
-    public OperatorState After(ulong epoch, OperatorAction action, NodeId node, string group, string once = "")
+    /// <param name="until">When a move or ban ends, in seconds since 1970; zero for never.</param>
+    public OperatorState After(
+        ulong epoch, OperatorAction action, NodeId node, string group, string once = "", long until = 0)
     {
         var change = OperatorActionKind.Of(action).Change
             ?? throw new InvariantViolation($"the operator's action {action} changes nothing that members keep");
-        return change(this, node, group).Numbered(epoch, once);
+        var lifetimes = Lifetimes.Where(each => !each.IsReplacedBy(action, node, group));
+        if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
+            lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
+        return change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
     }
 
     /// <summary>The same state with the next number of that view, and with the key of a command.</summary>
@@ -81,8 +88,18 @@ public sealed partial record OperatorState(
         return next;
     }
 
+    /// <summary>The next state: without the moves and bans whose lifetime is over at that date.</summary>
+    internal OperatorState At(ulong epoch, long date)
+    {
+        Invariant.That(epoch >= Epoch);
+        var next = Numbered(epoch, "") with { Lifetimes = [.. Lifetimes.Where(each => each.Until > date)] };
+        foreach (var over in Lifetimes.Where(each => each.Until <= date))
+            next = next.Overriding(over.End(next.WordOn(over.Group)));
+        return next;
+    }
+
     /// <summary>What operators have said about a group.</summary>
-    internal GroupOverride WordOn(string group)
+    public GroupOverride WordOn(string group)
     {
         foreach (var entry in Overrides)
             if (entry.Group == group)

@@ -97,8 +97,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public bool IsManaged(int group) => _decisions.IsManaged[group];
 
-    /// <summary>The node to which an operator moved the group, if one did.</summary>
-    public NodeId? PreferredNode(int group) => _decisions.Preferred[group];
+    public OperatorState Decisions => _decisions.State;
 
     public bool KnowsAll => _picture.IsWhole;
 
@@ -170,7 +169,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 StepReports(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
-            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
+            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven or LifetimeDue:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted:
@@ -251,6 +250,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         {
             case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
                 OnOperatorRequest(input.From, request, effects);
+                break;
+            case LifetimeDue due when _decisions.TryExpire(due, _coordinator.Reports.AreComplete, effects):
+                _coordinator.Spread(effects);
+                _coordinator.Replan(effects);
                 break;
             case OperatorStateChosen chosen:
                 _decisions.OnChosen(input.From, chosen, effects);

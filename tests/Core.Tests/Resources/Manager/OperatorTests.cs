@@ -61,7 +61,7 @@ public sealed class OperatorTests
         Assert.Equal(0, ResourceCluster.Manager(cluster[1]).WaitingCommands);
         cluster[1].Raise(new OperatorCommand(OperatorAction.Unmove, default, 0));
         cluster.Run(3).AssertAllRun();
-        Assert.Null(ResourceCluster.Manager(cluster[0]).PreferredNode(0));
+        Assert.Empty(ResourceCluster.Manager(cluster[0]).Decisions.Overrides);
     }
 
     [Fact]

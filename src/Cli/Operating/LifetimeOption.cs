@@ -1,0 +1,37 @@
+using System.CommandLine;
+using System.Xml;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>How long a move or a ban lasts: as cluster files write times, or in ISO 8601 as for <c>pcs</c>.</summary>
+internal static class LifetimeOption
+{
+    public static Option<TimeSpan> Create() => new("--lifetime")
+    {
+        Description = "End it by itself after this time, such as 90s, 2h or PT2H",
+        HelpName = "TIME",
+        CustomParser = result =>
+        {
+            var text = result.Tokens[0].Value;
+            var time = Read(text);
+            if (time < TimeSpan.FromSeconds(1) || time > TimeText.Max)
+                result.AddError($"--lifetime needs a time from 1s to 1000d, such as 90s, 2h or PT2H, not '{text}'");
+            return time;
+        },
+    };
+
+    /// <summary>Zero if the text is no time.</summary>
+    private static TimeSpan Read(string text)
+    {
+        if (TimeText.Read(text, out var time) is null) return time;
+        try
+        {
+            return XmlConvert.ToTimeSpan(text);
+        }
+        catch (Exception fault) when (fault is FormatException or OverflowException)
+        {
+            return TimeSpan.Zero;
+        }
+    }
+}

@@ -1,0 +1,25 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>When a move or a ban of an operator ends by itself.</summary>
+/// <param name="Banned">The node of a ban; null for the move of the group.</param>
+/// <param name="Until">In seconds since 1970. A date means the same to every later coordinator.</param>
+[Wire]
+public readonly partial record struct Lifetime([Max(WireBounds.Id)] string Group, NodeId? Banned, long Until)
+{
+    /// <summary>The protocol level since which members keep lifetimes.</summary>
+    internal const int Level = 2;
+
+    /// <summary>A later order about the same thing has its own lifetime, or none.</summary>
+    internal bool IsReplacedBy(OperatorAction action, NodeId node, string group) => Group == group && action switch
+    {
+        OperatorAction.Move => Banned is null,
+        OperatorAction.Ban => Banned == node,
+        _ => action == OperatorAction.Unmove,
+    };
+
+    /// <summary>What operators have said about the group, without the order that has this lifetime.</summary>
+    internal GroupOverride End(GroupOverride word) =>
+        Banned is { } node ? word with { Banned = word.Banned - node } : word with { Preferred = null };
+}
