@@ -60,17 +60,26 @@ public sealed class CibWriter
         input.Locations.Select(each => Element(
             "rsc_location", ("rsc", each.Resources.Single()), ("node", each.Node),
             each.Node is null ? null : ("score", each.Score), each.Node is null ? null : ("role", each.Role),
+            each.Discovery == LocationConstraint.Always ? null : ("resource-discovery", each.Discovery),
             each.Rules.Select(rule => Rule(rule with { Role = each.Role })))),
         input.Colocations.Select(each => Element(
             "rsc_colocation", ("rsc", each.Dependent), ("rsc-role", each.DependentRole), ("with-rsc", each.Primary),
             ("with-rsc-role", each.PrimaryRole), ("score", each.Score), ("node-attribute", each.NodeAttribute),
             ("influence", each.Influence))),
-        input.Orders.Select(each => Element(
-            "rsc_order", ("first", each.First), ("first-action", each.FirstAction), ("then", each.Then),
-            ("then-action", each.ThenAction), ("kind", each.Kind), ("symmetrical", each.Symmetrical))),
+        input.Orders.Select(Order),
         input.TicketConstraints.Select(each => Element(
             "rsc_ticket", ("rsc", each.Resource), ("rsc-role", each.Role), ("ticket", each.Ticket),
             ("loss-policy", each.LossPolicy))));
+
+    private XElement Order(OrderConstraint order) => order.Sets.Count == 0
+        ? Element(
+            "rsc_order", ("first", order.First), ("first-action", order.FirstAction), ("then", order.Then),
+            ("then-action", order.ThenAction), ("kind", order.Kind), ("symmetrical", order.Symmetrical),
+            order.RequireAll ? null : ("require-all", false))
+        : Element(
+            "rsc_order", ("kind", order.Kind), ("symmetrical", order.Symmetrical), order.Sets.Select(set => Element(
+                "resource_set", ("sequential", set.Sequential), ("require-all", set.RequireAll),
+                set.Resources.Select(id => Element("resource_ref", ("id", id))))));
 
     private XElement Rule(Rule rule) => Element(
         "rule", ("boolean-op", rule.Any ? "or" : "and"), ("role", rule.Role), ("score-attribute", rule.ScoreAttribute),

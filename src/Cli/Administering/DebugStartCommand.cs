@@ -53,6 +53,11 @@ internal static class DebugStartCommand
     private static void Check(ClusterConfiguration file, string id, NodeStatus status)
     {
         var group = file.Groups[file.FindGroupWith(id)].Id;
+        if (file.FindNode(status.Node) is { } self
+            && file.UnprobedBy(file.Groups[file.FindGroup(group)]).Contains(self))
+            throw new CommandFailure(
+                ExitCode.Unsatisfied,
+                $"the cluster never looks for '{id}' on {status.Node} (resource-discovery); start it on another node");
         if (!status.KnowsAll || !status.Quorate)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"this node does not know whether '{id}' runs elsewhere: it has no quorum");

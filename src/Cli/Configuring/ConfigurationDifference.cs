@@ -31,7 +31,10 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     private bool IsKept(Resource resource, ResourceGroup group, IReadOnlyList<string> reloadable)
     {
         var index = next.FindGroup(group.Id);
-        return index >= 0 && next.Groups[index].Members.Any(other =>
+        // A node that no longer looks for the resource would overlook it there, and another one would start it.
+        if (index < 0 || (next.UnprobedBy(next.Groups[index]) - now.UnprobedBy(group)).Overlaps(now.AllNodes))
+            return false;
+        return next.Groups[index].Members.Any(other =>
             other.Id == resource.Id && other.Agent == resource.Agent && other.Process.User == resource.Process.User
             && (reloadable.Contains(resource.Id) || AreSame(other, resource)));
     }

@@ -36,7 +36,7 @@ public sealed record ClusterConfiguration(
     /// <summary>Which resources run on the node of another one, or keep away from it.</summary>
     public IReadOnlyList<ColocationConstraint> Colocations { get; init; } = [];
 
-    /// <summary>Preferences by what is said of the nodes. Those for a named node are in their group.</summary>
+    /// <summary>Preferences by one rule each, or for one node. Plain scores of nodes are in their group.</summary>
     public IReadOnlyList<LocationConstraint> Locations { get; init; } = [];
 
     /// <summary>What may run only while this cluster holds a ticket.</summary>
@@ -112,6 +112,23 @@ public sealed record ClusterConfiguration(
             if (Groups[i].Has(id))
                 return i;
         return -1;
+    }
+
+    /// <summary>
+    /// The nodes that never look for the group (<c>resource-discovery</c>). None of them may start the group, because
+    /// the next life of that node would not find it.
+    /// </summary>
+    public NodeSet UnprobedBy(ResourceGroup group)
+    {
+        var (never, exclusive) = (NodeSet.Empty, NodeSet.Empty);
+        foreach (var each in Locations)
+        {
+            if (each.Node is null || each.Resources[0] != group.Id || FindNode(each.Node) is not { } node) continue;
+            if (each.Discovery == LocationConstraint.Never) never += node;
+            if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
+        }
+
+        return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);
     }
 
     /// <summary>

@@ -30,6 +30,9 @@ public sealed record ClusterProperties(
     /// <summary>Every managed resource is kept stopped.</summary>
     public bool StopAllResources { get; init; }
 
+    /// <summary>False: a resource runs only on nodes that a score or a location names for it.</summary>
+    public bool SymmetricCluster { get; init; } = true;
+
     /// <summary>What runs on a node that leaves stays stopped until that node is back.</summary>
     public bool ShutdownLock { get; init; }
 

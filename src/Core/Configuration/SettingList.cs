@@ -111,6 +111,7 @@ public sealed class SettingList
         if (!properties.StartFailureIsFatal) Lesser("properties.start-failure-is-fatal", Text(false));
         if (properties.MaintenanceMode) Vital("properties.maintenance-mode", Text(true));
         if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));
+        if (!properties.SymmetricCluster) Vital("properties.symmetric-cluster", Text(false));
         if (properties.ShutdownLock) Lesser("properties.shutdown-lock", Text(true));
         if (properties.ShutdownLockLimit > TimeSpan.Zero)
             Lesser("properties.shutdown-lock-limit", Text(properties.ShutdownLockLimit));
@@ -182,7 +183,13 @@ public sealed class SettingList
     {
         foreach (var each in _configuration.Tickets) Vital($"constraints.ticket.{each.Id}", each.LossPolicy);
         foreach (var each in _configuration.Locations)
-            Vital($"constraints.location.{each.Id}", each.Rules[0].ScoreAttribute ?? Text(each.Rules[0].Score));
+        {
+            var path = $"constraints.location.{each.Id}";
+            Vital(path, each.Rules is [var rule] ? rule.ScoreAttribute ?? Text(rule.Score) : Text(each.Score));
+            if (each.Discovery != Resources.Scheduling.LocationConstraint.Always)
+                Vital($"{path}.resource-discovery", each.Discovery);
+        }
+
         foreach (var each in _configuration.Colocations)
         {
             var path = $"constraints.colocation.{each.Id}";
@@ -192,7 +199,10 @@ public sealed class SettingList
         }
 
         foreach (var each in _configuration.Orders)
+        {
             Vital($"constraints.order.{each.Id}", $"{each.Kind} {Text(each.Symmetrical)}".ToLowerInvariant());
+            if (!each.RequireAll) Vital($"constraints.order.{each.Id}.require-all", Text(false));
+        }
     }
 
     private void AddResource(Resource resource)

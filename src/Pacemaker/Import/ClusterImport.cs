@@ -29,7 +29,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var definition in _input.Resources) resources.Add(definition);
         options.Refuse("the option", remarks);
         defaults.Refuse("the default", remarks);
-        var constraints = new ConstraintImport(resources, _input.Tags, remarks);
+        var constraints = new ConstraintImport(resources, _input.Tags, properties.SymmetricCluster, remarks);
         foreach (var location in _input.Locations) constraints.Add(location);
         foreach (var colocation in _input.Colocations) constraints.Add(colocation);
         foreach (var order in _input.Orders) constraints.Add(order);
@@ -136,6 +136,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
             MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
             StopAllResources = options.Flag("stop-all-resources", false),
+            SymmetricCluster = options.Flag("symmetric-cluster", true),
             ShutdownLock = options.Flag("shutdown-lock", false),
             ShutdownLockLimit = options.Time("shutdown-lock-limit", TimeSpan.Zero),
             PriorityFencingDelay = options.Time("priority-fencing-delay", TimeSpan.Zero),

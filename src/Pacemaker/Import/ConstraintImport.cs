@@ -6,7 +6,8 @@ namespace Ocf.Pacemaker;
 
 /// <summary>Translates constraints between resources that were imported.</summary>
 internal sealed class ConstraintImport(
-    ResourceImport resources, IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> tags, ImportRemarks remarks)
+    ResourceImport resources, IReadOnlyList<KeyValuePair<string, IReadOnlyList<string>>> tags, bool isSymmetric,
+    ImportRemarks remarks)
 {
     private readonly List<LocationConstraint> _locations = [];
     private readonly List<TicketConstraint> _tickets = [];
@@ -27,10 +28,16 @@ internal sealed class ConstraintImport(
     public void Add(LocationConstraint location)
     {
         location = location with { Resources = Resolve(location.Resources) };
-        if (location.Discovery is "never" or "exclusive")
-            remarks.Add(location.Id, $"resource-discovery of {location.Id} is left out: Ocf probes every node");
         // Each node can use each fence device here.
         if (location.Resources.All(resources.IsFenceDevice)) return;
+        if (location.Discovery != LocationConstraint.Always && !MaySkipProbes(location))
+        {
+            remarks.Add(
+                location.Id,
+                $"resource-discovery of {location.Id} is left out: Ocf probes every node that may run the resource");
+            location = location with { Discovery = LocationConstraint.Always };
+        }
+
         if (location.Node is null && location.Rules.Count > 0)
         {
             foreach (var rule in location.Rules) AddRule(location, rule);
@@ -38,16 +45,35 @@ internal sealed class ConstraintImport(
         }
 
         var node = location.Node is { } name ? IndexOf(PlainName.Of(name)) : -1;
-        if (node < 0 || location.Role > Role.Started || location.Resources.Any(id => GroupOf(id) is null))
+        if (node < 0 || location.Resources.Any(id => GroupOf(id) is null))
         {
-            remarks.Add(
-                location.Id, $"the constraint {location.Id} is left out: Ocf prefers or avoids single nodes only");
+            LeaveOut(location.Id);
             return;
         }
 
         foreach (var id in location.Resources)
-            if (GroupOf(id)?.Scores is int[] scores)
-                scores[node] = Score.Add(scores[node], location.Score);
+            if (GroupOf(id) is { } group)
+                AddNode(location, group, node);
+    }
+
+    private static bool MaySkipProbes(LocationConstraint location) => location is
+        { Node: not null, Role: <= Role.Started } and
+        ({ Discovery: LocationConstraint.Exclusive } or
+        { Discovery: LocationConstraint.Never, Score: <= Score.MinusInfinity });
+
+    /// <summary>A plain score goes to its group. In an opt-in cluster a score of zero says more than none.</summary>
+    private void AddNode(LocationConstraint location, ResourceGroup group, int node)
+    {
+        var (name, sum) = (resources.Nodes[node].Name, Score.Add(group.Scores[node], location.Score));
+        var role = location.Role > Role.Started ? location.Role : Role.Unknown;
+        if (role == Role.Unknown && location.Discovery == LocationConstraint.Always && (isSymmetric || sum != 0)
+            && group.Scores is int[] scores)
+            scores[node] = sum;
+        else
+            _locations.Add(location with
+            {
+                Id = $"{Word(role)}{group.Id} on {name}", Resources = [group.Id], Node = name, Role = role,
+            });
     }
 
     private void AddRule(LocationConstraint location, Rule rule)
@@ -101,21 +127,19 @@ internal sealed class ConstraintImport(
 
     public void Add(OrderConstraint order)
     {
-        if (!order.RequireAll || order.Sets.SkipLast(1).Any(set => !set.RequireAll))
-        {
-            LeaveOut(order.Id);
-            return;
-        }
-
         if (order.Sets.Count == 0) AddPairs(order, Resolve([order.First]), Resolve([order.Then]));
         foreach (var set in order.Sets.Where(each => each.Sequential))
         foreach (var (first, then) in Resolve(set.Resources).Zip(Resolve(set.Resources).Skip(1)))
             AddPairs(Between(set, set), [first], [then]);
         foreach (var (set, next) in order.Sets.Zip(order.Sets.Skip(1)))
-            AddPairs(Between(set, next), Tail(set), Head(next));
+            AddPairs(
+                Between(set, next) with { RequireAll = set.RequireAll },
+                set.RequireAll ? Tail(set) : Resolve(set.Resources), Head(next));
 
-        OrderConstraint Between(ResourceSet first, ResourceSet then) =>
-            order with { FirstAction = first.Action ?? "start", ThenAction = then.Action ?? "start", Sets = [] };
+        OrderConstraint Between(ResourceSet first, ResourceSet then) => order with
+        {
+            FirstAction = first.Action ?? "start", ThenAction = then.Action ?? "start", RequireAll = true, Sets = [],
+        };
     }
 
     /// <summary>A tag or a template stands for its resources.</summary>
@@ -135,9 +159,19 @@ internal sealed class ConstraintImport(
 
     private void AddPairs(OrderConstraint pair, string[] earlier, string[] later)
     {
-        foreach (var first in earlier)
+        foreach (var then in pair.RequireAll ? [] : later) AddAfterAny(pair, earlier, then);
+        foreach (var first in pair.RequireAll ? earlier : [])
         foreach (var then in later)
             AddPair(pair with { First = first, Then = then });
+    }
+
+    private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
+    {
+        string[] firsts = [.. earlier.Select(resources.NameOf).OfType<string>()];
+        if (order is { Kind: OrderKind.Mandatory, FirstAction: "start", ThenAction: "start" }
+            && firsts.Length == earlier.Length && firsts.Length > 0 && resources.NameOf(later) is { } then)
+            _orders.Add(OrderConstraint.AfterAny([.. firsts.Distinct()], then, order.Symmetrical));
+        else LeaveOut(order.Id);
     }
 
     private void AddPair(ColocationConstraint pair)

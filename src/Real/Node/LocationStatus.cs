@@ -28,6 +28,13 @@ public sealed record LocationStatus(string Id, string Resource, string Node, int
                     yield return new($"location-{id}-{name}", id, name, group.Scores[node.Index]);
             }
         }
+
+        foreach (var each in cluster.Locations)
+            if (each is { Node: { } name, Score: < 0 })
+                yield return new($"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score)
+                {
+                    PromotedOnly = each.Role == Resources.Scheduling.Role.Promoted,
+                };
     }
 
     internal static IEnumerable<LocationStatus> MovesOf(ClusterConfiguration cluster, OperatorState decisions)

@@ -86,7 +86,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
     {
         var sets = new ResourceSets(values);
         sets.ReadTemplates(cluster.Take("templates"));
-        var groups = new ResourcesReader(values, names, properties, sets).Read(cluster.Take("resources"));
+        var resources = new ResourcesReader(values, names, properties, sets);
+        var groups = resources.Read(cluster.Take("resources"));
         var hasLocks = properties.ShutdownLock
             || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
         if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
@@ -96,7 +97,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 + "choose another 'no-quorum-policy' than 'ignore'");
         sets.ReadTags(
             cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
-        var constraints = new ConstraintsReader(values, groups, sets);
+        var constraints = new ConstraintsReader(values, groups, sets, names, resources.Admitted);
         constraints.Read(cluster.Take("constraints"));
         return (groups, constraints);
     }

@@ -7,14 +7,15 @@ namespace Ocf.Scenarios;
 /// Reads <c>constraints</c>. A constraint is a sentence in the words of <c>pcs constraint</c>:
 /// <c>colocation: vip with promoted db</c> or <c>order: promote db then start vip</c>.
 /// </summary>
-internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets)
+/// <param name="admitted">The locations that the resources have themselves.</param>
+internal sealed class ConstraintsReader(
+    ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets, NodeNames nodes,
+    IReadOnlyList<LocationConstraint> admitted)
 {
-    private static readonly (string Word, Role Role)[] Roles =
-        [("started", Role.Started), ("promoted", Role.Promoted), ("unpromoted", Role.Unpromoted)];
-
     private static readonly string[] Actions = ["start", "stop", "promote", "demote"];
 
-    private readonly List<LocationConstraint> _locations = [];
+    private readonly SubjectReader _subjects = new(values, groups, sets);
+    private readonly List<LocationConstraint> _locations = [.. admitted];
     private readonly List<TicketConstraint> _tickets = [];
     private readonly List<ColocationConstraint> _colocations = [];
     private readonly List<OrderConstraint> _orders = [];
@@ -30,6 +31,7 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
 
     public void Read(YamlNode? node)
     {
+        var locations = new LocationReader(values, groups, _subjects, nodes);
         foreach (var item in values.List(node, "'constraints'"))
         {
             if (values.Mapping(item, "a constraint") is not { } constraint) continue;
@@ -39,40 +41,14 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
                 values.Diagnostics.Error(
                     item.Place, Codes.NotOneVerb,
                     "a constraint has one of the keys 'location', 'ticket', 'colocation' and 'order'");
-            else if (location is not null) ReadLocation(constraint, location);
+            else if (location is not null) _locations.AddRange(locations.Read(constraint, location));
             else if (ticket is not null) ReadTicket(constraint, ticket);
             else if (colocation is not null) ReadColocation(constraint, colocation);
             else ReadOrder(constraint, order);
-            constraint.NotYet("require-all", "resource-discovery");
             constraint.Finish();
         }
 
         RefuseCircles();
-    }
-
-    private void ReadLocation(MappingReader constraint, YamlNode node)
-    {
-        var (score, attribute) = (constraint.Take("score"), constraint.Take("score-attribute"));
-        if (score is null == attribute is null)
-            values.Diagnostics.Error(
-                node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
-        if (values.Scalar(node, "'location'") is not { } text) return;
-        var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var end = Array.IndexOf(words, "if");
-        if (end < 0 || RuleText.Read(words.AsSpan(end + 1)) is not { } rule || RuleText.Write(rule) is not { } asked)
-        {
-            Misread(text, "write 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
-            return;
-        }
-
-        rule = rule with
-        {
-            Score = ScoreText.Read(values, score, "'score'", 0),
-            ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value,
-        };
-        foreach (var subject in ReadSubjects(text, words[..end], WordsOfRoles))
-            _locations.Add(new LocationConstraint(
-                $"{subject} if {asked}", [subject.Id], null, 0, RoleOf(subject), "always", [rule]));
     }
 
     private void ReadTicket(MappingReader constraint, YamlNode node)
@@ -84,13 +60,13 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
         var parts = Split(text, "needs");
         if (parts is not [_, [var ticket]])
         {
-            Misread(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
+            _subjects.Misread(text, "write 'A needs TICKET', such as 'promoted db needs site-a'");
             return;
         }
 
-        foreach (var subject in ReadSubjects(text, parts[0], WordsOfRoles))
+        foreach (var subject in _subjects.Read(text, parts[0], Subject.WordsOfRoles))
             _tickets.Add(new TicketConstraint(
-                $"{subject} needs {ticket}", ticket, subject.Id, RoleOf(subject), loss, []));
+                $"{subject} needs {ticket}", ticket, subject.Id, subject.Role, loss, []));
     }
 
     private void ReadColocation(MappingReader constraint, YamlNode node)
@@ -102,12 +78,12 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
         var parts = Split(text, "with");
         if (parts.Length != 2)
         {
-            Misread(text, "write 'A with B', such as 'vip with promoted db'");
+            _subjects.Misread(text, "write 'A with B', such as 'vip with promoted db'");
             return;
         }
 
-        var dependents = ReadSubjects(text, parts[0], WordsOfRoles);
-        var primaries = ReadSubjects(text, parts[1], WordsOfRoles);
+        var dependents = _subjects.Read(text, parts[0], Subject.WordsOfRoles);
+        var primaries = _subjects.Read(text, parts[1], Subject.WordsOfRoles);
         foreach (var (place, dependent) in dependents.Index())
         // Within one set each resource is placed by those before it.
         foreach (var primary in IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries)
@@ -118,7 +94,7 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
                     Codes.Contradiction,
                     $"'{primary.Id}' cannot depend on its own place; name another resource");
             _colocations.Add(new ColocationConstraint(
-                $"{dependent} with {primary}", dependent.Id, RoleOf(dependent), primary.Id, RoleOf(primary), score,
+                $"{dependent} with {primary}", dependent.Id, dependent.Role, primary.Id, primary.Role, score,
                 attribute, influence, []));
         }
     }
@@ -130,15 +106,22 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
             ("Mandatory", OrderKind.Mandatory), ("Optional", OrderKind.Optional), ("Serialize", OrderKind.Serialize));
         var isSymmetrical = values.Flag(
             constraint.Take("symmetrical"), "'symmetrical'", kind != OrderKind.Serialize);
+        var needsAll = values.Flag(constraint.Take("require-all"), "'require-all'", true);
         if (values.Scalar(node, "'order'") is not { } text) return;
         var parts = Split(text, "then");
         if (parts.Length < 2)
         {
-            Misread(text, "write 'A then B', such as 'promote db then start vip'");
+            _subjects.Misread(text, "write 'A then B', such as 'promote db then start vip'");
             return;
         }
 
-        var steps = parts.Select(part => ReadSubjects(text, part, Actions)).Where(set => set.Count > 0).ToList();
+        if (!needsAll || parts[0] is [_, "or", _, ..])
+        {
+            ReadOrderAfterAny(text, parts, kind, isSymmetrical);
+            return;
+        }
+
+        var steps = parts.Select(part => _subjects.Read(text, part, Actions)).Where(set => set.Count > 0).ToList();
         foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
         foreach (var first in earlier)
         foreach (var then in later)
@@ -150,15 +133,29 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
         }
     }
 
-    private static string[] WordsOfRoles { get; } = [.. Roles.Select(role => role.Word)];
+    /// <summary>One of the first resources is enough: <c>a or b then vip</c>, a tag, or the instances of a clone.</summary>
+    private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
+    {
+        var firsts = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, ["start"])).ToList();
+        if (parts.Length > 2 || kind != OrderKind.Mandatory)
+            _subjects.Misread(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
+        if (firsts.Count == 0) return;
+        foreach (var then in _subjects.Read(text, parts[1], ["start"]))
+        {
+            if (firsts.Exists(first => first.Id == then.Id))
+                _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
+            _places.Add(text.Place);
+            _orders.Add(OrderConstraint.AfterAny([.. firsts.Select(each => each.Id).Distinct()], then.Id, isSymmetrical));
+        }
+    }
 
     private static string ActionOf(Subject subject) => subject.Word == "" ? "start" : subject.Word;
 
-    private static Role RoleOf(Subject subject) => Roles.FirstOrDefault(role => role.Word == subject.Word).Role;
+    private static string[][] Split(YamlScalar text, string word) =>
+        Split(text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries), word);
 
-    private static string[][] Split(YamlScalar text, string word)
+    private static string[][] Split(string[] words, string word)
     {
-        var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var parts = new List<List<string>> { new() };
         foreach (var each in words)
             if (each == word) parts.Add([]);
@@ -167,53 +164,6 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
     }
 
     private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
-
-    /// <summary>One subject, or those of a tag or template.</summary>
-    private List<Subject> ReadSubjects(YamlScalar text, string[] words, string[] known) =>
-    [
-        .. sets.Resolve(words.LastOrDefault("")).Distinct()
-            .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
-    ];
-
-    /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
-    private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)
-    {
-        if (words.Length is 0 or > 2)
-        {
-            Misread(text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
-            return null;
-        }
-
-        var word = words.Length == 2 ? words[0].ToLowerInvariant() : "";
-        if (word != "" && !known.Contains(word))
-        {
-            Misread(text, $"'{words[0]}' is not one of {string.Join(", ", known)}");
-            return null;
-        }
-
-        var group = groups.FirstOrDefault(each => each.Id == words[^1])
-            ?? groups.FirstOrDefault(each => each.CloneOptions is null && each.Members.Any(one => one.Id == words[^1]));
-        if (group is null)
-        {
-            var inside = groups.FirstOrDefault(each => each.Members.Any(one => one.Id == words[^1]));
-            values.Diagnostics.Error(
-                text.Place,
-                Codes.UnknownResource,
-                inside is null
-                    ? $"unknown resource '{words[^1]}'.{Suggestion.For(words[^1], groups.Select(each => each.Id))}"
-                    : $"'{words[^1]}' is a part of the clone '{inside.Id}'; name the clone");
-            return null;
-        }
-
-        var needsRole = word is "promoted" or "unpromoted" or "promote" or "demote";
-        if (needsRole && group.CloneOptions is not { IsPromotable: true })
-        {
-            Misread(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
-            return null;
-        }
-
-        return new Subject(word, words[^1]);
-    }
 
     /// <summary>Resources that wait for each other in a circle would never start.</summary>
     private void RefuseCircles()
@@ -243,13 +193,6 @@ internal sealed class ConstraintsReader(ValueReader values, IReadOnlyList<Resour
     }
 
     private static bool IsBinding(OrderConstraint order) =>
-        order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" };
-
-    private void Misread(YamlScalar text, string cure) =>
-        values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
-
-    private sealed record Subject(string Word, string Id)
-    {
-        public override string ToString() => Word == "" ? Id : $"{Word} {Id}";
-    }
+        order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" }
+        && order.Sets.Count == 0;
 }

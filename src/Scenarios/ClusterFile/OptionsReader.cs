@@ -105,6 +105,7 @@ internal sealed class OptionsReader(ValueReader values)
             MaintenanceMode = values.Flag(
                 properties.Take("maintenance-mode"), "'maintenance-mode'", usual.MaintenanceMode),
             StopAllResources = values.Flag(properties.Take("stop-all-resources"), "'stop-all-resources'", false),
+            SymmetricCluster = values.Flag(properties.Take("symmetric-cluster"), "'symmetric-cluster'", true),
             ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
@@ -113,7 +114,7 @@ internal sealed class OptionsReader(ValueReader values)
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", 0, least: 0),
         };
-        properties.NotYet("symmetric-cluster", "cluster-recheck-interval", "concurrent-fencing", "fencing-action");
+        properties.NotYet("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
         return read;
 

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
@@ -7,6 +8,9 @@ namespace Ocf.Scenarios;
 internal sealed class ResourcesReader(
     ValueReader values, NodeNames nodes, ClusterProperties properties, ResourceSets sets)
 {
+    /// <summary>The scores of zero in an opt-in cluster.</summary>
+    public IReadOnlyList<LocationConstraint> Admitted => _admitted;
+
     /// <summary>
     /// What <c>pcs resource create</c> sets for most agents; without a monitor a dead resource is never noticed.
     /// </summary>
@@ -14,6 +18,7 @@ internal sealed class ResourcesReader(
 
     public static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
 
+    private readonly List<LocationConstraint> _admitted = [];
     private readonly SortedSet<string> _ids = new(StringComparer.Ordinal);
     private readonly List<ResourceGroup> _groups = [];
     private int _resources;
@@ -31,7 +36,7 @@ internal sealed class ResourcesReader(
         var id = ReadId(reader);
         var where = $"resource '{id}'";
         var members = reader.Take("group");
-        var scores = ReadScores(reader);
+        var scores = ReadScores(reader, id);
         var cloneNode = reader.Take("clone");
         var clone = CloneReader.Read(values, cloneNode, where, nodes.Count);
         // The scheduler and its reports call the clone so.
@@ -151,7 +156,7 @@ internal sealed class ResourcesReader(
         && part[0] != '.'
         && part.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-' or '.' or '@');
 
-    private int[] ReadScores(MappingReader reader)
+    private int[] ReadScores(MappingReader reader, string id)
     {
         var scores = new int[nodes.Ids.IndexLimit];
         Add(reader.Take("prefer"), "'prefer'", 1);
@@ -166,6 +171,9 @@ internal sealed class ResourcesReader(
                 if (nodes.Find(key.Value, key.Place) is not { } found) continue;
                 var score = ScoreText.Read(values, value, where, 0);
                 scores[found.Index] = Score.Add(scores[found.Index], sign * score);
+                // In an opt-in cluster a score of zero admits the resource, and no score does not.
+                if (scores[found.Index] == 0 && !properties.SymmetricCluster)
+                    _admitted.Add(LocationReader.On(new Subject("", id), key.Value, 0, LocationConstraint.Always));
             }
         }
     }

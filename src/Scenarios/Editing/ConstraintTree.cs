@@ -65,7 +65,13 @@ internal static class ConstraintTree
         {
             if (item is not YamlMapping constraint) continue;
             var subjects = SubjectsOf(constraint);
-            if (!subjects.Any(each => gone.Contains(each[^1]))) left.Add(item);
+            if (!subjects.Any(each => gone.Contains(each[^1]) || IsChoiceOf(each, gone))) left.Add(item);
+            else if (subjects is [[_, "or", ..] any, var then] && !gone.Contains(then[^1]))
+            {
+                var rest = string.Join(" or ", any.Except(["or", "start", .. gone]));
+                if (rest == "") continue;
+                left.Add(constraint.Put("order", MappingBuilder.Word($"{rest} then {string.Join(' ', then)}")));
+            }
             else if (subjects.Where(each => !gone.Contains(each[^1])).ToList() is { Count: > 1 } others)
             {
                 var chain = string.Join(" then ", others.Select(each => string.Join(' ', each)));
@@ -73,8 +79,11 @@ internal static class ConstraintTree
             }
         }
 
-        return left.Count == file.ItemsOf(Constraints).Count ? file : file.PutItems(Constraints, left);
+        return left.SequenceEqual(file.ItemsOf(Constraints)) ? file : file.PutItems(Constraints, left);
     }
+
+    private static bool IsChoiceOf(string[] subject, string[] gone) =>
+        subject.Contains("or") && subject.Any(gone.Contains);
 
     /// <summary>The resources that a constraint names, each with its role or action before it.</summary>
     private static List<string[]> SubjectsOf(YamlMapping constraint)
@@ -82,7 +91,7 @@ internal static class ConstraintTree
         var subjects = new List<List<string>> { new() };
         foreach (var word in Name(constraint).Split(' ', StringSplitOptions.RemoveEmptyEntries).Skip(1))
         {
-            if (word is "if" or "needs") break;
+            if (word is "if" or "on" or "needs") break;
             if (word is "with" or "then") subjects.Add([]);
             else subjects[^1].Add(word);
         }

@@ -16,6 +16,10 @@ internal static class ConstraintsText
     private static YamlMapping Write(LocationConstraint location)
     {
         var text = new MappingBuilder().Add("location", location.Id);
+        if (location.Node is not null)
+            return text.Add("score", ScoreText.Write(location.Score))
+                .AddUnless(location.Discovery == LocationConstraint.Always, "resource-discovery", location.Discovery)
+                .Mapping;
         return location.Rules[0] is { ScoreAttribute: { } attribute }
             ? text.Add("score-attribute", attribute).Mapping
             : text.Add("score", ScoreText.Write(location.Rules[0].Score)).Mapping;
@@ -37,5 +41,6 @@ internal static class ConstraintsText
         .Add("order", order.Id)
         .AddUnless(order.Kind == OrderKind.Mandatory, "kind", $"{order.Kind}")
         .AddFlag("symmetrical", order.Symmetrical, order.Kind != OrderKind.Serialize)
+        .AddFlag("require-all", order.RequireAll, true)
         .Mapping;
 }

@@ -43,6 +43,13 @@ public sealed class ResourceSetsTests
     }
 
     [Fact]
+    public void A_deleted_resource_leaves_the_other_choices_of_an_order()
+    {
+        var text = new DeleteResource("system").Change(Text.Replace("disks then", "system or data then"), out _)!;
+        Assert.Equal(["data then mail", "data then wiki"], Read(text).Value!.Cluster.Orders.Select(each => each.Id));
+    }
+
+    [Fact]
     public void A_deleted_resource_leaves_its_tags()
     {
         var text = new DeleteResource("data").Change(Text, out _)!;

@@ -29,6 +29,12 @@ internal sealed class AgentCalls(LocalResources resources)
     public void LookAgain(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
+        if (resource.IsUnprobed)
+        {
+            resources.Report(resource, effects);
+            return;
+        }
+
         resources.Enter(resource, ResourceState.Unknown, effects);
         Probe(resource, effects);
     }

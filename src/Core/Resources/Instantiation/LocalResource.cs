@@ -13,6 +13,9 @@ internal sealed class LocalResource(Resource definition, NodeId self)
 
     public ResourceState State { get; set; } = ResourceState.Unknown;
 
+    /// <summary>This node never looks for the resource and never runs it (<c>resource-discovery</c>).</summary>
+    public bool IsUnprobed { get; set; }
+
     public int FailCount { get; set; }
 
     public ResourceBan Ban { get; set; }

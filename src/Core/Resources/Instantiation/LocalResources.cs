@@ -21,6 +21,9 @@ internal sealed class LocalResources
         (Configuration, _self) = (configuration, self);
         _resources = [.. configuration.Resources.Select(resource => new LocalResource(resource, self))];
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group.Index))];
+        foreach (var group in configuration.Groups.Where(each => configuration.UnprobedBy(each).Contains(self)))
+            foreach (var member in group.Members)
+                (_resources[member.Index].IsUnprobed, _resources[member.Index].State) = (true, ResourceState.Stopped);
         var isLeftAlone = configuration.Properties.MaintenanceMode;
         Care = new CareChanged([.. configuration.Groups.Select(group => group.IsManaged)], isLeftAlone);
         for (var i = 0; i < _resources.Length; i++) Invariant.That(_resources[i].Definition.Index == i);
@@ -72,7 +75,7 @@ internal sealed class LocalResources
         Invariant.That(View is null);
         foreach (var id in expected.Resources)
         {
-            if (Find(id) is not { } resource) continue;
+            if (Find(id) is not { IsUnprobed: false } resource) continue;
             Invariant.That(resource.State == ResourceState.Unknown);
             resource.State = ResourceState.Expected;
         }
@@ -82,7 +85,7 @@ internal sealed class LocalResources
     public void Forget()
     {
         Invariant.That(View is null);
-        foreach (var resource in _resources) resource.MayBeForgotten = resource.Definition.AllowsMigration;
+        foreach (var each in _resources) each.MayBeForgotten = each.Definition.AllowsMigration && !each.IsUnprobed;
     }
 
     /// <summary>Where a resource that does not run here stands: it may come still.</summary>
@@ -139,7 +142,8 @@ internal sealed class LocalResources
 
     /// <summary>A start is obeyed only with quorum, and only from a known stop.</summary>
     public bool MayStart(LocalResource resource) =>
-        MayBegin && !IsLeaving && HasStorage(resource) && resource is { State: ResourceState.Stopped, CallId: 0 };
+        MayBegin && !IsLeaving && HasStorage(resource)
+        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false };
 
     /// <summary>What comes alive from another node is as dangerous as a start.</summary>
     public bool MayTakeOver(LocalResource resource) =>

@@ -21,7 +21,7 @@ internal sealed class NodeFacts
 
     public NodeFacts(ClusterConfiguration configuration)
     {
-        Invariant.That(configuration.Locations.All(location => location.Rules.Count == 1));
+        Invariant.That(configuration.Locations.All(location => location.Rules.Count <= 1));
         _configuration = configuration;
         _all = [.. configuration.Nodes.Select(_ => new SortedDictionary<(string, string), string>())];
         All = [.. configuration.Nodes.Select(_ => new List<(string, string)>())];

@@ -42,6 +42,7 @@ public static class Refusals
         if (situation.Leaving.Contains(node)) return "is leaving";
         if (situation.StandbyByFailure.Contains(node)) return "is in standby after a failure";
         if (group.Scores[node.Index] < 0) return "is forbidden by its score";
+        if (WhatIsWritten(situation.Configuration, group, node) is { } written) return written;
         if (situation.Banned[group.Index].Contains(node)) return "is banned by an operator, until 'unmove'";
         if (situation.Configuration.Properties.StopAllResources) return "is ruled out by stop-all-resources";
         if (situation.LockOn(group) is { } held && held.Forbids(situation))
@@ -75,6 +76,20 @@ public static class Refusals
         }
 
         return null;
+    }
+
+    /// <summary>Null if no location that names nodes keeps the group from this one.</summary>
+    private static string? WhatIsWritten(ClusterConfiguration configuration, ResourceGroup group, NodeId node)
+    {
+        Invariant.That(group.Scores[node.Index] >= 0);
+        if (configuration.UnprobedBy(group).Contains(node)) return "is ruled out by resource-discovery";
+        var fitting = configuration.Locations.Where(each => each.Role != Role.Promoted
+            && (each.Node ?? configuration.NameOf(node)) == configuration.NameOf(node)
+            && configuration.FindGroupWith(each.Resources[0]) == group.Index).ToList();
+        if (fitting.Find(each => each.Score <= Score.MinusInfinity) is { } ban) return $"is ruled out by '{ban.Id}'";
+        return configuration.Properties.SymmetricCluster || group.Scores[node.Index] > 0 || fitting.Count > 0
+            ? null
+            : "is named by no location of it, and symmetric-cluster is false";
     }
 
     /// <summary>Null if nothing that is said of the node keeps the group from it.</summary>

@@ -69,11 +69,7 @@ internal sealed class SchedulerModel
                 Dependent = NameOf(configuration, each.Dependent),
                 Primary = NameOf(configuration, each.Primary),
             })],
-            Orders = [.. configuration.Orders.Select(each => each with
-            {
-                First = NameOf(configuration, each.First),
-                Then = NameOf(configuration, each.Then),
-            })],
+            Orders = [.. configuration.Orders.SelectMany(each => OrdersOf(configuration, each))],
         };
     }
 
@@ -102,8 +98,9 @@ internal sealed class SchedulerModel
     public static ResourceDefinition With(ResourceDefinition definition, string name, string value) =>
         definition with { Meta = [Block((name, value)), .. definition.Meta] };
 
-    public static LocationConstraint Location(ResourceGroup group, string node, int score) =>
-        new("", [NameOf(group)], node, score, Role.Unknown, "always", []);
+    public static LocationConstraint Location(
+        ResourceGroup group, string node, int score, string discovery = LocationConstraint.Always) =>
+        new("", [NameOf(group)], node, score, Role.Unknown, discovery, []);
 
     public static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
@@ -134,12 +131,34 @@ internal sealed class SchedulerModel
         ("placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant()),
         ("maintenance-mode", Text(properties.MaintenanceMode)),
         ("stop-all-resources", Text(properties.StopAllResources)),
+        ("symmetric-cluster", Text(properties.SymmetricCluster)),
         ("node-health-strategy", properties.NodeHealthStrategy switch
         {
             NodeHealthStrategy.MigrateOnRed => "migrate-on-red",
             NodeHealthStrategy.OnlyGreen => "only-green",
             _ => "none",
         }));
+
+    /// <summary>
+    /// One of several resources may be enough for what follows. Of a group that is its last member, and what follows
+    /// stops before any of them that stops too.
+    /// </summary>
+    private static IEnumerable<OrderConstraint> OrdersOf(ClusterConfiguration configuration, OrderConstraint order)
+    {
+        var then = NameOf(configuration, order.Then);
+        order = order with { First = NameOf(configuration, order.First), Then = then };
+        if (order.Sets is not [var any, var next]) return [order];
+        Invariant.That(!any.RequireAll && order.ThenAction == "start");
+        var stops = any.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
+            "", then, "stop", NameOf(configuration, id), "stop", OrderKind.Optional, false, true, []));
+        string[] ends = [.. any.Resources.Select(EndOf)];
+        return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
+
+        string EndOf(string id) =>
+            configuration.FindGroup(id) is >= 0 and var group && configuration.Groups[group].CloneOptions is null
+                ? configuration.Groups[group].Members[^1].Id
+                : NameOf(configuration, id);
+    }
 
     private static int[] Relate(ClusterConfiguration configuration)
     {
@@ -148,7 +167,9 @@ internal sealed class SchedulerModel
             foreach (var member in group.Members)
                 related[member.Index] = group.Members[0].Index;
         foreach (var each in configuration.Colocations) Join(each.Dependent, each.Primary);
-        foreach (var each in configuration.Orders) Join(each.First, each.Then);
+        foreach (var each in configuration.Orders)
+            foreach (var first in each.Firsts)
+                Join(first, each.Then);
         Invariant.That(related.Index().All(each => each.Item <= each.Index));
         return related;
 

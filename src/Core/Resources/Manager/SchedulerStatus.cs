@@ -86,7 +86,9 @@ internal static class SchedulerStatus
         task, task, 0, code, expected, OperationStatus.Done, call, 0, null, null, null, null, null);
 
     private static LocationConstraint Location(in Situation situation, ResourceGroup group, NodeId node, int score) =>
-        SchedulerModel.Location(group, situation.Configuration.NameOf(node), score);
+        SchedulerModel.Location(
+            group, situation.Configuration.NameOf(node), score,
+            situation.Configuration.Properties.SymmetricCluster ? "always" : LocationConstraint.ScoreOnly);
 
     /// <summary>
     /// A group runs as a whole, so it keeps off each node that cannot run one of its members. Where no node can, none

@@ -163,7 +163,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
         // What is said of the nodes may leave none for it, and the cluster may not hold its ticket.
-        if (truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has))
+        if (truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NamedNodes.IsPlain(each, group))
             || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent))
             || truth.Cluster.Tickets.Any(each => group.Has(each.Resource))
             || truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None)
@@ -187,7 +187,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         var nodes = NodeSet.Empty;
         foreach (var node in core)
-            if (group.Scores[node.Index] >= 0 && !truth.MayBeStandby(node) && MayRunOn(group, node))
+            if (NamedNodes.Admit(truth.Cluster, group, node) && !truth.MayBeStandby(node) && MayRunOn(group, node))
                 nodes += node;
         foreach (var colocation in truth.Cluster.Colocations)
         {
@@ -203,7 +203,8 @@ internal sealed class Converges(ITruth truth) : IChecker
         foreach (var order in truth.Cluster.Orders)
         {
             if (!group.Has(order.Then) || order.Kind != OrderKind.Mandatory) continue;
-            var places = Places(order.First, order.FirstAction == "promote" ? Role.Promoted : Role.Started);
+            var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
+            var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(id, role));
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
             if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core)) return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.

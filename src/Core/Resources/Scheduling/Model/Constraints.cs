@@ -8,7 +8,19 @@ public sealed record LocationConstraint(
     int Score,
     Role Role,
     string Discovery,
-    IReadOnlyList<Rule> Rules);
+    IReadOnlyList<Rule> Rules)
+{
+    /// <summary>The usual <see cref="Discovery"/>: the node looks whether the resources run there.</summary>
+    public const string Always = "always";
+
+    public const string Never = "never";
+
+    /// <summary>Only the nodes of such constraints look for the resources, and run them.</summary>
+    public const string Exclusive = "exclusive";
+
+    /// <summary>Ocf's own: the score counts, but admits the resources to no node of an opt-in cluster.</summary>
+    public const string ScoreOnly = "score-only";
+}
 
 /// <summary>Several resources that a constraint names together.</summary>
 /// <param name="Sequential">Are they also constrained among themselves, in their order?</param>
@@ -37,7 +49,19 @@ public sealed record OrderConstraint(
     OrderKind Kind,
     bool Symmetrical,
     bool RequireAll,
-    IReadOnlyList<ResourceSet> Sets);
+    IReadOnlyList<ResourceSet> Sets)
+{
+    /// <summary>What comes first: one resource, or those of the first set.</summary>
+    public IReadOnlyList<string> Firsts => Sets is [var set, ..] ? set.Resources : [First];
+
+    /// <summary>A resource starts once one of several others runs, as a cluster file has it.</summary>
+    public static OrderConstraint AfterAny(IReadOnlyList<string> firsts, string then, bool symmetrical) => new(
+        $"{string.Join(" or ", firsts)} then {then}", firsts[0], "start", then, "start", OrderKind.Mandatory,
+        symmetrical, false,
+        firsts.Count == 1
+            ? []
+            : [new(firsts, false, false, null, Role.Unknown, null), new([then], true, true, null, Role.Unknown, null)]);
+}
 
 /// <summary>A resource is placed relative to another one (<paramref name="Primary"/>), which is placed first.</summary>
 public sealed record ColocationConstraint(

@@ -114,6 +114,7 @@ internal sealed class Preferences(ClusterState state)
         {
             "never" => Mention.Hidden,
             "exclusive" => Mention.Exclusive,
+            LocationConstraint.ScoreOnly => instance.Mentions[node.Index],
             _ when instance.Mentions[node.Index] == Mention.Exclusive => Mention.Exclusive,
             _ => Mention.Known,
         };

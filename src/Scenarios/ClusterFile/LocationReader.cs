@@ -1,0 +1,64 @@
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads a location: <c>vip if pingd lt 1</c> by a rule, or <c>promoted db on alice</c> for a node.</summary>
+internal sealed class LocationReader(
+    ValueReader values, IReadOnlyList<ResourceGroup> groups, SubjectReader subjects, NodeNames nodes)
+{
+    public static LocationConstraint On(Subject subject, string node, int score, string discovery) =>
+        new($"{subject} on {node}", [subject.Id], node, score, subject.Role, discovery, []);
+
+    public List<LocationConstraint> Read(MappingReader constraint, YamlNode node)
+    {
+        var (given, attribute) = (constraint.Take("score"), constraint.Take("score-attribute"));
+        if (given is null == attribute is null)
+            values.Diagnostics.Error(
+                node.Place, Codes.Contradiction, "a location needs 'score' or 'score-attribute', such as -INFINITY");
+        var score = ScoreText.Read(values, given, "'score'", 0);
+        var discovery = values.Word(
+            constraint.Take("resource-discovery"), "'resource-discovery'", LocationConstraint.Always,
+            ("always", LocationConstraint.Always), ("never", LocationConstraint.Never),
+            ("exclusive", LocationConstraint.Exclusive));
+        if (values.Scalar(node, "'location'") is not { } text) return [];
+        var words = text.Value.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var end = Array.IndexOf(words, "if");
+        List<LocationConstraint> read = [];
+        if (end < 0 && attribute is null && words is [.. var named, "on", var name])
+        {
+            if (nodes.Find(name, text.Place) is not null)
+                read = subjects.Read(text, named, Subject.WordsOfRoles).ConvertAll(
+                    subject => On(subject, name, score, discovery));
+        }
+        else if (end >= 0 && RuleText.Read(words.AsSpan(end + 1)) is { } rule && RuleText.Write(rule) is { } asked)
+        {
+            rule = rule with { Score = score, ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value };
+            read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject =>
+                new LocationConstraint($"{subject} if {asked}", [subject.Id], null, 0, subject.Role, discovery, [rule]));
+        }
+        else
+        {
+            subjects.Misread(
+                text, "write 'A on NODE' with a score, or 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
+        }
+
+        if (discovery != LocationConstraint.Always && read.Count > 0) CheckDiscovery(read, text.Place);
+        return read;
+    }
+
+    /// <summary>A node that could start a resource and never looks for it would overlook it after a restart.</summary>
+    private void CheckDiscovery(List<LocationConstraint> read, Place place)
+    {
+        var (first, id) = (read[0], read[0].Resources[0]);
+        var wrong = first.Node is null || first.Role > Role.Started
+            ? "'resource-discovery' is about one node and all roles; write 'A on NODE'"
+            : read.Find(each => groups.All(group => group.Id != each.Resources[0])) is { } part
+            ? $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'"
+            : first.Discovery == LocationConstraint.Never && first.Score > Score.MinusInfinity
+            ? $"{first.Node} could start '{id}' and would not find it again, so it could run twice; "
+                + "write 'score: -INFINITY', or remove 'resource-discovery'"
+            : null;
+        if (wrong is not null) values.Diagnostics.Error(place, Codes.Contradiction, wrong);
+    }
+}

@@ -1,0 +1,57 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads the words with which a constraint names its resources.</summary>
+internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGroup> groups, ResourceSets sets)
+{
+    /// <summary>One subject, or those of a tag or template.</summary>
+    public List<Subject> Read(YamlScalar text, string[] words, string[] known) =>
+    [
+        .. sets.Resolve(words.LastOrDefault("")).Distinct()
+            .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
+    ];
+
+    public void Misread(YamlScalar text, string cure) =>
+        values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
+
+    /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
+    private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)
+    {
+        if (words.Length is 0 or > 2)
+        {
+            Misread(text, $"name one resource, with or without one of the words {string.Join(", ", known)} before it");
+            return null;
+        }
+
+        var word = words.Length == 2 ? words[0].ToLowerInvariant() : "";
+        if (word != "" && !known.Contains(word))
+        {
+            Misread(text, $"'{words[0]}' is not one of {string.Join(", ", known)}");
+            return null;
+        }
+
+        var group = groups.FirstOrDefault(each => each.Id == words[^1])
+            ?? groups.FirstOrDefault(each => each.CloneOptions is null && each.Members.Any(one => one.Id == words[^1]));
+        if (group is null)
+        {
+            var inside = groups.FirstOrDefault(each => each.Members.Any(one => one.Id == words[^1]));
+            values.Diagnostics.Error(
+                text.Place,
+                Codes.UnknownResource,
+                inside is null
+                    ? $"unknown resource '{words[^1]}'.{Suggestion.For(words[^1], groups.Select(each => each.Id))}"
+                    : $"'{words[^1]}' is a part of the clone '{inside.Id}'; name the clone");
+            return null;
+        }
+
+        var needsRole = word is "promoted" or "unpromoted" or "promote" or "demote";
+        if (needsRole && group.CloneOptions is not { IsPromotable: true })
+        {
+            Misread(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
+            return null;
+        }
+
+        return new Subject(word, words[^1]);
+    }
+}

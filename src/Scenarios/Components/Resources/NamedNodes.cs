@@ -1,0 +1,28 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The nodes to which scores and locations without a rule admit a group, so that L1 may demand it.</summary>
+internal static class NamedNodes
+{
+    /// <summary>A location of the whole group, in every role, on one node.</summary>
+    public static bool IsPlain(LocationConstraint location, ResourceGroup group) =>
+        location is { Node: not null, Role: <= Role.Started } && location.Resources[0] == group.Id;
+
+    public static bool Admit(ClusterConfiguration cluster, ResourceGroup group, NodeId node)
+    {
+        var score = group.Scores[node.Index];
+        var isNamed = cluster.Properties.SymmetricCluster || score > 0;
+        foreach (var each in cluster.Locations)
+        {
+            if (!IsPlain(each, group) || each.Node != cluster.NameOf(node)) continue;
+            if (each.Score < 0) return false;
+            isNamed = true;
+        }
+
+        return isNamed && score >= 0 && !cluster.UnprobedBy(group).Contains(node);
+    }
+}

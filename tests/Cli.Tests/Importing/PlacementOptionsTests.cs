@@ -1,0 +1,82 @@
+using Ocf.Cli;
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>RM2. Opt-in clusters, discovery, roles and choices: in the file, through a CIB, and in a change.</summary>
+public sealed class PlacementOptionsTests
+{
+    private const string Plain = """
+        ocf: 1
+        name: a
+        cluster:
+          nodes: [n1, n2, n3]
+          properties: {symmetric-cluster: false}
+          fencing: [{id: pdu, agent: "sim:power-switch", targets: all}]
+          resources:
+            - {id: db, agent: "ocf:heartbeat:pgsql", clone: {promotable: true}, prefer: {n1: 0, n2: 5}}
+            - {id: east, agent: "ocf:heartbeat:Dummy"}
+            - {id: west, agent: "ocf:heartbeat:Dummy"}
+            - {id: site, group: [{id: web, agent: "ocf:heartbeat:nginx"}]}
+          tags: {gateways: [east, west]}
+          constraints: [CONSTRAINT]
+        steps: [{at: 1s, stop: {}}]
+        expect: {always: [{that: stable}]}
+        """;
+
+    [Theory]
+    [InlineData("{location: promoted db on n2, score: -50}", "location.promoted db on n2=-50")]
+    [InlineData("{location: site on n3, score: -INFINITY, resource-discovery: never}", "discovery=never")]
+    [InlineData("{location: db on n3, score: 0, resource-discovery: exclusive}", "discovery=exclusive")]
+    [InlineData("{order: gateways then site, require-all: false}", "east or west then site.require-all=false")]
+    [InlineData("{order: db then east, require-all: false, symmetrical: false}", "db then east.require-all=false")]
+    public void A_constraint_survives_export_import_and_writing(string constraint, string setting)
+    {
+        var cluster = Read(constraint).Value!.Cluster;
+        Assert.Contains(Settings(cluster), each => each.EndsWith(setting, StringComparison.Ordinal));
+        Assert.Contains("constraints.location.db on n1=0", Settings(cluster));
+        var imported = ImportedCluster.Read(("cib.xml", CibWriter.Write(cluster)), null);
+        Assert.DoesNotContain(imported.Remarks, each => each.What.Contains("constraint"));
+        var text = $"ocf: 1\nname: a\n{SimulatedCluster.Write(imported.Cluster)}{Plain[Plain.IndexOf("steps")..]}";
+        Assert.Empty(Settings(cluster).Except(Settings(EmbeddedScenario.Parse(text, "").Cluster)));
+    }
+
+    [Theory]
+    [InlineData("{location: site on n3, score: 0, resource-discovery: never}", "so it could run twice")]
+    [InlineData("{location: web on n3, score: 0, resource-discovery: exclusive}", "name the group of 'web'")]
+    [InlineData("{location: site if defined a, score: 0, resource-discovery: exclusive}", "write 'A on NODE'")]
+    [InlineData("{location: site on n4, score: 0}", "unknown node 'n4'")]
+    [InlineData("{order: east or west then site, kind: Optional}", "is Mandatory and has two steps")]
+    [InlineData("{order: east or west then west}", "cannot wait for itself")]
+    public void What_is_unsafe_or_senseless_is_refused(string constraint, string why) =>
+        Assert.Contains(why, Assert.Single(Read(constraint).Diagnostics).ToString());
+
+    [Fact]
+    public void The_import_keeps_the_probes_of_a_node_that_may_run_the_resource()
+    {
+        var never = Read("{location: site on n3, score: -INFINITY, resource-discovery: never}").Value!.Cluster;
+        var imported = ImportedCluster.Read(("cib.xml", CibWriter.Write(never).Replace("-1000000", "7")), null);
+        Assert.True(imported.Cluster.UnprobedBy(imported.Cluster.Groups[3]).IsEmpty);
+        Assert.Contains(imported.Remarks, each => each.What.Contains("Ocf probes every node that may run"));
+    }
+
+    /// <summary>S1: the node would report the resource as stopped, although it runs there.</summary>
+    [Fact]
+    public void A_resource_stops_before_a_node_ceases_to_look_for_it()
+    {
+        var looks = Read("").Value!.Cluster;
+        var blind = Read("{location: site on n3, score: -INFINITY, resource-discovery: never}").Value!.Cluster;
+        Assert.Equal("site", Assert.Single(new ConfigurationDifference(looks, blind).ToStop([])).Id);
+        Assert.Empty(new ConfigurationDifference(blind, looks).ToStop([]));
+    }
+
+    private static ReadResult<Scenario> Read(string constraint) =>
+        ScenarioReader.Read(Plain.Replace("CONSTRAINT", constraint), "a.yaml");
+
+    private static IEnumerable<string> Settings(ClusterConfiguration cluster) =>
+        from setting in SettingList.Of(cluster).All
+        where setting.Path.StartsWith("constraints") || setting.Path.Contains("symmetric")
+        select $"{setting.Path}={setting.Value}";
+}
