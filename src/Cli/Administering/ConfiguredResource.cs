@@ -34,6 +34,7 @@ internal static class ConfiguredResource
         yield return create;
 
         var known = new Argument<string>("RESOURCE") { Description = "Its id" };
+        known.CompleteResources();
         yield return EditCommand.Create(
             "update", "Change settings of a resource; an empty value takes one back", [known, settings], terminal,
             parsed => new((

@@ -14,6 +14,8 @@ internal static class ConstraintCommand
                 + "location vip prefers alice=100",
             Arity = ArgumentArity.OneOrMore,
         };
+        words.CompleteResources();
+        words.CompleteNodes();
         return new Command("constraint", "See and change what resources have to do with nodes and with each other")
         {
             ListCommand.Create("list", "List the constraints, each as 'add' and 'remove' take it", terminal, file =>

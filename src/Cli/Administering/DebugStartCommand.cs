@@ -15,10 +15,11 @@ internal static class DebugStartCommand
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
         var (socket, agents) = (LocalNode.SocketOption(), AgentArguments.Root());
-        id.CompleteResources(socket);
+        id.CompleteResources();
+        var dryRun = ChangeCommand.DryRunOption();
         var command = new Command("debug-start", "Start a resource by hand on this machine, to see why it fails")
         {
-            id, socket, agents,
+            id, socket, agents, dryRun,
         };
         command.SetAction(async (parsed, stop) =>
         {
@@ -31,6 +32,12 @@ internal static class DebugStartCommand
             var resource = file.Resources[index];
             if (AgentName.TryParse(resource.Agent) is not { } agent)
                 throw new CommandFailure(ExitCode.Unavailable, $"'{resource.Agent}' cannot be run by hand");
+            if (parsed.GetValue(dryRun))
+            {
+                terminal.Output.WriteLine($"start {name}: {resource.Agent} would start it on this machine");
+                return ExitCode.Success;
+            }
+
             using var bench = new AgentBench(parsed.GetValue(agents));
             var run = await bench.RunAsync(new AgentInvocation(agent, name, "start", resource.StartTimeout)
             {

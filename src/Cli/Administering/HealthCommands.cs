@@ -10,6 +10,7 @@ internal static class HealthCommands
     public static Command Report()
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        id.CompleteResources();
         var health = new Argument<string>("HEALTH")
         {
             Description = "ok, degraded, failed, or failed-here to have it recovered on another node",
@@ -41,6 +42,7 @@ internal static class HealthCommands
     public static Command Trace(Terminal terminal)
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
+        id.CompleteResources();
         var follow = new Option<bool>("--follow", "-f") { Description = "Go on with every action of its agent" };
         var command = ClientCommand.CreateEndless(
             "trace", "Print the failures of a resource on this node, with what its agent printed", [id],

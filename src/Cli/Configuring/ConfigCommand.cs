@@ -13,6 +13,7 @@ internal static class ConfigCommand
         var file = new Argument<string>("FILE") { Description = "The cluster file as it is to be" };
         var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' tells it" };
         var force = new Option<bool>("--force") { Description = "Change it although something could be lost" };
+        var dryRun = ChangeCommand.DryRunOption();
         var format = RunOutput.FormatOption("yaml", "json", "xml");
         var check = new Command("check", "Find mistakes in a cluster file, without a cluster") { file };
         check.SetAction(parsed => ValidateCommand.Check([parsed.GetRequiredValue(file)], terminal));
@@ -23,12 +24,12 @@ internal static class ConfigCommand
                 terminal.Output.Write(Show((await cluster.ReadAsync()).File, parsed.GetValue(format)))),
             Make("diff", "Say what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
                 ApplyAsync(cluster, parsed.GetRequiredValue(file), isForced: false, isTrial: true)),
-            Make("apply", "Have all nodes run by a cluster file, while the resources go on", [file, force],
-                (parsed, cluster) =>
-                    ApplyAsync(cluster, parsed.GetRequiredValue(file), parsed.GetValue(force), isTrial: false)),
+            Make("apply", "Have all nodes run by a cluster file, while the resources go on", [file, force, dryRun],
+                (parsed, cluster) => ApplyAsync(
+                    cluster, parsed.GetRequiredValue(file), parsed.GetValue(force), parsed.GetValue(dryRun))),
             Make("history", "List the last changes: when, by which user, and what", [], (_, cluster) =>
                 TellHistoryAsync(cluster, terminal)),
-            Make("rollback", "Go back to what the configuration was after a change", [number, force],
+            Make("rollback", "Go back to what the configuration was after a change", [number, force, dryRun],
                 async (parsed, cluster) =>
                 {
                     var wanted = parsed.GetRequiredValue(number);
@@ -36,7 +37,7 @@ internal static class ConfigCommand
                         throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
                     await new ConfigurationApplier(cluster, terminal).ApplyAsync(
                         running => KeyChanges.KeepKeys(running, change.File, terminal), $"change {wanted}",
-                        parsed.GetValue(force), isTrial: false);
+                        parsed.GetValue(force), parsed.GetValue(dryRun));
                 }),
         };
 

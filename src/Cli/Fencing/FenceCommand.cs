@@ -14,14 +14,24 @@ internal static class FenceCommand
             Description = "The node to cut off",
             Arity = ArgumentArity.ZeroOrOne,
         };
+        node.CompleteNodes();
+        var dryRun = ChangeCommand.DryRunOption();
         var command = ClientCommand.Create(
             "fence", "Cut a node off, and look after the fence devices", [node], async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetValue(node)
                     ?? throw new CommandFailure(ExitCode.Usage, "name the node that is to be cut off, or a command");
+                if (parsed.GetValue(dryRun))
+                {
+                    var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Patience, stop);
+                    await FenceTrial.TellAsync(target, running, terminal);
+                    return;
+                }
+
                 await cluster.Fencing.FenceAsync(target, Operator(), stop);
                 terminal.Output.WriteLine($"{target}: off");
             });
+        command.Add(dryRun);
         command.Add(Confirm(terminal));
         command.Add(History(terminal));
         command.Add(StorageCommand.Create(terminal));
@@ -32,6 +42,7 @@ internal static class FenceCommand
     private static Command Confirm(Terminal terminal)
     {
         var node = new Argument<string>("NODE") { Description = "A lost node that you have made sure is off" };
+        node.CompleteNodes();
         return ClientCommand.Create(
             "confirm", "Tell the cluster that a lost node is off, where no device can", [node],
             async (parsed, cluster, stop) =>
@@ -58,6 +69,7 @@ internal static class FenceCommand
             Description = "Print only devices that can cut off this node",
             Arity = ArgumentArity.ZeroOrOne,
         };
+        node.CompleteNodes();
         var command = new Command("list", "Print the fence devices, and when they last answered") { node, socket };
         command.SetAction(parsed =>
         {
@@ -78,6 +90,7 @@ internal static class FenceCommand
             Description = "Its id (default: all)",
             Arity = ArgumentArity.ZeroOrOne,
         };
+        device.CompleteDevices();
         return ClientCommand.Create(
             "test", "Ask fence devices for the state of a member; nothing is switched", [device],
             async (parsed, cluster, stop) =>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Groups;
+using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -25,23 +26,30 @@ internal static class AttributeCommand
             Description = "Only until the machine boots or the node leaves the cluster",
         };
         var remove = new Option<bool>("--remove") { Description = "Remove the attribute" };
+        var dryRun = ChangeCommand.DryRunOption();
+        node.CompleteNodes();
         var command = ClientCommand.Create(
             "attribute", "Show or set what is said of a node", [name, value], async (parsed, cluster, stop) =>
             {
                 var owner = parsed.GetValue(node) ?? (await cluster.GetMembershipAsync(stop)).Node;
                 var scope = parsed.GetValue(transient) ? AttributeName.Transient : AttributeName.Permanent;
                 var meant = new AttributeName(scope, owner, parsed.GetValue(name) ?? "");
-                if (parsed.GetValue(value) is { } wanted)
+                var wanted = parsed.GetValue(value);
+                if (parsed.GetValue(dryRun) && (wanted is not null || parsed.GetValue(remove)))
+                {
+                    var asked = new ControlRequest("foresee-attribute", owner, Checked(meant).Key, Command: wanted);
+                    var answer = await LocalNode.AskAsync(
+                        parsed.GetValue<string?>("--socket"), asked, LocalNode.Patience, stop);
+                    ChangeCommand.Foretell($"attribute {meant.Name} of {owner}", answer, terminal);
+                }
+                else if (wanted is not null)
                     await cluster.State.SetAsync(Checked(meant).Key, wanted, stop);
                 else if (parsed.GetValue(remove))
                     await cluster.State.RemoveAsync(Checked(meant).Key, stop);
                 else
                     await ShowAsync(cluster, meant, terminal, stop);
             });
-        command.Add(node);
-        command.Add(transient);
-        command.Add(remove);
-        return command;
+        return command.With(node, transient, remove, dryRun);
     }
 
     private static AttributeName Checked(AttributeName name) => name.IsValid

@@ -30,8 +30,8 @@ internal static class ChangeCommand
             _ => [resource],
         };
         var socket = LocalNode.SocketOption();
-        resource.CompleteResources(socket);
-        node.CompleteNodes(socket);
+        resource.CompleteResources();
+        node.CompleteNodes();
         var noWait = new Option<bool>("--no-wait")
         {
             Description = "End when the cluster has accepted it, not when it is carried out",

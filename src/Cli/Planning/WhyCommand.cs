@@ -23,8 +23,8 @@ internal static class WhyCommand
             Description = "Say when it was started, stopped and moved, and why (for administrators)",
         };
         var socket = LocalNode.SocketOption();
-        resource.CompleteResources(socket);
-        node.CompleteNodes(socket);
+        resource.CompleteResources();
+        node.CompleteNodes();
         var command = new Command("why", "Say why a resource runs where it does, or does not run")
         {
             resource, node, history, socket,

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Completions;
 using Ocf.Real;
 
 namespace Ocf.Cli;
@@ -9,28 +10,35 @@ internal static class ClusterNames
     /// <summary>A person who has pressed a key does not wait for longer.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    public static void CompleteNodes<T>(this Argument<T> argument, Option<string?> socket) =>
-        Complete(argument, socket, status => status.Nodes.Select(node => node.Name));
+    public static void CompleteNodes(this Argument argument) => argument.CompletionSources.Add(Nodes);
 
-    public static void CompleteResources<T>(this Argument<T> argument, Option<string?> socket) =>
-        Complete(argument, socket, status =>
-            status.Groups.Select(group => group.Id).Union(status.Resources.Select(resource => resource.Id)));
+    public static void CompleteNodes(this Option option) => option.CompletionSources.Add(Nodes);
 
-    private static void Complete<T>(
-        Argument<T> argument, Option<string?> socket, Func<NodeStatus, IEnumerable<string>> names) =>
-        argument.CompletionSources.Add(context =>
+    public static void CompleteResources(this Argument argument) => argument.CompletionSources.Add(context => Ask(
+        context, status => status.Groups.Select(group => group.Id).Union(status.Resources.Select(one => one.Id))));
+
+    public static void CompleteDevices(this Argument argument) => argument.CompletionSources.Add(
+        context => Ask(context, status => status.Fencing.Devices.Select(device => device.Id)));
+
+    private static IEnumerable<CompletionItem> Nodes(CompletionContext context) =>
+        Ask(context, status => status.Nodes.Select(node => node.Name));
+
+    private static IEnumerable<CompletionItem> Ask(
+        CompletionContext context, Func<NodeStatus, IEnumerable<string>> names)
+    {
+        // The help asks too, and is to be the same with and without a node.
+        if (context is not TextCompletionContext) return [];
+        var socket = context.ParseResult.GetResult("--socket")?.Tokens is [var given] ? given.Value : null;
+        try
         {
-            try
-            {
-                var asked = new ControlRequest("status");
-                return LocalNode.Ask(context.ParseResult.GetValue(socket), asked, Patience).Status is { } status
-                    ? names(status)
-                    : [];
-            }
-            catch (CommandFailure)
-            {
-                // Without a node there is nothing to complete.
-                return [];
-            }
-        });
+            return LocalNode.Ask(socket, new ControlRequest("status"), Patience).Status is { } status
+                ? names(status).Select(name => new CompletionItem(name))
+                : [];
+        }
+        catch (CommandFailure)
+        {
+            // Without a node there is nothing to complete.
+            return [];
+        }
+    }
 }

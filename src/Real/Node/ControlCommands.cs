@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Ocf.Configuration;
-using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -26,6 +25,7 @@ internal sealed class ControlCommands
     private readonly byte[] _file;
     private readonly Func<byte[], string, NodeSettings> _read;
     private readonly StatusWriter _status;
+    private readonly ForeseenSteps _foreseen;
     private readonly ConcurrentDictionary<OperatorCommand, TaskCompletionSource<OperatorAnswer>> _asked =
         new(ReferenceEqualityComparer.Instance);
 
@@ -40,6 +40,7 @@ internal sealed class ControlCommands
         Change = node.Configuration.Agreed.Number;
         _events = events;
         _status = new StatusWriter(node);
+        _foreseen = new ForeseenSteps(node, GatherPictureAsync);
         events.Answered += answer =>
         {
             if (_asked.TryRemove(answer.Command, out var client)) client.SetResult(answer);
@@ -65,7 +66,9 @@ internal sealed class ControlCommands
             new ControlAnswer(Configuration: new RunningConfiguration(Change, _file))),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
         "cib" when WriteCib is not null => TellCibAsync(),
-        "foresee-ticket" => ForeseeTicketAsync(request.Resource ?? "", request.Command),
+        "foresee-ticket" => _foreseen.OfTicketAsync(request.Resource ?? "", request.Command),
+        "foresee-loss" => _foreseen.OfLossAsync(request.Node ?? ""),
+        "foresee-attribute" => _foreseen.OfAttributeAsync(request.Resource ?? "", request.Command),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
         "tell" => Task.FromResult(Tell(request.Message ?? [])),
         _ => OperateAsync(request),
@@ -135,7 +138,9 @@ internal sealed class ControlCommands
             _ => (_node.Configuration.FindGroup(id), "resource or group"),
         };
         if (subject < 0) return Refuse($"there is no {what} '{id}'");
-        return isForeseen ? ForeseeAsync(kind, found, subject) : AskAsync(kind.Action, found, subject, request);
+        return isForeseen
+            ? _foreseen.OfOrderAsync(kind, found, subject)
+            : AskAsync(kind.Action, found, subject, request);
     }
 
     private async Task<ControlAnswer> FindWithoutKeyAsync(bool isFormer)
@@ -146,35 +151,11 @@ internal sealed class ControlCommands
         return new ControlAnswer(Nodes: names);
     }
 
-    private async Task<ControlAnswer> ForeseeAsync(OperatorActionKind kind, NodeId node, int subject)
-    {
-        await GatherPictureAsync().ConfigureAwait(false);
-        var steps = await _node.AskAsync(stack => stack.Of<IManager>().Foresee(kind, node, subject))
-            .ConfigureAwait(false);
-        return Foretell(steps is null ? null : Describe(_node.Configuration, steps));
-    }
-
-    /// <param name="state">As the cluster keeps it; null if the ticket is revoked.</param>
-    private async Task<ControlAnswer> ForeseeTicketAsync(string ticket, string? state)
-    {
-        if (_node.Configuration.Tickets.All(each => each.Ticket != ticket))
-            return new ControlAnswer($"no constraint of the cluster names the ticket '{ticket}'");
-        await GatherPictureAsync().ConfigureAwait(false);
-        var next = state is null
-            ? null
-            : new Resources.Scheduling.TicketState(ticket, Granted: true, Standby: state != AttributeName.Granted);
-        var foreseen = await _node.AskAsync(stack => stack.Of<IManager>().Foresee(ticket, next)).ConfigureAwait(false);
-        if (foreseen is not var (cutOff, steps)) return Foretell(null);
-        var words = new List<string>();
-        foreach (var member in cutOff) words.Add($"fence {_node.Configuration.NameOf(member)}");
-        return Foretell([.. words, .. Describe(_node.Configuration, steps)]);
-    }
-
     private async Task<ControlAnswer> TellCibAsync()
     {
         await GatherPictureAsync().ConfigureAwait(false);
         var input = await _node.AskAsync(stack => stack.Of<IManager>().Description).ConfigureAwait(false);
-        return input is null ? Foretell(null) : new ControlAnswer(Cib: WriteCib?.Invoke(input));
+        return input is null ? ForeseenSteps.Foretell(null) : new ControlAnswer(Cib: WriteCib?.Invoke(input));
     }
 
     private async Task<ControlAnswer> JudgeChangeAsync(ControlRequest request)
@@ -184,31 +165,8 @@ internal sealed class ControlCommands
             return new ControlAnswer("that is no cluster file");
         return request.Do == "reloadable"
             ? new ControlAnswer(Steps: await _node.FindReloadableAsync(next).ConfigureAwait(false))
-            : await ForeseeChangeAsync(next, request.Stopped ?? []).ConfigureAwait(false);
+            : await _foreseen.OfChangeAsync(next, request.Stopped ?? []).ConfigureAwait(false);
     }
-
-    private async Task<ControlAnswer> ForeseeChangeAsync(ClusterConfiguration next, IReadOnlyList<string> stopped)
-    {
-        await GatherPictureAsync().ConfigureAwait(false);
-        var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        var foreseen = await _node
-            .AskAsync(stack => stack.Of<IManager>().Foresee(next, stack.Of<IAttributes>().All, date, stopped))
-            .ConfigureAwait(false);
-        return Foretell(
-            foreseen is null
-                ? null
-                : [.. Describe(_node.Configuration, foreseen.Before), .. Describe(next, foreseen.After)]);
-    }
-
-    /// <param name="steps">Null if they are not known.</param>
-    private static ControlAnswer Foretell(IReadOnlyList<string>? steps) => steps is null
-        ? new ControlAnswer(
-            "not known without quorum, or while a member does not answer", Outcome: OperatorOutcome.Unknown)
-        : new ControlAnswer(Steps: steps);
-
-    private static string[] Describe(ClusterConfiguration cluster, IReadOnlyList<PlannedAction> steps) =>
-        [.. steps.Select(step =>
-            $"{step.Action.Word()} {cluster.Resources[step.Resource].Id} on {cluster.NameOf(step.Node)}")];
 
     private Task<ControlAnswer> ExplainAsync(string id, ControlRequest request)
     {

@@ -27,7 +27,7 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
             $ref: "#/definitions/nodes"
             description: The target node; the first, if the word stands for several.
           lifetime:
-            $ref: "#/definitions/time"
+            $ref: "#/definitions/duration"
             description: The cluster takes the move back after this time, which counts in whole seconds.
         examples:
           - {resource: vip, to: n2}

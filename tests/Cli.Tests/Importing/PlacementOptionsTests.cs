@@ -14,7 +14,7 @@ public sealed class PlacementOptionsTests
         cluster:
           nodes: [n1, n2, n3]
           properties: {symmetric-cluster: false}
-          fencing: [{id: pdu, agent: "sim:power-switch", targets: all}]
+          fencing: [{id: pdu, agent: fence_apc_snmp, targets: all}]
           resources:
             - {id: db, agent: "ocf:heartbeat:pgsql", clone: {promotable: true}, prefer: {n1: 0, n2: 5}}
             - {id: east, agent: "ocf:heartbeat:Dummy"}

@@ -62,6 +62,41 @@ public sealed class AdministratorTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_dry_run_says_what_would_follow_and_changes_nothing()
+    {
+        await StartAsync("alice bob");
+        await RunAsync("constraint", "add", "location web prefers bob=100");
+        await RunAsync("constraint", "add", "location web if defined hot score=-INFINITY");
+        await UntilStatusSaysAsync("Started bob");
+        var (file, starts) = (await RunAsync("config", "show"), Count("start", "web"));
+        Assert.EndsWith(
+            "would do this:\n  stop web on bob\n  start web on alice\n",
+            await TryAsync("node", "attribute", "hot", "yes", "--node", "bob"));
+        Assert.Contains("would do this:\n  fence bob by pdu\n  lose its quorum", await TryAsync("fence", "bob"));
+        await RefusesAsync(113, "this is the node itself", "fence alice --dry-run");
+        Assert.Contains("- constraints.location.web if", await TryAsync("config", "rollback", "1"));
+        await File.WriteAllTextAsync(Folder.At("next.yaml"), file.Replace("bob: 100", "alice: 100"));
+        Assert.Contains("start web on alice", await TryAsync("config", "apply", Folder.At("next.yaml")));
+        Assert.Equal("", await RunAsync("node", "attribute", "--node", "bob"));
+        Assert.Equal((file, starts), (await RunAsync("config", "show"), Count("start", "web")));
+        Assert.DoesNotContain(Folder.At("fenced"), Directory.GetFiles(Folder.Path));
+    }
+
+    [Fact]
+    public async Task A_shell_completes_the_names_of_the_cluster()
+    {
+        await StartAsync("alice");
+        foreach (var typed in (string[])
+            ["resource delete @ web", "resource trace @ web", "constraint add @ order web", "fence @ alice",
+                "node attribute @ --node alice"])
+        {
+            // The last letter is missing.
+            var line = $"ocf {typed[..^1].Replace("@", $"--socket {Socket}")}";
+            Assert.Contains(typed.Split(' ')[^1], (await FirstAnswerAsync("completion", "--of", line)).Split('\n'));
+        }
+    }
+
+    [Fact]
     public async Task What_is_wrong_changes_nothing()
     {
         await StartAsync("alice");
@@ -87,6 +122,9 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("resource", "manage", "web");
         await RunAsync("resource", "disable", "web");
         await RunAsync("resource", "unmanage", "web");
+        var starts = Count("start", "web");
+        Assert.Contains("would start it", await RunAsync("resource", "debug-start", "web", "--dry-run"));
+        Assert.Equal(starts, Count("start", "web"));
         var said = await RunAsync("resource", "debug-start", "web", "--agents", Agents);
         Assert.Contains("start web: done; to let the cluster go on with it: ocf resource refresh web && ", said);
         await RunAsync("resource", "refresh", "web");
@@ -137,6 +175,20 @@ public sealed class AdministratorTests : ChangingCluster
                     $"{node}/ocf/resource.d/heartbeat/{agent}",
                     $"OCF_RESKEY_state=$OCF_RESOURCE_INSTANCE exec {Folder.At(node)}/ocf/resource.d/test/still $1");
         await base.StartAsync(nodes, Text(nodes, "web", Network).Replace("prefer: {a: 100}, ", ""));
+    }
+
+    private Task<string> TryAsync(params string[] command) =>
+        FirstAnswerAsync([.. command, "--dry-run", "--socket", Socket]);
+
+    /// <summary>These commands give up when a node needs more than a second, as it may on a busy machine.</summary>
+    private static async Task<string> FirstAnswerAsync(params string[] arguments)
+    {
+        for (var tries = 1;; tries++)
+        {
+            using var program = await OcfProgram.RunAsync(90, arguments);
+            if (program.Error == "" && program.Output.Trim() != "") return program.Output;
+            Assert.True(tries < 20, $"{program}");
+        }
     }
 
     private async Task RefusesAsync(int code, string why, string command)

@@ -55,15 +55,22 @@ internal static class Foresight
         var next = now with { Tickets = [.. now.Tickets.Where(each => each.Id != ticket)] };
         if (state is not null) next = next with { Tickets = [.. next.Tickets, state] };
         var cutOff = Planner.Make(next).Fence & now.Members;
-        Invariant.That(cutOff != now.Members); // One has to do it.
-        next = next with
+        return (cutOff, OfLoss(next, cutOff));
+    }
+
+    /// <summary>What follows when those nodes are off, and the others keep their quorum.</summary>
+    public static IReadOnlyList<PlannedAction> OfLoss(in Situation now, NodeSet cutOff)
+    {
+        Invariant.That(!cutOff.Contains(now.Members)); // One has to do it.
+        var next = now with
         {
             Members = now.Members - cutOff,
             Reported = now.Reported - cutOff,
             Condemned = now.Condemned - cutOff,
+            Leaving = now.Leaving - cutOff,
             KnownOff = now.KnownOff | cutOff,
         };
-        return (cutOff, Play(next, Settled(next)));
+        return Play(next, Settled(next));
     }
 
     /// <summary>Takes step after step for done.</summary>

@@ -67,6 +67,9 @@ public interface IManager : IComponent
     /// <param name="state">Null if the ticket is revoked.</param>
     (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, TicketState? state);
 
+    /// <summary>The same for another node that is cut off, if the rest keeps its quorum.</summary>
+    IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node);
+
     /// <summary>The same for another configuration.</summary>
     /// <param name="said">Everything that agents and operators say of nodes and tickets.</param>
     /// <param name="date">In seconds since 1970.</param>

@@ -118,6 +118,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state) =>
         _picture.Now is { } now ? Foresight.OfTicket(now, id, state) : null;
 
+    public IReadOnlyList<PlannedAction>? ForeseeLoss(NodeId node) =>
+        _picture.Now is { } now ? Foresight.OfLoss(now, NodeSet.Of(node)) : null;
+
     public ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop) =>
         _picture.Now is { } now
