@@ -3,7 +3,7 @@ ocf: 1
 name: a-move-ends-with-its-lifetime
 summary: A service is moved for a minute. It returns in time and not earlier, although the coordinator that took the order fails meanwhile.
 tags: [operator, move]
-seeds: 1..30
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -19,6 +19,10 @@ steps:
   - {at: 88s, id: last-seconds, heal: all}
 
 expect:
+  never:
+    - {id: no-detour, that: "owner(web) == n1 or owner(web) == n2", from: last-seconds}
   eventually:
     - {id: stays, that: "running(web) and owner(web) == n4", after: last-seconds, within: 100ms, hold: 1s}
     - {id: returns, that: "running(web) and owner(web) == n3", after: last-seconds, within: 5s, hold: 20s}
+  sometimes:
+    - {id: coordinator-lost, that: "not member(n1)", from: move}

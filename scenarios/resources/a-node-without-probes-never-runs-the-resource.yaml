@@ -3,7 +3,7 @@ ocf: 1
 name: a-node-without-probes-never-runs-the-resource
 summary: The agent of a service hangs on an arbiter, which does not look for it. Under random faults and moves the service runs on the other nodes only, and never twice.
 tags: [operator]
-seeds: 1..30
+seeds: 1..50
 limit: 5m
 
 cluster:
@@ -26,3 +26,5 @@ expect:
     - {id: not-there, that: "owner(web) == arbiter"}
   eventually:
     - {id: waits-for-no-probe, that: "running(web)", after: begin, within: 1s}
+  sometimes:
+    - {id: fails-over, that: "owner(web) == n2"}

@@ -3,7 +3,7 @@ ocf: 1
 name: an-opt-in-cluster-uses-named-nodes-only
 summary: With symmetric-cluster false a service fails over to the node that has a score of zero. It never runs on the node without a score, not even after a move.
 tags: [operator]
-seeds: 1..30
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -23,3 +23,5 @@ expect:
     - {id: not-named, that: "owner(web) == n2"}
   eventually:
     - {id: fails-over, that: "running(web) and owner(web) == n3", after: die, within: 15s, hold: 5s}
+  sometimes:
+    - {id: at-home, that: "owner(web) == n1", until: die}

@@ -3,7 +3,7 @@ ocf: 1
 name: one-of-two-gateways-is-enough-for-a-service
 summary: A service is ordered after either of two gateways. It runs on when one stops, stops before the second one does, and starts again with one.
 tags: [operator]
-seeds: 1..30
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -29,3 +29,5 @@ expect:
   eventually:
     - {id: stops, that: "active(web) == 0 and active(west) == 0", after: none-left, within: 5s}
     - {id: starts, that: "running(web)", after: one-back, within: 5s, hold: 5s}
+  sometimes:
+    - {id: one-is-enough, that: "running(web) and active(east) == 0", from: one-left}

@@ -3,7 +3,7 @@ ocf: 1
 name: the-primary-of-a-database-keeps-off-a-node
 summary: Locations with a role draw the primary to n3 and keep it off n1. When n3 fails n2 is promoted, and n1 still runs its replica.
 tags: [operator]
-seeds: 1..30
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -26,3 +26,5 @@ expect:
   eventually:
     - {id: drawn, that: "primary(db) == n3", after: before, within: 1s}
     - {id: fails-over, that: "primary(db) == n2 and active(db) == 2", after: die, within: 15s, hold: 5s}
+  sometimes:
+    - {id: without-primary, that: "promoted(db) == 0", from: die}

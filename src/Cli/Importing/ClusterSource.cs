@@ -13,10 +13,17 @@ internal static class ClusterSource
     public const string Description = "A cluster.yaml; or a CIB, and its corosync.conf";
 
     /// <exception cref="CommandFailure">No file says what the cluster is, or one has errors.</exception>
-    public static ClusterConfiguration Read(IReadOnlyList<string> paths, Terminal terminal) =>
-        paths is [var path] && ClusterText.Read(path, terminal) is var text && !IsXml(text)
-            ? ReadYaml(path, text, terminal)
-            : Import(paths, terminal);
+    public static ImportedCluster Read(IReadOnlyList<string> paths, Terminal terminal)
+    {
+        var files = Texts(paths, terminal);
+        return files is [var (path, text)] && !IsXml(text)
+            ? new ImportedCluster(ReadYaml(path, text, terminal), [])
+            : Import(files, terminal);
+    }
+
+    /// <summary>Each file is read once, because one may be the standard input.</summary>
+    public static (string Path, string Text)[] Texts(IEnumerable<string> paths, Terminal terminal) =>
+        [.. paths.Select(path => (path, ClusterText.Read(path, terminal)))];
 
     /// <summary>The cluster of a <c>cluster.yaml</c>, or that of a scenario.</summary>
     public static ClusterConfiguration ReadYaml(string path, string text, Terminal terminal)
@@ -30,12 +37,11 @@ internal static class ClusterSource
     }
 
     /// <summary>Says on standard error what has no counterpart in Ocf.</summary>
-    public static ClusterConfiguration Import(IReadOnlyList<string> paths, Terminal terminal)
+    public static ImportedCluster Import(IEnumerable<(string Path, string Text)> files, Terminal terminal)
     {
         (string, string)? cib = null, corosync = null;
-        foreach (var path in paths)
+        foreach (var (path, text) in files)
         {
-            var text = ClusterText.Read(path, terminal);
             if (IsXml(text)) cib = (path, text);
             else corosync = (path, text);
         }
@@ -48,7 +54,7 @@ internal static class ClusterSource
             var imported = ImportedCluster.Read(given, corosync);
             foreach (var remark in imported.Remarks)
                 terminal.Error.WriteLine($"{remark.File}:{remark.Line}: warning: {remark.What}");
-            return imported.Cluster;
+            return imported;
         }
         catch (XmlException fault)
         {

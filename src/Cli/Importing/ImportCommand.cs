@@ -18,7 +18,8 @@ internal static class ImportCommand
         var command = new Command("import", "Print a cluster of Pacemaker as a cluster.yaml") { files };
         command.SetAction(parsed =>
         {
-            var cluster = ClusterSource.Import(parsed.GetValue(files) ?? [], terminal);
+            var cluster = ClusterSource.Import(ClusterSource.Texts(parsed.GetValue(files) ?? [], terminal), terminal)
+                .Cluster;
             var text = ClusterFileWriter.Write(cluster, KeyFile);
             terminal.Output.Write(text);
             // What an administrator has to mend by hand is said here, and not when the node starts.

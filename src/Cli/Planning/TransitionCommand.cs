@@ -51,28 +51,51 @@ internal static class TransitionCommand
             if (source is null != parsed.GetValue(live))
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
-            var text = source is null ? AskNode(parsed.GetValue(socket)) : ClusterText.Read(source, terminal);
-            var input = Read(source ?? "the running cluster", text, options.Time(parsed), terminal);
-            var schedule = Scheduler.Plan(options.Events(parsed).Apply(input));
+            var (input, cluster) = source is null
+                ? AskNode(parsed.GetValue(socket), options.Time(parsed), terminal)
+                : Read(source, parsed.GetValue(options.Corosync), options.Time(parsed), terminal);
+            var (schedule, aftermath) = Suppose(input, cluster, options, parsed);
             if (parsed.GetValue(picture) is { } path) Save(schedule, path);
-            Write(schedule, parsed.GetValue(format), parsed.GetValue(scores), terminal);
+            Write(schedule, aftermath, parsed.GetValue(format), parsed.GetValue(scores), terminal);
             return ExitCode.Success;
         });
         return command;
     }
 
-    private static void Write(Schedule schedule, string? format, bool showsScores, Terminal terminal)
+    /// <param name="make">Is called only where it is needed: the import of a CIB has remarks of its own.</param>
+    private static (Schedule Next, Aftermath? Later) Suppose(
+        SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed)
     {
-        if (format == "text" && showsScores) ScheduleOutput.WriteScores(schedule, terminal.Output);
-        if (format == "json") terminal.WriteBytes(stream => ScheduleOutput.WriteJson(schedule, stream));
-        else if (format == "dot") ScheduleOutput.WriteDot(schedule, terminal.Output);
-        else ScheduleOutput.WriteText(schedule, terminal.Output);
+        var (events, cluster) = (options.Events(parsed), default(SupposedCluster));
+        if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
+        var schedule = Scheduler.Plan(events.Apply(input));
+        return parsed.GetValue(options.OverTime)
+            ? (schedule, new Aftermath(new SupposedScenario(cluster ?? make(), input, events).Make()))
+            : (schedule, null);
     }
 
-    private static string AskNode(string? socket)
+    private static void Write(
+        Schedule schedule, Aftermath? aftermath, string? format, bool showsScores, Terminal terminal)
     {
-        var answer = LocalNode.Ask(socket, new ControlRequest("cib"));
-        return answer.Cib ?? throw new CommandFailure(ExitCode.Unsatisfied, $"the running cluster: {answer.Error}");
+        if (format == "text" && showsScores) ScheduleOutput.WriteScores(schedule, terminal.Output);
+        if (format == "json") terminal.WriteBytes(stream => ScheduleOutput.WriteJson(schedule, aftermath, stream));
+        else if (format == "dot") ScheduleOutput.WriteDot(schedule, terminal.Output);
+        else ScheduleOutput.WriteText(schedule, terminal.Output);
+        if (format == "text") aftermath?.WriteText(terminal.Output);
+    }
+
+    private static (SchedulerInput, Func<SupposedCluster>) AskNode(string? socket, long time, Terminal terminal)
+    {
+        const string name = "the running cluster";
+        return (ReadCib(name, Ask("cib", answer => answer.Cib), time, terminal), () => SupposedCluster.Of(
+            ConfigurationApplier.Read(Ask("configuration", answer => answer.Configuration).File, name).Cluster,
+            Ask("status", answer => answer.Status)));
+
+        T Ask<T>(string verb, Func<ControlAnswer, T?> part)
+        {
+            var answer = LocalNode.Ask(socket, new ControlRequest(verb));
+            return part(answer) ?? throw new CommandFailure(ExitCode.Unsatisfied, $"{name}: {answer.Error}");
+        }
     }
 
     private static void Save(Schedule schedule, string path)
@@ -88,12 +111,25 @@ internal static class TransitionCommand
         }
     }
 
-    private static SchedulerInput Read(string path, string text, long time, Terminal terminal)
+    private static (SchedulerInput, Func<SupposedCluster>) Read(
+        string path, string? corosync, long time, Terminal terminal)
     {
-        if (!ClusterSource.IsXml(text))
-            return Resources.ClusterDescription.Settled(
-                ClusterSource.ReadYaml(path, text, terminal),
-                time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time);
+        var text = ClusterText.Read(path, terminal);
+        if (ClusterSource.IsXml(text)) return (ReadCib(path, text, time, terminal), Import);
+        var cluster = ClusterSource.ReadYaml(path, text, terminal);
+        var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
+        return (Resources.ClusterDescription.Settled(cluster, date), () => SupposedCluster.Of(cluster));
+
+        SupposedCluster Import()
+        {
+            var beside = ClusterSource.Texts(corosync is null ? [] : [corosync], terminal);
+            var imported = ClusterSource.Import([(path, text), .. beside], terminal);
+            return new SupposedCluster(imported.Cluster, imported.Names, imported.History);
+        }
+    }
+
+    private static SchedulerInput ReadCib(string path, string text, long time, Terminal terminal)
+    {
         try
         {
             var cib = CibReader.Read(text, time);

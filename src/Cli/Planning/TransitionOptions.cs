@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Ocf.Cli;
 
-/// <summary>The options of <c>ocf simulate</c>, under the names of <c>crm_simulate</c>.</summary>
+/// <summary>The options of <c>ocf simulate</c>, under the names of <c>crm_simulate</c> if it has them.</summary>
 internal sealed class TransitionOptions
 {
     private readonly Option<string[]> _up =
@@ -50,8 +50,28 @@ internal sealed class TransitionOptions
         Description = "Accepted, and always done",
     };
 
+    public Option<string[]> Constraints { get; } = new("--constraint")
+    {
+        Description = "Suppose this constraint too, in the words of 'ocf constraint add' and in quotes",
+        HelpName = "WORDS",
+    };
+
+    public Option<bool> OverTime { get; } = new("--over-time")
+    {
+        Description = "Go on in the simulator: how long services are down, what is fenced, where all ends",
+    };
+
+    public Option<string?> Corosync { get; } = new("--corosync-conf")
+    {
+        Description = "For --over-time with a CIB: the file with the votes and the timing",
+        HelpName = "FILE",
+    };
+
     public IEnumerable<Option> All =>
-        [_date, _up, _down, _failed, _results, _quorum, _granted, _revoked, _standby, _active, _simulate];
+    [
+        _date, _up, _down, _failed, _results, _quorum, _granted, _revoked, _standby, _active, _simulate, Constraints,
+        OverTime, Corosync,
+    ];
 
     /// <summary>Seconds since 1970; zero for the time that the file names, or now.</summary>
     public long Time(ParseResult parsed)

@@ -30,7 +30,7 @@ internal static class RehearseCommand
         };
         var times = new Option<string?>("--agent-times")
         {
-            Description = "What 'ocf agent measure' wrote (default: what was measured for agents of Debian)",
+            Description = "What 'ocf agent measure' wrote (default: the history of a CIB, or times of Debian's agents)",
             HelpName = "FILE",
         };
         var minutes = ExploreCommand.Minutes();
@@ -43,16 +43,15 @@ internal static class RehearseCommand
         command.SetAction((parsed, stop) =>
         {
             var paths = parsed.GetValue(files) ?? [];
-            var cluster = ClusterSource.Read(paths, terminal);
+            var source = ClusterSource.Read(paths, terminal);
+            var cluster = source.Cluster;
             if (!cluster.Groups.Any(service => service.Started))
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, UsualRuns)]);
-            var models = parsed.GetValue(times) is { } path
-                ? AgentMeasureCommand.ReadModels(path, terminal)
-                : AgentModels.Measured;
-            models = models.Only(cluster.Resources.Select(resource => resource.Agent));
-            var written = SimulatedCluster.Write(cluster) + AgentModelsWriter.Write(models);
+            var written = parsed.GetValue(times) is { } path
+                ? RehearsedCluster.Write(cluster, AgentMeasureCommand.ReadModels(path, terminal), [])
+                : RehearsedCluster.Write(cluster, AgentModels.Measured, source.History);
             var rows = Rehearse(cluster, written, asked, parsed.GetValue(folder), terminal, stop);
             var rehearsal = new Rehearsal(cluster, rows, new RehearsalSwarm(cluster, written, asked));
             Search(rehearsal.Swarm, parsed.GetValue(minutes), terminal, stop);

@@ -17,6 +17,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
 
     private readonly SchedulerInput _input = cib.Input;
 
+    /// <summary>See <see cref="ImportedCluster.Names"/>; complete once the cluster is made.</summary>
+    public Dictionary<string, string> Names { get; } = [];
+
     public ClusterConfiguration Make()
     {
         var nodes = Nodes();
@@ -27,6 +30,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         var properties = Properties(options, defaults);
         var resources = new ResourceImport(nodes, properties, defaults, remarks);
         foreach (var definition in _input.Resources) resources.Add(definition);
+        foreach (var (id, plain) in resources.Names) Names[id] = plain;
+        foreach (var node in _input.Nodes.Where(each => each.Kind == NodeKind.Member))
+            Names[node.Name] = PlainName.Of(node.Name);
         options.Refuse("the option", remarks);
         defaults.Refuse("the default", remarks);
         var constraints = new ConstraintImport(resources, _input.Tags, properties.SymmetricCluster, remarks);

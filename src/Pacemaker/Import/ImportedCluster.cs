@@ -5,6 +5,12 @@ namespace Ocf.Pacemaker;
 /// <summary>A cluster of Pacemaker and Corosync in Ocf's terms, and what of it has none.</summary>
 public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList<ImportRemark> Remarks)
 {
+    /// <summary>What Ocf calls the nodes and resources of the CIB; a part of a clone goes by the clone.</summary>
+    public IReadOnlyDictionary<string, string> Names { get; private init; } = new Dictionary<string, string>();
+
+    /// <summary>How long actions have taken, as far as the CIB has a history.</summary>
+    public IReadOnlyList<RecordedAction> History { get; private init; } = [];
+
     /// <param name="cib">The name of the file with the CIB, and its text.</param>
     /// <param name="corosync">The same of <c>corosync.conf</c>; null if it is not there.</param>
     /// <exception cref="System.Xml.XmlException">The text is no CIB.</exception>
@@ -14,8 +20,13 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
         var remarks = new ImportRemarks(cib.Name, cib.Text);
         foreach (var each in read.Unsupported) remarks.AddAt(each.Line, $"'{each.What}' is not known");
         var file = corosync is { } given ? new CorosyncFile(given.Name, given.Text) : null;
-        var cluster = new ClusterImport(read, file, remarks).Make();
-        return new ImportedCluster(cluster, remarks.All);
+        var import = new ClusterImport(read, file, remarks);
+        var cluster = import.Make();
+        return new ImportedCluster(cluster, remarks.All)
+        {
+            Names = import.Names,
+            History = RecordedAction.In(cib.Text, cluster),
+        };
     }
 }
 

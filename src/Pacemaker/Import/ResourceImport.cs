@@ -27,6 +27,8 @@ internal sealed class ResourceImport(
     /// <summary>What a resource, or the clone around it, is called now; null if it was left out.</summary>
     public string? NameOf(string id) => _names.GetValueOrDefault(id);
 
+    public IReadOnlyDictionary<string, string> Names => _names;
+
     public bool IsFenceDevice(string id) => _devices.Exists(device => device.Id == PlainName.Of(id));
 
     public void Add(ResourceDefinition definition)

@@ -34,6 +34,8 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("node", "standby", "bob");
         await RunAsync("node", "unstandby", "bob");
         Assert.Matches("(?s)Fencing bob.*web: Started alice", await RunAsync("simulate", "-L", "--node-fail", "bob"));
+        var later = await FirstAnswerAsync("simulate", "-L", "--node-down", "alice", "--over-time", "--socket", Socket);
+        Assert.EndsWith("* web: Started bob, never down\n", later);
         var foreseen = await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100", "--dry-run");
         Assert.Contains("start vip on alice\n", foreseen);
         await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");

@@ -44,6 +44,16 @@ public sealed class ForesightTests
     }
 
     [Fact]
+    public void What_a_fenced_node_runs_is_foreseen_to_start_where_it_then_does()
+    {
+        var (asked, lost) = (_cluster.Coordinator(), new NodeId(2));
+        var step = Assert.Single(asked.ForeseeLoss(lost) ?? []);
+        Assert.Equal((AgentAction.Start, lost), (step.Action, _cluster.Where(step.Resource)));
+        _cluster[lost.Index].PowerOff();
+        Assert.Equal(step.Node, _cluster.Run(5).Where(step.Resource));
+    }
+
+    [Fact]
     public void What_waits_for_an_operator_is_foreseen_to_go_on()
     {
         var table = new PlannerTable(TestResources.Cluster(2, 1, 1), "..", "..").Demands(0, 0, OnFail.Stop);

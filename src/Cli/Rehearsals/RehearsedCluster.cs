@@ -1,0 +1,44 @@
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The parts <c>cluster</c> and <c>agents</c> of the scenarios that rehearse a cluster.</summary>
+internal static class RehearsedCluster
+{
+    /// <summary>
+    /// A resource with a history takes the times that it has taken there. Its agent gets a name of its own, because
+    /// another resource of the same agent may be much quicker, and have a shorter timeout.
+    /// </summary>
+    public static string Write(ClusterConfiguration cluster, AgentModels known, IReadOnlyList<RecordedAction> history)
+    {
+        var models = known.Only(cluster.Resources.Select(resource => resource.Agent));
+        var timed = cluster with
+        {
+            Groups = [.. cluster.Groups.Select(group => group with { Members = [.. group.Members.Select(Time)] })],
+        };
+        return SimulatedCluster.Write(timed)
+            + AgentModelsWriter.Write(models.Only(timed.Resources.Select(resource => resource.Agent)));
+
+        Resource Time(Resource resource)
+        {
+            var own = history.Where(each => each.Resource == resource.Id).ToList();
+            if (own.Count == 0) return resource;
+            var (usual, name) = (known.Of(resource.Agent), $"{resource.Agent}@{resource.Id}");
+            models.Set(name, usual with
+            {
+                Start = Range(own, "start", "promote") ?? usual.Start,
+                Stop = Range(own, "stop", "demote") ?? usual.Stop,
+                Monitor = Range(own, "monitor") ?? usual.Monitor,
+            });
+            return resource with { Agent = name };
+        }
+    }
+
+    private static SpanDistribution? Range(List<RecordedAction> all, params string[] actions) =>
+        all.Where(each => actions.Contains(each.Action)).Select(each => each.Took).ToList() is { Count: > 0 } times
+            ? SpanDistribution.Uniform(times.Min(), times.Max())
+            : null;
+}

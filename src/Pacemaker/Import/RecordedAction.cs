@@ -1,0 +1,25 @@
+using System.Globalization;
+using System.Xml.Linq;
+using Ocf.Configuration;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>An action that has ended well, and the time that the status of a CIB gives it (<c>exec-time</c>).</summary>
+/// <param name="Resource">As Ocf calls it.</param>
+public sealed record RecordedAction(string Resource, string Action, TimeSpan Took)
+{
+    /// <summary>Probes are left out: one that finds nothing is quicker than a monitor.</summary>
+    internal static RecordedAction[] In(string cib, ClusterConfiguration cluster) =>
+    [
+        .. from operation in XDocument.Parse(cib).Descendants("lrm_rsc_op")
+           let resource = PlainName.Of(Text(operation.Parent, "id").Split(':')[0])
+           let action = Text(operation, "operation")
+           let took = uint.TryParse(Text(operation, "exec-time"), CultureInfo.InvariantCulture, out var ms) ? ms : 0
+           where took > 0 && cluster.FindResource(resource) >= 0
+               && Text(operation, "op-status") == "0" && Text(operation, "rc-code") is "0" or "8"
+               && (action != "monitor" || Text(operation, "interval") != "0")
+           select new RecordedAction(resource, action, TimeSpan.FromMilliseconds(took)),
+    ];
+
+    private static string Text(XElement? element, string name) => element?.Attribute(name)?.Value ?? "";
+}

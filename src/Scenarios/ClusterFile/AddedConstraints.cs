@@ -1,0 +1,45 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads constraints in the words of <c>ocf constraint add</c>, for a cluster that has no file.</summary>
+public static class AddedConstraints
+{
+    /// <summary>The cluster with these constraints in the place of its own.</summary>
+    public static ReadResult<ClusterConfiguration> Read(ClusterConfiguration cluster, IEnumerable<string[]> sentences)
+    {
+        var constraints = new MappingBuilder().Mapping;
+        string? wrong = null;
+        foreach (var words in sentences.SelectMany(ByNode)) wrong ??= ConstraintTree.Add(ref constraints, words)?.Text;
+        return FileReader.Read(wrong is null ? YamlWriter.Write(constraints) : "{}", "--constraint", (root, values) =>
+        {
+            if (wrong is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, wrong);
+            NodeEntry[] nodes =
+            [
+                .. cluster.Names.Select(name => new NodeEntry(name, root.Place, 1, "", 0, ClockModel.Right)
+                {
+                    Id = cluster.FindNode(name) ?? default(NodeId),
+                }),
+            ];
+            var read = new ConstraintsReader(
+                values, cluster.Groups, new ResourceSets(values), new NodeNames(nodes, values.Diagnostics), []);
+            read.Read((root as YamlMapping)?.Find("constraints"));
+            return cluster with
+            {
+                Locations = read.Locations, Colocations = read.Colocations,
+                Orders = read.Orders, Tickets = read.Tickets,
+            };
+        });
+    }
+
+    /// <summary>What a resource prefers or avoids is one location for each node.</summary>
+    private static IEnumerable<string[]> ByNode(string[] words)
+    {
+        if (words is not ["location", var id, "prefers" or "avoids", _, ..]) return [words];
+        var sign = words[2] == "avoids" ? "-" : "";
+        return
+            from parts in words.Skip(3).Select(each => each.Split('=', 2))
+            select new[] { "location", id, "on", parts[0], $"score={sign}{parts.ElementAtOrDefault(1) ?? "INFINITY"}" };
+    }
+}
