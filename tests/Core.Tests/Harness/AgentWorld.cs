@@ -13,6 +13,7 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
     public static readonly TimeSpan Span = TimeSpan.FromMilliseconds(10);
 
     private readonly NodeSet[] _activeOn = new NodeSet[configuration.Resources.Count];
+    private readonly NodeSet[] _promotedOn = new NodeSet[configuration.Resources.Count];
     private NodeSet _withoutPower;
 
     /// <summary>Answers in the place of an agent, or null for a healthy one.</summary>
@@ -21,36 +22,49 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
     /// <summary>What moves alive arrives at the end of its migration, and not already at the beginning.</summary>
     public bool MovesLate { get; set; }
 
-    /// <summary>Every time that a resource was started while it was active on another node.</summary>
+    /// <summary>Every time that a resource was started or promoted on more nodes than it may be.</summary>
     public List<string> Doubled { get; } = [];
 
     public List<(NodeId Node, AgentCall Call)> Calls { get; } = [];
 
     public NodeSet ActiveOn(int resource) => _activeOn[resource];
 
+    public NodeSet PromotedOn(int resource) => _promotedOn[resource];
+
     public void PowerOff(NodeId node)
     {
         _withoutPower += node;
-        for (var i = 0; i < _activeOn.Length; i++) _activeOn[i] -= node;
+        for (var i = 0; i < _activeOn.Length; i++) Kill(node, i);
     }
 
-    public void Kill(NodeId node, int resource) => _activeOn[resource] -= node;
+    public void Kill(NodeId node, int resource)
+    {
+        _activeOn[resource] -= node;
+        _promotedOn[resource] -= node;
+    }
 
     public void Begin(NodeId node, AgentCall call)
     {
         Calls.Add((node, call));
         _withoutPower -= node;
         if (call.Action == AgentAction.MigrateTo && !MovesLate) Move(node, call);
-        if (call.Action != AgentAction.Start) return;
-        var others = _activeOn[call.Resource] - node;
-        if (!others.IsEmpty) Doubled.Add($"r{call.Resource} was started on {node} while active on {others}");
-        _activeOn[call.Resource] += node;
+        if (call.Action is not (AgentAction.Start or AgentAction.Promote)) return;
+        var resource = configuration.Resources[call.Resource];
+        var (nodes, most) = call.Action == AgentAction.Start
+            ? (_activeOn, resource.MaxActive)
+            : (_promotedOn, resource.CloneOptions?.PromotedMax ?? 0);
+        var others = nodes[call.Resource] - node;
+        if (others.Count >= most) Doubled.Add($"{call.Action} of r{call.Resource} on {node} beside {others}");
+        nodes[call.Resource] += node;
     }
 
     public AgentReply End(NodeId node, AgentCall call)
     {
         if (Fault(node, call) is { } fault) return fault with { Id = call.Id };
-        if (call.Action == AgentAction.Stop) _activeOn[call.Resource] -= node;
+        if (call.Action == AgentAction.Stop) Kill(node, call.Resource);
+        if (call.Action == AgentAction.Demote) _promotedOn[call.Resource] -= node;
+        if (call.Action == AgentAction.Monitor && _promotedOn[call.Resource].Contains(node))
+            return new AgentReply(call.Id, AgentOutcome.Exited, Ocf.Resources.AgentVerdict.RunningPromoted, "");
         if (call.Action == AgentAction.MigrateTo && MovesLate) Move(node, call);
         var home = call.Action == AgentAction.MigrateTo && call.Peer is { } target ? target : node;
         var isActive = _activeOn[call.Resource].Contains(home);

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Tests.Resources;
 
@@ -45,6 +46,29 @@ public sealed class CrashEverywhereTests
         TestResources.Cluster(
             3, ClusterProperties.Default, each => each with { AllowsMigration = each.Index < 2 }, group => group, 3),
         victim: 0, Blow.ProcessDies);
+
+    /// <summary>Two instances on three nodes, so that one has to move.</summary>
+    [Theory]
+    [InlineData(Blow.ProcessDies, 0, false)]
+    [InlineData(Blow.ProcessDies, 1, false)]
+    [InlineData(Blow.CableIsPulled, 1, false)]
+    [InlineData(Blow.ProcessDies, 1, true)]
+    [InlineData(Blow.PowerFails, 1, true)]
+    public void No_clone_has_too_many_instances_or_primaries_wherever_the_coordinator_is_struck(
+        Blow blow, int promoted, bool notifies)
+    {
+        var clone = new CloneOptions(2, promoted, false, false) { Notifies = notifies };
+        var cluster = TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { CloneOptions = clone },
+            group => group with { Scores = [30, 20, 10] }, 1);
+        // These agents set no promotion scores.
+        LocationConstraint[] primaries =
+        [
+            .. cluster.Names.Where(_ => promoted > 0).Select((name, i) => new LocationConstraint(
+                name, ["g0"], name, 300 - 100 * i, Role.Promoted, LocationConstraint.Always, [])),
+        ];
+        StrikeEverywhere(cluster with { Locations = primaries }, victim: 0, blow);
+    }
 
     [Theory]
     [MemberData(nameof(AllBlows))]
@@ -92,7 +116,20 @@ public sealed class CrashEverywhereTests
         cluster.Run(30);
         BootAll(cluster);
         cluster.Run(8).AssertAllRun();
+        if (configuration.Groups[0].CloneOptions is { Notifies: true }) AssertToldBeforePromotions(cluster.Agents);
         return effects;
+    }
+
+    /// <summary>A database prepares for its promotion when it is told, whichever coordinator goes on with it.</summary>
+    private static void AssertToldBeforePromotions(AgentWorld agents)
+    {
+        var told = NodeSet.Empty;
+        foreach (var (node, call) in agents.Calls)
+        {
+            if (call.News is { IsBefore: true, Action: AgentAction.Promote }) told += node;
+            if (call.Action == AgentAction.Promote) Assert.True(told.Contains(node), $"{node} was not told");
+            if (call.Action.ChangesInstance()) told -= node;
+        }
     }
 
     private static void Strike(ResourceCluster cluster, MiniNode node, Blow blow)

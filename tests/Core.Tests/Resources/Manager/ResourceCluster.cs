@@ -46,7 +46,7 @@ internal sealed class ResourceCluster
             ? Manager(found)
             : throw new InvalidOperationException();
 
-    /// <summary>Every group runs, whole, on one node, and the coordinator has nothing left to do.</summary>
+    /// <summary>Every group runs, whole, on as many nodes as it may, and nothing is left to do.</summary>
     public void AssertAllRun(params int[] except)
     {
         foreach (var group in World.Configuration.Groups)
@@ -54,7 +54,9 @@ internal sealed class ResourceCluster
             if (except.Contains(group.Index)) continue;
             var why = Coordinator().WhyNotRunning(group.Index);
             Assert.Equal("", why);
-            Assert.Single(group.Members.Select(member => Where(member.Index)).Distinct());
+            var nodes = Assert.Single(group.Members.Select(member => Agents.ActiveOn(member.Index)).Distinct());
+            Assert.Equal(group.Members[0].MaxActive, nodes.Count);
+            Assert.Equal(group.CloneOptions?.PromotedMax ?? 0, Agents.PromotedOn(group.Members[0].Index).Count);
         }
 
         Assert.Empty(Agents.Doubled);
