@@ -66,6 +66,12 @@ internal sealed class SuiteCase
 
     public bool IsEqual => HasEqualPlaces && HasEqualActions;
 
+    /// <summary>The unique resources that the plan makes active twice.</summary>
+    public IEnumerable<string> Doubled => Schedule is null ? [] : DoubleActivity.In(Schedule);
+
+    /// <summary>A unique resource is on several nodes after the plan, for whatever reason.</summary>
+    public bool EndsDoubled => Schedule?.Resources.Any(each => each is { CloneId: null, Nodes.Count: > 1 }) == true;
+
     private static IEnumerable<string> PlacesOf(Schedule schedule) =>
         from resource in schedule.Resources
         from node in resource.Nodes

@@ -29,8 +29,11 @@ internal static class SuiteReport
         ("Unfencing", [22]),
     ];
 
-    public static string Write(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, string reasons)
+    public static string Write(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, string reasons, TimeSpan time)
     {
+        var plans = cases.Sum(each => each.Case.PlanningTime.TotalSeconds);
+        var took = string.Create(
+            CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.00} s, of which {plans:0.00} s for the plans");
         var text = new StringBuilder($"""
             # The scheduler against Pacemaker's own suite
 
@@ -41,6 +44,13 @@ internal static class SuiteReport
             `tests/Scheduler.Tests/bin/Release/net10.0/Ocf.Scheduler.Tests score FOLDER`.
 
             Places: {Share(cases, each => each.HasEqualPlaces)}. Actions: {Share(cases, each => each.HasEqualActions)}.
+
+            Cases in which a plan makes a unique resource active twice, at its end or by a start that does not wait
+            for every stop: {Names(cases, each => each.Doubled.Any())}.
+            Cases that begin with such a resource on several nodes, and leave it so:
+            {Names(cases, each => each.EndsDoubled && !each.Doubled.Any())}.
+
+            One new process reads, plans and compares all cases in {took}.
 
             | feature | cases | places | actions |
             |---|--:|--:|--:|
@@ -69,6 +79,10 @@ internal static class SuiteReport
         return string.Create(CultureInfo.InvariantCulture,
             $"{part} of {cases.Count} ({100.0 * part / cases.Count:0.0} %)");
     }
+
+    private static string Names(IEnumerable<(int Group, SuiteCase Case)> cases, Func<SuiteCase, bool> isMeant) =>
+        string.Join(
+            ", ", cases.Where(each => isMeant(each.Case)).Select(each => each.Case.Name).DefaultIfEmpty("none"));
 
     private static string Word(bool isEqual) => isEqual ? "equal" : "**differ**";
 }

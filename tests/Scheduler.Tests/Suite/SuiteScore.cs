@@ -21,12 +21,14 @@ internal static class SuiteScore
         File.WriteAllText(Path.Combine(root, "reports", "scheduler.csv"), table.ToString());
         var numbered = cases.Select(each => (int.Parse(each.Group, CultureInfo.InvariantCulture), each.Case)).ToList();
         File.WriteAllText(Path.Combine(root, "reports", "scheduler.md"),
-            SuiteReport.Write(numbered, Path.Combine(root, "reports", "scheduler-explained.csv")));
+            SuiteReport.Write(numbered, Path.Combine(root, "reports", "scheduler-explained.csv"), time));
         Console.WriteLine($"{cases.Count} cases in {time.TotalSeconds:0.0} s, of which {
             cases.Sum(each => each.Case.PlanningTime.TotalSeconds):0.00} s for the plans");
         Console.WriteLine($"places {SuiteReport.Share(numbered, each => each.HasEqualPlaces)}, actions {
             SuiteReport.Share(numbered, each => each.HasEqualActions)}");
-        return 0;
+        var doubled = cases.SelectMany(each => each.Case.Doubled.Select(id => $"{each.Case.Name}: {id}")).ToList();
+        foreach (var each in doubled) Console.WriteLine($"active twice: {each}");
+        return doubled.Count == 0 ? 0 : 1;
     }
 
     /// <summary>A name may be followed by @ and the beginning of resources whose scores are shown too.</summary>
