@@ -16,6 +16,11 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
 {
     private const uint OwnerOnly = 0x180;
 
+    /// <summary>In the place of a scope: <c>crm_resource --ban</c>.</summary>
+    private const string Ban = "ban";
+
+    private static readonly TimeSpan BanPatience = TimeSpan.FromSeconds(10);
+
     private readonly string _home;
     private readonly string _notes;
     private readonly string _self;
@@ -81,6 +86,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     public void Tell(Answered answered, Standing standing)
     {
         if (answered.Answer is AttributeSet set) Answer(answered.Call.Number, set.Outcome);
+        if (answered.Answer is OrderAnswered order) Answer(answered.Call.Number, order);
     }
 
     public void Lose(ulong call) => Answer(call, StateOutcome.Unknown);
@@ -142,13 +148,30 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
         {
             if (!_asked.Remove(call, out var said)) return;
             // What this node says of itself is told to the others when they can hear it.
-            var isKept = said.Name.Owner == _self && outcome != StateOutcome.Invalid;
+            var isKept = said.Name.Owner == _self && said.Name.Scope != Ban && outcome != StateOutcome.Invalid;
             if (isKept && outcome != StateOutcome.Done) Set(said.Name, said.Value);
             var answer = isKept || outcome == StateOutcome.Done ? "done" : $"not known to be done ({outcome})";
             _answers.Add((said.Note, answer));
         }
 
         _hasWork.Set();
+    }
+
+    private void Answer(ulong call, OrderAnswered order)
+    {
+        lock (_gate)
+            if (_asked.Remove(call, out var said))
+                _answers.Add((said.Note, order.Outcome == OperatorOutcome.Done ? "done" : order.Why));
+        _hasWork.Set();
+    }
+
+    /// <summary>A ban is answered once it is kept: to carry it out the cluster waits for the agent that asks.</summary>
+    private ClientRequest RequestOf(SaidAttribute said)
+    {
+        var (scope, owner, name) = said.Name;
+        if (scope != Ban) return new SetAttribute(said.Name, said.Value, said.Delay);
+        var group = _configuration.FindGroupWith(name) is >= 0 and var index ? _configuration.Groups[index].Id : name;
+        return new OrderGiven(OperatorAction.Ban, owner, group, BanPatience, IsToBeCarriedOut: false);
     }
 
     /// <summary>Hears the commands, one line each.</summary>
@@ -160,8 +183,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
             if (SaidAttribute.Parse(line, _notes) is not { } said) continue;
             ulong number;
             lock (_gate) _asked.Add(number = ++_last, said);
-            _port.Post(
-                new SetAttribute(said.Name, said.Value, said.Delay) { Call = new ClientCall(_session, number) });
+            _port.Post(RequestOf(said) with { Call = new ClientCall(_session, number) });
         }
     }
 

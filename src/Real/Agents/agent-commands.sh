@@ -11,6 +11,8 @@
 #       reboot             an attribute that lasts until the node OWNER leaves
 #       forever            an attribute that stays
 #       utilization        how much of something the node has
+#       resource-utilization   how much of something the resource OWNER takes
+#       ban                no file: the cluster is to keep the resource NAME off the node OWNER
 #       another type       an option of the cluster, in the set OWNER
 set -u
 command=${0##*/}
@@ -90,6 +92,7 @@ takes_value() {
     case $command$option in
         *-n | *--name | *-v | *--update | *-N | *--node | *-d | *-s | *-U) ;;
         attrd_updater-B | attrd_updater--update-both | attrd_updater--delay | attrd_updater-S) ;;
+        crm_resource-[gp] | crm_resource--*-parameter | crm_resource--parameter-value) ;;
         crm_*--attr-value | crm_*--uname | crm_*-l | crm_*--lifetime | crm_*-t | crm_*--type) ;;
         crm_*--set-name | crm_*--default | crm_*-i | crm_*--id | crm_*-r | crm_*--resource) ;;
         *) return 1 ;;
@@ -123,7 +126,22 @@ parse() {
 }
 
 act=query name='' value='' default='' has_default='' node='' lifetime='' kind='' set='' quiet='' everywhere='' delay=0
+resource=''
 obey() {
+    case $command$option in
+        crm_resource-r | crm_resource--resource) resource=${given%:*} ;;
+        crm_resource-B | crm_resource--ban) act=ban ;;
+        crm_resource-g | crm_resource--get-parameter) act=query name=$given ;;
+        crm_resource-p | crm_resource--set-parameter) act=update name=$given ;;
+        crm_resource-v | crm_resource--parameter-value) value=$given ;;
+        crm_resource-d | crm_resource--delete-parameter) act=delete name=$given ;;
+        crm_resource-[NQzV] | crm_resource--node | crm_resource--quiet | crm_resource--utilization) obey_any ;;
+        crm_resource*) fail 3 "$option is not known to this cluster; there are --ban and --utilization" ;;
+        *) obey_any ;;
+    esac
+}
+
+obey_any() {
     case $command$option in
         *-n | *--name) name=$given ;;
         *-N | *--node | crm_*-U | crm_*--uname) node=$given ;;
@@ -248,7 +266,25 @@ change_or() {
     esac
 }
 
+# A replica whose data is newer than the primary's bans itself, and a virtual machine says what it takes.
+act_on_resource() {
+    check_name 'the resource' "$resource"
+    if [ "$act" = ban ]; then
+        find_node
+        act=update scope=ban owner=$node name=$resource
+    else
+        [ "$kind" = utilization ] || fail 3 'the parameters of a resource are in the cluster file; there is --utilization'
+        check_name 'the attribute' "$name"
+        scope=resource-utilization owner=$resource quiet=1
+    fi
+    change_or tell_attribute
+}
+
 case $command in
+    crm_resource)
+        parse "$@"
+        act_on_resource
+        ;;
     crm_master | crm_attribute)
         if [ "$command" = crm_master ]; then promotion_of ''; fi
         parse "$@"

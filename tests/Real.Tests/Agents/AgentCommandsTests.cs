@@ -49,6 +49,10 @@ public sealed class AgentCommandsTests : IDisposable
         "crm_attribute --type crm_config --name db_REPL_INFO -s redis_replication --query -q", "n1")]
     [InlineData("attrd_updater -n a -v b -d 5s", "attrd_updater -n a -Q", "name=\"a\" host=\"n1\" value=\"b\"")]
     [InlineData("attrd_updater -n a -U b -N n2", "attrd_updater -n a -QA", "name=\"a\" host=\"n2\" value=\"b\"")]
+    [InlineData("crm_resource -r vm -z -p cpu -v 4", "crm_resource -Q -r vm -z -g cpu", "4")]
+    [InlineData(
+        "crm_resource -r vm -z -p cpu -v 4 && crm_resource --resource=vm --utilization --delete-parameter=cpu",
+        "crm_resource -Q -r vm -z -g cpu 2>&1; echo $?", "crm_resource: there is no cpu\n105")]
     [InlineData("true", "crm_node -n", "n1")]
     [InlineData("true", "crm_node -l", "1 n1 member\n2 n2 member")]
     [InlineData("true", "crm_node -i", "1")]
@@ -67,6 +71,8 @@ public sealed class AgentCommandsTests : IDisposable
     [InlineData("crm_attribute --colour red", 64)]
     [InlineData("crm_mon -1", 3)]
     [InlineData("crm_resource --locate -r db", 3)]
+    [InlineData("crm_resource -r db -p port -v 1", 3)]
+    [InlineData("crm_resource -B -N n1", 64)]
     public void What_cannot_be_done_says_so(string command, int code)
     {
         var (exit, output) = Run(command + " 2>&1");

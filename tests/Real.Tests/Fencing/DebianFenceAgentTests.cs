@@ -43,6 +43,17 @@ public sealed class DebianFenceAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task Fence_dummy_switches_a_file_and_fails_when_told_to()
+    {
+        var power = _folder.At("power");
+        File.WriteAllText(power, "on");
+        var device = Device("fence_dummy", "alice") with { Parameters = [new("status_file", power)] };
+        await AssertSwitches(device, () => File.ReadAllText(power) == "on");
+        var broken = device with { Parameters = [new("type", "fail"), new("power_timeout", "1")] };
+        Assert.Equal(PowerOutcome.Failed, (await Ask(broken, PowerAction.Off)).Outcome);
+    }
+
+    [Fact]
     public async Task Fence_apc_snmp_switches_an_outlet()
     {
         var outlet = StartPowerSwitch();

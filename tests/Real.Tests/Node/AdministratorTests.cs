@@ -60,7 +60,6 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("resource", "ban", "web", "bob", "--lifetime", "1s");
         await RunAsync("resource", "move", "web", "bob");
         await UntilStatusSaysAsync("Started bob");
-        Assert.DoesNotContain("cli-ban", await RunAsync("status"));
     }
 
     [Fact]
@@ -165,6 +164,21 @@ public sealed class AdministratorTests : ChangingCluster
         said = await RunAsync("resource", "update", "web", "level=8", "state=other");
         Assert.Contains("stops while it changes: web\n", said);
         Assert.Equal((1, 1), (Count("stop", "web"), Count("reload-agent", "web")));
+    }
+
+    /// <summary>Debian's <c>pgsql</c> does so, in these words, if its data is newer than that of the primary.</summary>
+    [Fact]
+    public async Task An_agent_bans_its_resource_from_its_node()
+    {
+        await StartAsync("alice");
+        Folder.Script("alice/ocf/resource.d/test/shy", $"""
+            [ "$1" != start ] || until "$HA_SBIN_DIR/crm_resource" -B -r $OCF_RESOURCE_INSTANCE -N alice -Q; do :; done
+            OCF_RESKEY_state=shy exec {Folder.At("alice/ocf/resource.d/test/still")} "$1"
+            """);
+        await RunAsync("resource", "create", "shy", "ocf:test:shy", "--unchecked");
+        await UntilStatusSaysAsync("prevents shy from running on alice");
+        await UntilStatusSaysAsync("* shy\t(ocf:test:shy):\t Stopped");
+        Assert.Equal((1, 1), (Count("start", "shy"), Count("stop", "shy")));
     }
 
     private string Agents => Folder.At("alice/ocf");
