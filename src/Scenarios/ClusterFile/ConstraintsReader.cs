@@ -133,19 +133,19 @@ internal sealed class ConstraintsReader(
         }
     }
 
-    /// <summary>One of the first resources is enough: <c>a or b then vip</c>, a tag, or the instances of a clone.</summary>
+    /// <summary>One is enough: of <c>a or b</c>, of a tag, or of the instances of a clone.</summary>
     private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
     {
-        var firsts = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, ["start"])).ToList();
+        var firsts = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, ["start"]))
+            .Select(first => first.Id).Distinct().ToList();
         if (parts.Length > 2 || kind != OrderKind.Mandatory)
             _subjects.Misread(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
         if (firsts.Count == 0) return;
         foreach (var then in _subjects.Read(text, parts[1], ["start"]))
         {
-            if (firsts.Exists(first => first.Id == then.Id))
-                _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
+            if (firsts.Contains(then.Id)) _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
             _places.Add(text.Place);
-            _orders.Add(OrderConstraint.AfterAny([.. firsts.Select(each => each.Id).Distinct()], then.Id, isSymmetrical));
+            _orders.Add(OrderConstraint.AfterAny(firsts, then.Id, isSymmetrical));
         }
     }
 

@@ -34,13 +34,14 @@ internal sealed class LocationReader(
         else if (end >= 0 && RuleText.Read(words.AsSpan(end + 1)) is { } rule && RuleText.Write(rule) is { } asked)
         {
             rule = rule with { Score = score, ScoreAttribute = values.Scalar(attribute, "'score-attribute'")?.Value };
-            read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject =>
-                new LocationConstraint($"{subject} if {asked}", [subject.Id], null, 0, subject.Role, discovery, [rule]));
+            read = subjects.Read(text, words[..end], Subject.WordsOfRoles).ConvertAll(subject => new LocationConstraint(
+                $"{subject} if {asked}", [subject.Id], null, 0, subject.Role, discovery, [rule]));
         }
         else
         {
             subjects.Misread(
-                text, "write 'A on NODE' with a score, or 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
+                text,
+                "write 'A on NODE' with a score, or 'A if RULE', such as 'vip if pingd lt 1 or not_defined pingd'");
         }
 
         if (discovery != LocationConstraint.Always && read.Count > 0) CheckDiscovery(read, text.Place);

@@ -172,7 +172,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 StepReports(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
-            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven or LifetimeDue:
+            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
+            case LifetimeDue:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted:
