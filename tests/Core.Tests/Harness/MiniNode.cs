@@ -40,6 +40,12 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     /// <summary>What programs on this node were told.</summary>
     public List<Answered> Answers { get; } = [];
 
+    /// <summary>What it has given to its disk, over all lives.</summary>
+    public List<StoreChange> Written { get; } = [];
+
+    /// <summary>How many changes its disk has made durable.</summary>
+    public int Durable { get; private set; }
+
     public List<ClientCall> LostCalls { get; } = [];
 
     /// <summary>The protocol levels that its program speaks, from the next boot on.</summary>
@@ -80,8 +86,12 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         _strike = strike;
     }
 
-    /// <summary>Puts an empty disk in the place of its own.</summary>
-    public void ReplaceDisk() => _disk = new StoredRecords();
+    /// <summary>Puts a disk with nothing but these changes in the place of its own.</summary>
+    public void ReplaceDisk(params IEnumerable<StoreChange> changes)
+    {
+        _disk = new StoredRecords();
+        foreach (var change in changes) _disk.Apply(change);
+    }
 
     /// <summary>The process dies, and its agents with it; what they have started goes on.</summary>
     public void Crash() => _host?.Halt("crash");
@@ -126,10 +136,12 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     private void Change(long sequence, StoreChange change)
     {
         var host = _host;
+        Written.Add(change);
         cluster.Durable(() =>
         {
             if (host != _host || !IsOn) return; // Lost with the crash.
             _disk.Apply(change);
+            Durable++;
             host?.OnDurable(sequence);
         });
         CountEffect();
