@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: groups-registers-and-events-survive-the-same-faults
+summary: Programs on five nodes speak in groups, write registers and publish events while the seed chooses the faults. S5, S6 and S9 hold in the same run.
+tags: [chaos, workload]
+seeds: 1..20
+limit: 15m
+
+cluster:
+  nodes: [n1, n2, n3, n4, n5]
+  fencing:
+    - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 500ms..3s}
+    - {id: boards, agent: "sim:power-switch", targets: all, off-takes: 200ms..1s}
+
+network:
+  default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
+
+workload:
+  - {id: members, kind: group-member, clients: 8, keys: 2, think: exp(300ms), from: 5s, until: 60s}
+  - {id: registers, kind: state-register, clients: 5, keys: 3, rate: 10/s, from: 5s, until: 60s}
+  - {id: events, kind: events, clients: 4, keys: 2, think: exp(300ms), from: 5s, until: 60s}
+
+steps:
+  - {at: 10s, id: swarm, for: 40s, chaos: {mean-gap: 3s, then: heal-core}}
+
+expect:
+  history:
+    - {id: no-write-lost, workload: registers, check: linearizable, per: key}
+  eventually:
+    - {id: goes-on, that: "done(swarm) and quorate(majority)", after: swarm, within: 5m, hold: 3s}
+  sometimes:
+    - {id: fenced, that: "fenced(any)"}
+    - {id: all-are-busy, that: "group_members(n1) > 5 and revision(n1) > 300"}
