@@ -18,6 +18,8 @@ internal static class MessagingBugs
         Bug("what-was-not-ordered-is-forgotten", "What a view has not put in order is not given to the next one.",
             Planting.Does<ItemsGiven>("messaging", given =>
                 given.Received == 0 && given.Items.Count > 1 ? given with { Items = [] } : given)),
+        Bug("what-is-sent-again-is-told-to-all", "A partition hears again what the other one has only now in order.",
+            Planting.Does<ItemDelivered>("messaging", delivered => delivered with { IsTold = true })),
         Bug("a-state-that-comes-late-is-applied-twice", "A new member keeps what it heard before the state was taken.",
             Planting.Does<Answered>("messaging", told =>
                 told.Answer is GroupStateTold { Step: GroupStateStep.Begins } ? null : told)),

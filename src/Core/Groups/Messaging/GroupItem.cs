@@ -50,6 +50,9 @@ public enum GroupItemKind
 
     /// <summary>A member answers a message. Only the sender of that message hears it.</summary>
     Replied,
+
+    /// <summary>Partitions meet, and a node has sent again all that an earlier view may have put in order.</summary>
+    Flushed,
 }
 
 /// <summary>One thing that happens in a group.</summary>

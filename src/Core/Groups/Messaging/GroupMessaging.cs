@@ -197,8 +197,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         while (_stream.Next(isEnding) is { } item)
         {
-            _programs.Deliver(item, _stream.Delivered, effects);
-            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding));
+            var isTold = _programs.Deliver(item, _stream.Delivered, effects);
+            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding, isTold));
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
@@ -256,6 +256,7 @@ public sealed record OrderBegun(View View, OrderId Last, ulong Delivered, NodeSe
 /// <summary>Items were given to the sequencer of that order. Told to checkers.</summary>
 public sealed record ItemsSent(OrderId Order, IReadOnlyList<GroupItem> Items) : Event;
 
-/// <summary>An item has its place, and the programs of this node were told. Told to checkers.</summary>
+/// <summary>An item has its place. Told to checkers.</summary>
 /// <param name="IsEnding">The members of the view that are gone may lack it.</param>
-public sealed record ItemDelivered(OrderId Order, ulong Place, GroupItem Item, bool IsEnding) : Event;
+/// <param name="IsTold">False: the item belongs to another partition, and no program of this node hears of it.</param>
+public sealed record ItemDelivered(OrderId Order, ulong Place, GroupItem Item, bool IsEnding, bool IsTold) : Event;

@@ -16,8 +16,7 @@ internal sealed class GroupPrograms
     private readonly SeatList _seats = new();
     private readonly StateTransfers _states;
     private readonly QuorumRules _quorum;
-    private readonly Introductions _introductions = new();
-    private readonly SortedSet<string> _changed = new(StringComparer.Ordinal);
+    private readonly Introductions _introductions;
     private readonly List<GroupSeat> _hearing = [];
 
     // The view in which this node is, as one number.
@@ -28,6 +27,7 @@ internal sealed class GroupPrograms
         (_configuration, _table, _own) = (configuration, table, own);
         _quorum = new QuorumRules(table);
         _states = new StateTransfers(table, _seats, own);
+        _introductions = new Introductions(table, own);
     }
 
     public int Count => _seats.Count;
@@ -109,17 +109,13 @@ internal sealed class GroupPrograms
     public void Begin(View view, NodeSet together, Effects effects)
     {
         _view = view.Id.Packed;
-        var areStrangers = together != view.Nodes;
-        var again = _introductions.Begin(view.Nodes, areStrangers);
-        _own.TakeBack(areStrangers ? [.. Introduction(), .. again.Where(_own.IsOwn)] : [], effects);
+        var lost = _table.Keep(together);
+        _introductions.Begin(view.Nodes, together, effects);
         _states.Keep(together);
-        foreach (var (group, gone) in _table.Keep(together))
+        foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
-        foreach (var item in _introductions.Release()) Take(item, effects);
-        TellHeard(effects);
-        _changed.Clear();
         _quorum.Begin(_view, effects);
-        if (!areStrangers) return;
+        if (together == view.Nodes) return;
         // Members that were not asked may let a program in.
         foreach (var seat in _seats.All)
             if (seat.IsWaiting)
@@ -127,28 +123,20 @@ internal sealed class GroupPrograms
     }
 
     /// <summary>An item is in the common order.</summary>
-    public void Deliver(GroupItem item, ulong place, Effects effects)
+    /// <returns>False if it is not for the programs on this node.</returns>
+    public bool Deliver(GroupItem item, ulong place, Effects effects)
     {
         _own.Settle(item, effects);
-        if (!_introductions.Holds(item)) Take(item, effects);
-        foreach (var released in _introductions.Release()) Take(released, effects);
-        foreach (var group in _changed) _quorum.Look(group, _view, place, effects);
-        _changed.Clear();
-    }
-
-    /// <summary>What this node says to those that do not know its members.</summary>
-    private IEnumerable<GroupItem> Introduction()
-    {
-        foreach (var seat in _seats.All)
-            if (_table.MembersOf(seat.Group).TryGetValue(seat.Id, out var member))
-                yield return seat.IsPresent(member);
-        yield return new GroupItem(GroupItemKind.Announced, "", _own.NextCall(), 0, default);
+        if (!_introductions.Take(item)) return false;
+        Take(item, effects);
+        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
+            _quorum.Look(item.Group, _view, place, effects);
+        return true;
     }
 
     /// <summary>Something happens in a group: tells the programs that it is for.</summary>
     private void Take(GroupItem item, Effects effects)
     {
-        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) _changed.Add(item.Group);
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
@@ -224,7 +212,6 @@ internal sealed class GroupPrograms
             return;
         }
 
-        if (item.Kind == GroupItemKind.Present && _states.OnKnown(item, mine)) return;
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
             && _table.KeeperOf(item.Group) is null;
         var member = new MemberEntry(item.Content, item.Rules, isFirst ? MemberState.Kept : item.State, item.To);

@@ -45,10 +45,6 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public GroupItem Joins(GroupItemKind kind) => new(
         kind, Group, id, 0, Text, Rules: join.Rules, State: join.KeepsState ? MemberState.Wanted : MemberState.None);
 
-    /// <summary>It is a member, and others may not know it.</summary>
-    public GroupItem IsPresent(MemberEntry member) => new(
-        GroupItemKind.Present, Group, id, 0, Text, To: member.Donor, Rules: member.Rules, State: member.State);
-
     /// <summary>Keeps a message until <see cref="TellHeard"/>.</summary>
     /// <returns>True for the first one that is kept.</returns>
     public bool Hear(MessageTold message)

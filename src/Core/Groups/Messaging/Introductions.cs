@@ -3,53 +3,73 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Nodes that come from different views know different members. First each names its own. Until all have done that,
-/// whatever else changes a group waits, because it has to mean the same on all nodes.
+/// Nodes that come from different views meet in two rounds, and nothing new is put in order before both are over.
 /// </summary>
-internal sealed class Introductions
+/// <remarks>
+/// First each node flushes what an earlier view may have put in order without it. Only its own side takes these items,
+/// because the other side may have heard them already (<c>members-of-groups-survive-random-faults</c>). Then each node
+/// names its members, so that all later items mean the same on all nodes. The rounds follow from the common order, so
+/// nodes that go to the next view together go on in the same round.
+/// </remarks>
+internal sealed class Introductions(GroupTable table, OwnItems own)
 {
-    private readonly List<GroupItem> _waiting = [];
-    private NodeSet _missing;
+    private NodeSet _side;
+    private NodeSet _unflushed;
+    private NodeSet _unannounced;
 
-    /// <summary>A new view begins.</summary>
-    /// <param name="areStrangers">Its nodes come from different views.</param>
-    /// <returns>What waited, and has to be put in order again.</returns>
-    public IReadOnlyList<GroupItem> Begin(NodeSet nodes, bool areStrangers)
+    /// <summary>A new view begins. The table has only members on nodes that come to it together.</summary>
+    public void Begin(NodeSet nodes, NodeSet together, Effects effects)
     {
-        if (!areStrangers)
+        own.TakeBack(effects);
+        if (together == nodes)
         {
-            _missing = _missing & nodes;
-            return [];
+            GoOn(_unflushed & nodes, _unannounced & nodes);
+            return;
         }
 
-        _missing = nodes;
-        GroupItem[] again = [.. _waiting];
-        _waiting.Clear();
-        return again;
+        // A flush that is interrupted stays with the side that has begun it.
+        _side = _unflushed.IsEmpty ? together : _side & together;
+        (_unflushed, _unannounced) = (nodes, nodes);
+        own.HoldBack();
+        own.AddAhead(Mark(GroupItemKind.Flushed));
     }
 
-    /// <returns>True if there is nothing to do yet.</returns>
-    public bool Holds(GroupItem item)
+    /// <returns>False if the item changes nothing in the groups on this node.</returns>
+    public bool Take(GroupItem item)
     {
-        if (item.Kind == GroupItemKind.Announced)
+        var from = item.From.Node;
+        switch (item.Kind)
         {
-            _missing -= item.From.Node;
-            return true;
+            case GroupItemKind.Flushed:
+                GoOn(_unflushed - from, _unannounced);
+                return false;
+            case GroupItemKind.Announced:
+                GoOn(_unflushed, _unannounced - from);
+                return false;
+            default:
+                Invariant.That((item.Kind == GroupItemKind.Present) == (_unflushed.IsEmpty && !_unannounced.IsEmpty));
+                return _unflushed.IsEmpty || _side.Contains(from);
         }
-
-        if (_missing.IsEmpty || item.Kind == GroupItemKind.Present) return false;
-        // A program speaks after it has joined.
-        if (item.Kind == GroupItemKind.Said && !_waiting.Exists(each => each.From == item.From)) return false;
-        _waiting.Add(item);
-        return true;
     }
 
-    /// <summary>What need not wait any more.</summary>
-    public IReadOnlyList<GroupItem> Release()
+    private void GoOn(NodeSet unflushed, NodeSet unannounced)
     {
-        if (!_missing.IsEmpty || _waiting.Count == 0) return [];
-        GroupItem[] released = [.. _waiting];
-        _waiting.Clear();
-        return released;
+        Invariant.That(unannounced.Contains(unflushed));
+        if (unflushed.IsEmpty && !_unflushed.IsEmpty) Announce();
+        if (unannounced.IsEmpty) own.Release();
+        (_unflushed, _unannounced) = (unflushed, unannounced);
     }
+
+    private void Announce()
+    {
+        foreach (var group in table.Names)
+        foreach (var (id, member) in table.MembersOf(group))
+            if (own.IsOwn(id))
+                own.AddAhead(new GroupItem(
+                    GroupItemKind.Present, group, id, 0, member.Text, To: member.Donor, Rules: member.Rules,
+                    State: member.State));
+        own.AddAhead(Mark(GroupItemKind.Announced));
+    }
+
+    private GroupItem Mark(GroupItemKind kind) => new(kind, "", own.NextCall(), 0, default);
 }

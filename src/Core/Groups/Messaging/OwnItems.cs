@@ -19,7 +19,11 @@ internal sealed class OwnItems(NodeId self)
     private const int Window = 4 << 20;
 
     private readonly Queue<Item> _given = new();
-    private Queue<Item> _new = new();
+    private readonly Queue<Item> _new = new();
+
+    // What waits behind the introductions of partitions that meet.
+    private readonly Queue<Item> _held = new();
+    private bool _isHolding;
     private ulong _last;
     private long _bytes;
     private int _givenBytes;
@@ -27,17 +31,19 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>Which life of this node it is.</summary>
     public ulong Life { get; set; }
 
-    public bool IsEmpty => _given.Count + _new.Count == 0;
+    public bool IsEmpty => Count == 0;
 
     /// <summary>The sequencer has not got everything, and can be given more.</summary>
     public bool HasNew => _new.Count > 0 && _givenBytes < Window;
 
-    public bool IsFull => _given.Count + _new.Count >= Max || _bytes >= MaxBytes;
+    public bool IsFull => Count >= Max || _bytes >= MaxBytes;
 
     /// <summary>Items that cannot be refused, such as the rest of a message, have doubled the limit.</summary>
-    public bool IsCongested => _given.Count + _new.Count >= 2 * Max || _bytes >= 2 * MaxBytes;
+    public bool IsCongested => Count >= 2 * Max || _bytes >= 2 * MaxBytes;
 
-    public bool IsOwn(GroupItem item) => item.From.Node == self && item.From.Life == Life;
+    private int Count => _given.Count + _new.Count + _held.Count;
+
+    public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Life;
 
     public ProgramCall NextCall()
     {
@@ -47,12 +53,10 @@ internal sealed class OwnItems(NodeId self)
 
     /// <param name="item">Its number is given here.</param>
     /// <param name="speech">The request that is answered when all its items are in order.</param>
-    public void Add(GroupItem item, Speech? speech = null)
-    {
-        Invariant.That(IsOwn(item));
-        _bytes += item.Content.Bytes.Length;
-        _new.Enqueue(new Item(item with { Number = ++_last }, speech));
-    }
+    public void Add(GroupItem item, Speech? speech = null) => Add(_isHolding ? _held : _new, item, speech);
+
+    /// <summary>Adds an item that passes those that are held back.</summary>
+    public void AddAhead(GroupItem item) => Add(_new, item, null);
 
     /// <summary>What the sequencer has not got yet. After that it has it.</summary>
     public IEnumerable<GroupItem> Give()
@@ -61,7 +65,7 @@ internal sealed class OwnItems(NodeId self)
         {
             var own = _new.Dequeue();
             _givenBytes += own.Content.CountBytes();
-            _given.Enqueue(own);
+            _given.Enqueue(own with { WasGiven = true });
             yield return own.Content;
         }
     }
@@ -70,23 +74,36 @@ internal sealed class OwnItems(NodeId self)
     /// There is a new sequencer, which has nothing yet. What needs quorum may not wait for another view: the program is
     /// told, and decides itself.
     /// </summary>
-    /// <param name="introduction">What this node says first if others do not know its members.</param>
-    public void TakeBack(IReadOnlyList<GroupItem> introduction, Effects effects)
+    public void TakeBack(Effects effects)
     {
-        var waiting = new Queue<Item>(introduction.Select(item => new Item(item with { Number = ++_last }, null)));
-        foreach (var own in _given.Concat(_new))
-            if (introduction.Count > 0 && own.Content.Kind is Present or Announced) continue;
-            else if (own.Speech is not { NeedsQuorum: true } speech) waiting.Enqueue(own);
-            else if (--speech.Left == 0) effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Unknown));
-        _given.Clear();
-        (_new, _givenBytes) = (waiting, 0);
-        _bytes = waiting.Sum(own => (long)own.Content.Content.Bytes.Length);
+        foreach (var own in _given.Concat(_new).Concat(_held))
+            if (own.Speech is { NeedsQuorum: true } speech && --speech.Left == 0)
+                effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Unknown));
+        Sort([_given, _new], own => own.Speech is { NeedsQuorum: true } ? null : _new);
+        Sort([_held], own => own.Speech is { NeedsQuorum: true } ? null : _held);
+        _givenBytes = 0;
+    }
+
+    /// <summary>Partitions meet: only what was given before goes on. An earlier introduction is void.</summary>
+    public void HoldBack()
+    {
+        Invariant.That(_given.Count == 0);
+        _isHolding = true;
+        Sort([_new, _held], own => own.Content.Kind is Flushed or Present or Announced ? null
+            : own.WasGiven ? _new : _held);
+    }
+
+    /// <summary>The partitions know each other.</summary>
+    public void Release()
+    {
+        _isHolding = false;
+        while (_held.TryDequeue(out var own)) _new.Enqueue(own);
     }
 
     /// <summary>An item is in the common order.</summary>
     public void Settle(GroupItem item, Effects effects)
     {
-        if (!IsOwn(item)) return;
+        if (!IsOwn(item.From)) return;
         // In its own view an item has its place once, and the items of a node keep their order.
         Invariant.That(_given.TryPeek(out var next) && next.Content.Number == item.Number);
         _bytes -= item.Content.Bytes.Length;
@@ -95,7 +112,25 @@ internal sealed class OwnItems(NodeId self)
             effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Done));
     }
 
-    private readonly record struct Item(GroupItem Content, Speech? Speech);
+    private void Add(Queue<Item> queue, GroupItem item, Speech? speech)
+    {
+        Invariant.That(IsOwn(item.From));
+        _bytes += item.Content.Bytes.Length;
+        queue.Enqueue(new Item(item with { Number = ++_last }, speech));
+    }
+
+    /// <summary>Moves the items of some queues, in their order, each to the queue that is chosen or to none.</summary>
+    private void Sort(Queue<Item>[] queues, Func<Item, Queue<Item>?> choose)
+    {
+        Item[] items = [.. queues.SelectMany(queue => queue)];
+        foreach (var queue in queues) queue.Clear();
+        foreach (var own in items)
+            if (choose(own) is { } queue) queue.Enqueue(own);
+            else _bytes -= own.Content.Content.Bytes.Length;
+    }
+
+    /// <param name="WasGiven">Some sequencer may have put it in order.</param>
+    private readonly record struct Item(GroupItem Content, Speech? Speech, bool WasGiven = false);
 }
 
 /// <summary>A request to say something.</summary>

@@ -101,18 +101,6 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         joiner?.Tell(new GroupStateTold(GroupStateStep.Lost, default, default), effects);
     }
 
-    /// <summary>
-    /// Partitions have met, and a member is announced. If it got the state meanwhile, its node announces it once more.
-    /// </summary>
-    /// <returns>False if the member was not known.</returns>
-    public bool OnKnown(GroupItem present, GroupSeat? seat)
-    {
-        if (!table.MembersOf(present.Group).TryGetValue(present.From, out var member)) return false;
-        if (present.State == MemberState.Kept) SetKept(present.Group, present.From);
-        else if (member.State == MemberState.Kept && seat is not null) own.Add(seat.IsPresent(member));
-        return true;
-    }
-
     private void SetKept(string group, ProgramCall id) =>
         table.Change(group, id, member => member with { State = MemberState.Kept });
 

@@ -5,13 +5,17 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// S5: gives the judge of group histories what every node sends, and tells its programs. An item that a view has not
-/// put in order is sent again in the next one. That is another message.
+/// S5: gives the judge of group histories the order of each view. An item that its sender has not seen in the order is
+/// sent again in the next view, and has a place in both. Across all views, programs must still hear each message once
+/// at most, and in the order of its sender.
 /// </summary>
 internal sealed class GroupOrder(IExactTruth truth) : IChecker
 {
     private readonly GroupJudge _judge = new();
     private readonly string[] _names = new string[truth.Cluster.Nodes.Count];
+
+    // By the lives of a hearer and of a sender: the number of the last message.
+    private readonly Dictionary<(string Hearer, NodeId Sender, ulong Life), ulong> _heard = [];
 
     public Aspect Judges => Aspect.Raised;
 
@@ -35,6 +39,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
 
                     break;
                 case ItemDelivered told:
+                    if (told.IsTold && Hear(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
                     _judge.Add(new GroupDeliveredEntry(
                         _names[node.Index], NameOf(told.Item, told.Order), ContentOf(told.Item)));
@@ -43,6 +48,18 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
         }
 
         return _judge.Offences is [var offence, ..] ? $"{offence.Sentence} ({offence.Rule})" : null;
+    }
+
+    private string? Hear(string hearer, GroupItem item)
+    {
+        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied)) return null;
+        var key = (hearer, item.From.Node, item.From.Life);
+        var last = _heard.GetValueOrDefault(key);
+        _heard[key] = item.Number;
+        return item.Number > last
+            ? null
+            : $"{hearer} is told message {item.Number} of {NameOf(item.From.Node, item.From.Life)}, and has heard up "
+                + $"to {last} before ({DeliveryRules.NoDuplication})";
     }
 
     private void Begin(NodeId node, OrderBegun begun)

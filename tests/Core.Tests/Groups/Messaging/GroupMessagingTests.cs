@@ -82,6 +82,33 @@ public sealed class GroupMessagingTests
         Assert.All(cluster.Nodes, node => Assert.Equal(3, node.Stack?.Of<GroupMessaging>().Status.First().Number));
     }
 
+    /// <summary>
+    /// GS2, GS4: the sender is cut off before its message comes back, and meets the others before its own partition has
+    /// put the message in order.
+    /// </summary>
+    [Fact]
+    public void A_message_that_is_sent_again_after_a_partition_is_heard_once()
+    {
+        var isDeaf = false;
+        var cluster = new MiniCluster(3, replace: (_, sound) => sound is GroupMessaging
+            ? new Deaf(sound, input => isDeaf && input.Event is ItemsOrdered)
+            : sound).BootAll();
+        cluster.RunSeconds(5);
+        var (a, c) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
+        cluster.AfterStep = node => isDeaf = node.Id.Index == 2;
+        var said = Say(cluster.Nodes[2], "once");
+        cluster.RunSeconds(1);
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        (cluster.AfterStep, isDeaf) = (null, false);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Say(cluster.Nodes[2], "next");
+        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[2], said, cluster));
+        Assert.Equal(["+a", "+c", "once", "-NodeGone", "+c", "next"], Heard(cluster.Nodes[0], a));
+        Assert.Equal(["+a", "+c", "-NodeGone", "once", "+a", "next"], Heard(cluster.Nodes[2], c));
+    }
+
     /// <summary>GM4: the members do not see a program that only listens.</summary>
     [Fact]
     public void A_listener_hears_and_is_not_seen()
@@ -252,5 +279,13 @@ public sealed class GroupMessagingTests
         var cluster = new MiniCluster(nodes).BootAll();
         cluster.RunSeconds(5);
         return cluster;
+    }
+
+    private sealed class Deaf(IComponent sound, Predicate<Input> isLost) : IComponent
+    {
+        public void Step(in Input input, Effects effects)
+        {
+            if (!isLost(input)) sound.Step(input, effects);
+        }
     }
 }
