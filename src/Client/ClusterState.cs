@@ -53,6 +53,30 @@ public sealed class ClusterState
         (await ChangeAsync([new StateCondition(key, revision)], [new StateWrite(key, value)], cancellation)
             .ConfigureAwait(false)).Outcome == StateOutcome.Done;
 
+    /// <summary>Changes several entries in one revision, or none of them.</summary>
+    /// <param name="expected">
+    /// By key: what <see cref="Entry.Revision"/> must be; zero if there must be no such entry. At most 64.
+    /// </param>
+    /// <param name="writes">By key: what the entry is to say; null removes it. From 1 to 64.</param>
+    /// <param name="cancellation">Ends the wait, not the change.</param>
+    /// <returns>The revision of the change; null if an entry is not as expected, and nothing was done.</returns>
+    /// <exception cref="RequestRefusedException">Nothing was changed. The message says why.</exception>
+    /// <exception cref="OutcomeUnknownException">All may have been changed, or may yet be.</exception>
+    /// <exception cref="NodeUnavailableException">No node answers here, or has quorum. Nothing was changed.</exception>
+    public async Task<ulong?> TryChangeAsync(
+        IReadOnlyDictionary<string, ulong> expected, IReadOnlyDictionary<string, string?> writes,
+        CancellationToken cancellation = default)
+    {
+        if (writes.Count is 0 or > StateLimits.Parts || expected.Count > StateLimits.Parts)
+            throw new RequestRefusedException(
+                $"a change writes 1 to {StateLimits.Parts} entries and expects at most as many; this one writes "
+                + $"{writes.Count} and expects {expected.Count}");
+        var result = await ChangeAsync(
+            [.. expected.Select(each => new StateCondition(each.Key, each.Value))],
+            [.. writes.Select(each => new StateWrite(each.Key, each.Value))], cancellation).ConfigureAwait(false);
+        return result.Outcome == StateOutcome.Done ? result.Revision : null;
+    }
+
     /// <summary>Removes an entry, if there is one. If a program holds it, the next program holds it then.</summary>
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>
@@ -109,12 +133,17 @@ public sealed class ClusterState
     private Task<StateResult> ChangeAsync(
         IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation)
     {
+        foreach (var (key, _) in conditions) TextLimit.Check(key, StateLimits.Key, "a key");
         foreach (var (key, value) in writes)
         {
             TextLimit.Check(key, StateLimits.Key, "a key");
             TextLimit.Check(value, StateLimits.Value, "a value");
         }
 
+        // The node ends a connection whose frame is too long, and the outcome would seem unknown.
+        var actions = writes.Select(write => new StateAction(StateActionKind.Set, write.Key, write.Value ?? ""));
+        if (new StateCommand(conditions, [.. actions]).CountBytes() is > StateLimits.Command and var bytes)
+            throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
         return ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
     }
 

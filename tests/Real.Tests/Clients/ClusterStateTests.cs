@@ -33,6 +33,24 @@ public sealed class ClusterStateTests : IDisposable
         await Assert.ThrowsAsync<RequestRefusedException>(() => state.SetAsync("", "1"));
     }
 
+    /// <summary>CF2.</summary>
+    [Fact]
+    public async Task Several_entries_change_in_one_revision_or_not_at_all()
+    {
+        var state = Cluster.State;
+        var old = await state.SetAsync("old", "1");
+        var writes = new Dictionary<string, string?> { ["old"] = null, ["a"] = "1", ["b"] = "2" };
+        Assert.Null(await state.TryChangeAsync(new Dictionary<string, ulong> { ["a"] = 0, ["old"] = 0 }, writes));
+        Assert.Equal(["old"], (await state.ListAsync()).Select(entry => entry.Key));
+        var expected = new Dictionary<string, ulong> { ["a"] = 0, ["old"] = old };
+        var revision = await state.TryChangeAsync(expected, writes) ?? 0;
+        Assert.Equal(
+            [new("a", "1", revision, revision, ""), new("b", "2", revision, revision, "")], await state.ListAsync());
+        foreach (var (count, length) in new[] { (65, 1), (3, 30_000) })
+            await Assert.ThrowsAsync<RequestRefusedException>(() => state.TryChangeAsync(
+                expected, Enumerable.Range(0, count).ToDictionary(i => $"{i}", string? (_) => new('v', length))));
+    }
+
     /// <summary>X12: the node dies again and again while programs write, and every write is done once.</summary>
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()
