@@ -52,6 +52,19 @@ public sealed class Cluster(string? socket = null)
         Hold.TakeAsync(this, new HoldEntry($"elections/{election}", text, IsExclusive: true), cancellation);
 
     /// <summary>
+    /// Takes part in an election, and leads for as long as this program renews a lease, which it does in the
+    /// background. If the program hangs or its node is lost, the next one leads when the lease has run out, without
+    /// fencing. <see cref="Hold.Lost"/> is cancelled before that.
+    /// </summary>
+    /// <param name="election">Its name. Programs that name the same one elect one leader.</param>
+    /// <param name="lease">From 100 milliseconds to an hour.</param>
+    /// <param name="text">What others can read about the leader, before a last line that names the lease.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    public Task<Hold> LeadAsync(
+        string election, TimeSpan lease, string text = "", CancellationToken cancellation = default) =>
+        new Lease(this, election, lease).TakeAsync(text, cancellation);
+
+    /// <summary>
     /// Joins a group: a name under which programs on all nodes find each other and speak. The program is a member until
     /// it leaves or dies.
     /// </summary>
@@ -87,6 +100,11 @@ public sealed class Cluster(string? socket = null)
     public Task<VotingGroup> JoinVotingAsync(
         string group, string text = "", int weight = 1, CancellationToken cancellation = default) =>
         VotingGroup.JoinAsync(this, new JoinVoting(group, text, weight), cancellation);
+
+    /// <summary>The limits of messages in groups, and whether the node takes more just now.</summary>
+    /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+    public Task<GroupService> GetGroupServiceAsync(CancellationToken cancellation = default) =>
+        GroupService.GetAsync(this, cancellation);
 
     /// <summary>The groups that there are, by name, with the number of their members.</summary>
     public async Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(CancellationToken cancellation = default)

@@ -58,7 +58,21 @@ public sealed class Group : IAsyncDisposable
     /// It was to be sent with quorum, and the members changed before it had its place.
     /// </exception>
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
-        _sender.SendAsync(content, GroupItemKind.Said, how: how);
+        _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
+
+    /// <summary>Says several buffers as one message. They are copied once, and can be used again at once.</summary>
+    public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed)
+    {
+        var content = new byte[buffers.Sum(buffer => buffer.Length)];
+        var rest = content.AsMemory();
+        foreach (var buffer in buffers)
+        {
+            buffer.CopyTo(rest);
+            rest = rest[buffer.Length..];
+        }
+
+        return SendAsync(content, how);
+    }
 
     /// <summary>Answers a message with at most 32 KiB. Its sender alone gets a <see cref="GroupReply"/>.</summary>
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
@@ -122,6 +136,7 @@ public sealed class Group : IAsyncDisposable
         if (name == "") throw new ArgumentException("a group needs a name", nameof(name));
         TextLimit.Check(name, GroupItem.MaxName, "the name of a group");
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
+        var sets = options?.TextOfQuorumSets() ?? "";
         var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
         // A program that only listens has no options, and accepts all rules.
         var rules = options is null
@@ -131,7 +146,7 @@ public sealed class Group : IAsyncDisposable
                 NeedsCluster: options.NeedsClusterQuorum);
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
-        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters);
+        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets);
         await connection.AskAsync(join, cancellation, Place).ConfigureAwait(false);
         return new Group(connection, name, options);
     }
@@ -190,6 +205,6 @@ public sealed class Group : IAsyncDisposable
         GroupOutcome.Refused => "a member has refused this program",
         GroupOutcome.Expelled => "another member has sent this program away",
         GroupOutcome.Full => "the cluster has no room for another group with dynamic voting",
-        _ => "a voter is no node of the cluster",
+        _ => "a voter, or a name in a quorum set, is no node of the cluster",
     };
 }

@@ -19,6 +19,14 @@ public sealed record GroupMembers(
     IReadOnlyList<GroupMember> Members, IReadOnlyList<GroupMember> Joined, IReadOnlyList<GoneMember> Gone, ulong View)
     : GroupEvent;
 
+/// <summary>
+/// A view of the cluster ends, and nodes of it are lost (a transitional view). The last messages of that view follow
+/// (<see cref="GroupMessage.IsTransitional"/>), and then the members on those nodes go.
+/// </summary>
+/// <param name="View">The view that ends.</param>
+/// <param name="Together">The members that go on with this program. They hear exactly the same of that view.</param>
+public sealed record GroupTransition(ulong View, IReadOnlyList<GroupMember> Together) : GroupEvent;
+
 /// <summary>A program that is no member any more.</summary>
 public sealed record GoneMember(GroupMember Member, GoneBecause Because);
 
@@ -53,7 +61,10 @@ public sealed record GroupApplication(GroupMember Program) : GroupEvent;
 /// <summary>The members here may act for the group, or may not any more (<see cref="GroupOptions.Quorum"/>).</summary>
 public sealed record GroupQuorumChanged(bool HasQuorum) : GroupEvent;
 
-/// <summary>How a message is sent. Without any of these it comes to all members in one order.</summary>
+/// <summary>
+/// How a message is sent: the least that it needs. A level may be served by a stronger one, never by a weaker one
+/// (<see cref="GroupService.Levels"/>). Of several levels the strongest counts.
+/// </summary>
 [Flags]
 public enum GroupSend
 {
@@ -65,6 +76,18 @@ public enum GroupSend
 
     /// <summary>Only while the group has quorum.</summary>
     WithQuorum = 2,
+
+    /// <summary>After everything that its sender had heard or said.</summary>
+    Causal = 4,
+
+    /// <summary>After everything that its sender had said.</summary>
+    Fifo = 8,
+
+    /// <summary>To all members that stay together, or to none of them.</summary>
+    Reliable = 16,
+
+    /// <summary>It may be lost.</summary>
+    Unreliable = 32,
 }
 
 /// <summary>A member, or a program from outside, has said something.</summary>
@@ -83,6 +106,11 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
 
     /// <summary>Whether the message was sent as <see cref="GroupSend.Safe"/>.</summary>
     public bool IsSafe { get; init; }
+
+    /// <summary>
+    /// It comes after the <see cref="GroupTransition"/> of its view: lost members may lack it, also if it is safe.
+    /// </summary>
+    public bool IsTransitional { get; init; }
 
     internal ProgramCall Sender { get; init; }
 }

@@ -1,3 +1,5 @@
+using Ocf.Groups;
+
 namespace Ocf.Client;
 
 /// <summary>How a program joins a group. The first member decides the rules. Others name the same, or none.</summary>
@@ -18,6 +20,11 @@ public sealed record GroupOptions
     /// <summary>The names of the nodes whose votes count for <see cref="Quorum"/>; none for all nodes.</summary>
     public IReadOnlyList<string> Voters { get; init; } = [];
 
+    /// <summary>
+    /// The rule <see cref="GroupQuorum.Sets"/>: up to 64 sets of names of nodes. Any two must share a node.
+    /// </summary>
+    public IReadOnlyList<IReadOnlyList<string>> QuorumSets { get; init; } = [];
+
     /// <summary>Besides <see cref="Quorum"/>, the nodes of the partition must have the quorum of the cluster.</summary>
     public bool NeedsClusterQuorum { get; init; }
 
@@ -30,6 +37,21 @@ public sealed record GroupOptions
     /// the events, after the event before has been dealt with.
     /// </summary>
     public Func<ReadOnlyMemory<byte>>? State { get; init; }
+
+    /// <summary>The node checks the sets too, but cannot say what is wrong with them.</summary>
+    internal string TextOfQuorumSets()
+    {
+        if (QuorumSets.Count > 0 != (Quorum == GroupQuorum.Sets) || QuorumSets.Count > Groups.QuorumSets.MaxSets)
+            throw new ArgumentException("the rule GroupQuorum.Sets needs 1 to 64 QuorumSets, and other rules none");
+        foreach (var one in QuorumSets)
+            if (QuorumSets.FirstOrDefault(set => !set.Intersect(one).Any()) is { } other)
+                throw new ArgumentException(
+                    $"the quorum sets [{string.Join(", ", one)}] and [{string.Join(", ", other)}] could act in two "
+                    + "partitions at once; give them a node in common");
+        var text = string.Join(';', QuorumSets.Select(set => string.Join(',', set)));
+        TextLimit.Check(text, JoinGroup.MaxNames, "the list of quorum sets");
+        return text;
+    }
 }
 
 /// <summary>When the members in one partition of the network may act for their group.</summary>
@@ -49,4 +71,7 @@ public enum GroupQuorum
     /// with few members.
     /// </summary>
     LastView,
+
+    /// <summary>When each node of one of the <see cref="GroupOptions.QuorumSets"/> has a member.</summary>
+    Sets,
 }

@@ -15,6 +15,7 @@ internal sealed class GroupReader(bool skipsOwn)
 
     // Null unless the state is on its way.
     private List<GroupMessage>? _early;
+    private ulong _endedView;
 
     /// <summary>The program itself, once it is in the group: the first one that was not there before.</summary>
     public GroupMember? Own { get; private set; }
@@ -23,11 +24,18 @@ internal sealed class GroupReader(bool skipsOwn)
     {
         GroupChanged changed => [Change(changed)],
         GroupSaid said => said.Messages.Select(Hear).OfType<GroupEvent>(),
+        GroupViewEnds ends => [End(ends)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
         GroupStateTold told => TakeState(told),
         GroupQuorumTold told => [new GroupQuorumChanged(told.IsQuorate)],
         _ => [],
     };
+
+    private GroupTransition End(GroupViewEnds ends)
+    {
+        _endedView = ends.View;
+        return new(ends.View, [.. _members.Values.Where(member => ends.Together.Contains(member.Call.Node))]);
+    }
 
     private GroupMembers Change(GroupChanged changed)
     {
@@ -103,6 +111,7 @@ internal sealed class GroupReader(bool skipsOwn)
             Number = told.Number,
             View = told.View,
             IsSafe = told.IsSafe,
+            IsTransitional = told.View == _endedView,
             Sender = told.From,
         };
 

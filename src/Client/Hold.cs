@@ -13,6 +13,7 @@ public sealed class Hold : IAsyncDisposable
     private readonly Connection _connection;
     private readonly CancellationTokenSource _lost = new();
     private readonly Task _watching;
+    private Task _renewing = Task.CompletedTask;
 
     private Hold(Connection connection, ulong token)
     {
@@ -27,8 +28,8 @@ public sealed class Hold : IAsyncDisposable
     public ulong Token { get; }
 
     /// <summary>
-    /// Cancelled when it is lost: the node has ended or leaves the cluster, or an administrator took it away. The
-    /// program must then stop what it needs it for.
+    /// Cancelled when it is lost: the node has ended or leaves the cluster, an administrator took it away, or its lease
+    /// is about to run out. The program must then stop what it needs it for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
@@ -37,8 +38,19 @@ public sealed class Hold : IAsyncDisposable
     {
         _connection.Dispose();
         await _watching.ConfigureAwait(false);
+        await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _lost.Dispose();
     }
+
+    /// <param name="renewing">Ends when the hold is lost.</param>
+    internal Hold With(Task renewing)
+    {
+        _renewing = renewing;
+        return this;
+    }
+
+    /// <summary>Takes the place of an earlier limit.</summary>
+    internal void LoseAfter(TimeSpan rest) => _lost.CancelAfter(rest);
 
     internal static async Task<Hold> TakeAsync(Cluster cluster, HoldEntry entry, CancellationToken cancellation)
     {

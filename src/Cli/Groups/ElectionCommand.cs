@@ -29,13 +29,21 @@ internal static class ElectionCommand
     {
         var name = new Argument<string>("ELECTION") { Description = "Commands with the same one run one at a time" };
         var program = HeldProgram.Argument("What to run once this program leads, after '--'");
+        var lease = new Option<int?>("--lease")
+        {
+            Description = "Lose the lead if it cannot be renewed for so long; the next leader then waits for no fencing",
+            HelpName = "SECONDS",
+        };
         return ClientCommand.CreateEndless(
             "run", "Wait for the lead, and run a command with it; OCF_TOKEN is its fencing token", [name, program],
             async (parsed, cluster, stop) =>
             {
-                await using var hold = await cluster.LeadAsync(parsed.GetRequiredValue(name), "", stop);
+                var election = parsed.GetRequiredValue(name);
+                await using var hold = parsed.GetValue(lease) is { } seconds
+                    ? await cluster.LeadAsync(election, TimeSpan.FromSeconds(seconds), "", stop)
+                    : await cluster.LeadAsync(election, "", stop);
                 return await HeldProgram.RunAsync(
                     parsed.GetRequiredValue(program), hold.Token, hold.Lost, "the lead", stop);
-            });
+            }).With(lease);
     }
 }

@@ -76,6 +76,7 @@ internal static class GroupCommand
                     GroupMessage { From: { } from } message => $"{NameOf(from)}: {message.Text}",
                     GroupMessage message => $"(no member): {message.Text}",
                     GroupMembers members => $"members: {string.Join(", ", members.Members.Select(NameOf))}",
+                    GroupTransition end => $"going on together: {string.Join(", ", end.Together.Select(NameOf))}",
                     _ => "",
                 });
                 terminal.Output.Flush();

@@ -33,6 +33,7 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
         private readonly List<ProgramCall> _others = [];
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
         private ProgramCall? _self;
+        private GroupViewEnds? _ends;
         private bool _isOver;
 
         public void Join(string group)
@@ -77,7 +78,16 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
                     if (joined.Node == world.Configuration.NameOf(node.Id) && joined.Text == $"{_call.Session}")
                         _self ??= joined.Id;
                     else _others.Add(joined.Id);
-                foreach (var (gone, _) in changed.Gone) _others.Remove(gone);
+                foreach (var (gone, reason) in changed.Gone)
+                {
+                    _others.Remove(gone);
+                    if (reason == GoneReason.NodeGone && _ends?.Together.Contains(gone.Node) != false)
+                        world.BlameAnswer("a member goes with its node, and no transitional view has said so");
+                }
+            }
+            else if (answer is GroupViewEnds ends)
+            {
+                _ends = ends;
             }
             else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner })
             {

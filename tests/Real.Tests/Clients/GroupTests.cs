@@ -144,6 +144,35 @@ public sealed class GroupTests : IDisposable
         Assert.IsType<GroupMessage>(await server.ReadAsync().FirstAsync());
     }
 
+    /// <summary>GS1, GS5, GS6, GS7.</summary>
+    [Fact]
+    public async Task Each_level_is_served_as_the_service_says_and_buffers_are_one_message()
+    {
+        Assert.Equal(new GroupService(32 << 10, 16 << 20, 0, IsBusy: false), await Cluster.GetGroupServiceAsync());
+        Assert.Equal(6, GroupService.Levels.Count);
+        await using var group = await Cluster.JoinAsync("levels");
+        foreach (var (asked, served) in GroupService.Levels)
+        {
+            await group.SendAsync(["head"u8.ToArray(), default, " body"u8.ToArray()], asked);
+            var heard = await group.ReadAsync().OfType<GroupMessage>().FirstAsync();
+            Assert.Equal(("head body", served == GroupSend.Safe), (heard.Text, heard.IsSafe));
+        }
+
+        await Assert.ThrowsAsync<NotSupportedException>(() => group.SendAsync("what?", (GroupSend)64));
+    }
+
+    /// <summary>GQ1.</summary>
+    [Fact]
+    public async Task A_program_names_the_sets_of_nodes_that_have_quorum()
+    {
+        var options = new GroupOptions { Quorum = GroupQuorum.Sets, QuorumSets = [["only"]] };
+        await using var group = await Cluster.JoinAsync("g", options);
+        Assert.True((await group.ReadAsync().OfType<GroupQuorumChanged>().FirstAsync()).HasQuorum);
+        var apart = await Assert.ThrowsAsync<ArgumentException>(() =>
+            Cluster.JoinAsync("h", options with { QuorumSets = [["a", "b"], ["b"], ["a", "c"]] }));
+        Assert.StartsWith("the quorum sets [b] and [a, c] could act in two partitions", apart.Message);
+    }
+
     /// <summary>GM6.</summary>
     [Fact]
     public async Task An_expelled_member_runs_its_script()

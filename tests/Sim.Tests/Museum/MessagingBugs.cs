@@ -20,6 +20,10 @@ internal static class MessagingBugs
                 given.Received == 0 && given.Items.Count > 1 ? given with { Items = [] } : given)),
         Bug("what-is-sent-again-is-told-to-all", "A partition hears again what the other one has only now in order.",
             Planting.Does<ItemDelivered>("messaging", delivered => delivered with { IsTold = true })),
+        Bug("all-nodes-seem-to-go-on-together", "A transitional view names the nodes that are lost too.",
+            Planting.Does<Answered>("messaging", told => told.Answer is GroupViewEnds ends
+                ? told with { Answer = ends with { Together = NodeSet.FirstNodes(5) } }
+                : told)),
         Bug("a-state-that-comes-late-is-applied-twice", "A new member keeps what it heard before the state was taken.",
             Planting.Does<Answered>("messaging", told =>
                 told.Answer is GroupStateTold { Step: GroupStateStep.Begins } ? null : told)),

@@ -88,5 +88,6 @@ public sealed partial record GroupItem(
     public const int MaxContent = 32 << 10;
 
     /// <summary>About how many bytes it takes in a message.</summary>
-    public int CountBytes() => 40 + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group);
+    public int CountBytes() =>
+        40 + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0);
 }

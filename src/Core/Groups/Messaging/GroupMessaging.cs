@@ -49,12 +49,16 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             ItemsGiven.Wire, ItemsOrdered.Wire, OrderEnds.Wire, EndsWanted.Wire, EndsPlanned.Wire, ItemsWanted.Wire,
             ItemsAgain.Wire, OrderEnded.Wire, OrderBegins.Wire, JoinGroup.Wire, GroupChanged.Wire, GroupSaid.Wire,
             SayInGroup.Wire, SaidInGroup.Wire, ListGroups.Wire, GroupsTold.Wire, ActInGroup.Wire, GroupAsked.Wire,
-            GroupStateTold.Wire, GroupQuorumTold.Wire,
+            GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire, AskGroupService.Wire, GroupServiceTold.Wire,
         ],
         Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
         Raises = [typeof(GroupNodesChanged)],
         Tells = [typeof(OrderBegun), typeof(ItemsSent), typeof(ItemDelivered)],
-        Commands = [typeof(JoinGroup), typeof(SayInGroup), typeof(ActInGroup), typeof(ListGroups), typeof(CallEnded)],
+        Commands =
+        [
+            typeof(JoinGroup), typeof(SayInGroup), typeof(ActInGroup), typeof(ListGroups), typeof(AskGroupService),
+            typeof(CallEnded),
+        ],
     };
 
     /// <summary>How many programs on this node are in groups.</summary>
@@ -100,6 +104,9 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 break;
             case ListGroups list:
                 effects.Answer(list.Call, new GroupsTold(_table.After(list.After)));
+                break;
+            case AskGroupService asked:
+                effects.Answer(asked.Call, _own.Service);
                 break;
             case CallEnded ended:
                 _programs.End(ended);
@@ -174,6 +181,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void Begin(OrderChange change, Effects effects)
     {
         Invariant.That(_view is null);
+        _programs.EndView(change.Together);
         Deliver(isEnding: true, effects);
         var (last, together) = (_stream, change.Together);
         (_view, _change, _stream) = (change.View, null, new ItemStream(OrderId.Of(change.View)));

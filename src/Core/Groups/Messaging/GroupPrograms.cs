@@ -21,6 +21,10 @@ internal sealed class GroupPrograms
 
     // The view in which this node is, as one number.
     private ulong _view;
+    private NodeSet _nodes;
+
+    // Null unless that view ends with a loss of nodes.
+    private GroupViewEnds? _ends;
 
     public GroupPrograms(ClusterConfiguration configuration, GroupTable table, OwnItems own)
     {
@@ -105,11 +109,16 @@ internal sealed class GroupPrograms
         if (seat.IsMember || seat.IsWithinMessage) _own.Add(new GroupItem(kind, seat.Group, seat.Id, 0, default));
     }
 
+    /// <summary>The rest of the order of the view is about to be told.</summary>
+    public void EndView(NodeSet together) =>
+        _ends = together.Contains(_nodes) ? null : new GroupViewEnds(_view, together);
+
     /// <summary>A new view begins. Members on nodes that are not in it, or come from elsewhere, are gone.</summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
-        _view = view.Id.Packed;
         var lost = _table.Keep(together);
+        foreach (var (group, _) in lost) TellEnds(group, effects);
+        (_view, _nodes, _ends) = (view.Id.Packed, view.Nodes, null);
         _introductions.Begin(view.Nodes, together, effects);
         _states.Keep(together);
         foreach (var (group, gone) in lost)
@@ -128,10 +137,17 @@ internal sealed class GroupPrograms
     {
         _own.Settle(item, effects);
         if (!_introductions.Take(item)) return false;
+        TellEnds(item.Group, effects);
         Take(item, effects);
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
             _quorum.Look(item.Group, _view, place, effects);
         return true;
+    }
+
+    private void TellEnds(string group, Effects effects)
+    {
+        if (_ends is null) return;
+        foreach (var seat in _seats.Of(group)) seat.TellEnds(_ends, effects);
     }
 
     /// <summary>Something happens in a group: tells the programs that it is for.</summary>
@@ -140,7 +156,7 @@ internal sealed class GroupPrograms
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
-                if (item.IsPart || item.IsRest) _states.OnPart(item);
+                if ((item.IsPart || item.IsRest) && !_states.OnPart(item)) break;
                 var message = new MessageTold(
                     item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About);
                 foreach (var seat in _seats.Of(item.Group))

@@ -1,18 +1,26 @@
 using System.Text.Unicode;
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
 /// <summary>What a node checks before a request gets into the common order, where it would reach all nodes.</summary>
 internal static class GroupRequestRules
 {
-    /// <summary>The request with the names of its voters put into its rules; null if it makes no sense.</summary>
+    /// <summary>The request with its names of nodes put into its rules; null if it makes no sense.</summary>
     public static JoinGroup? Resolve(JoinGroup join, ClusterConfiguration configuration)
     {
-        var rules = join.Rules;
-        foreach (var name in join.Voters.Split(',', StringSplitOptions.RemoveEmptyEntries))
-            if (configuration.FindNode(name) is { } node) rules = rules with { Voters = rules.Voters + node };
+        if (NodesOf(join.Voters, configuration) is not { } voters) return null;
+        var sets = new List<NodeSet>(join.Rules.Own?.Sets ?? []);
+        foreach (var names in join.Sets.Split(';', StringSplitOptions.RemoveEmptyEntries))
+            if (NodesOf(names, configuration) is { } set) sets.Add(set);
             else return null;
+        if (sets.Count > QuorumSets.MaxSets || sets.Count > 0 != (join.Rules.Quorum == GroupQuorumRule.Sets))
+            return null;
+        if (!sets.All(set => configuration.AllNodes.Contains(set) && sets.All(set.Overlaps))) return null;
+        // Programs that list the same sets in another order name the same rules.
+        var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
+        var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
         if (rules is { Quorum: GroupQuorumRule.None, NeedsCluster: true })
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
         return join.Group != "" && configuration.AllNodes.Contains(rules.Voters) ? join with { Rules = rules } : null;
@@ -26,4 +34,14 @@ internal static class GroupRequestRules
         GroupItemKind.Expelled or GroupItemKind.Allowed or GroupItemKind.Refused or GroupItemKind.StateGiven => true,
         _ => false,
     };
+
+    /// <returns>Null if a name is unknown.</returns>
+    private static NodeSet? NodesOf(string names, ClusterConfiguration configuration)
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var name in names.Split(',', StringSplitOptions.RemoveEmptyEntries))
+            if (configuration.FindNode(name) is { } node) nodes += node;
+            else return null;
+        return nodes;
+    }
 }

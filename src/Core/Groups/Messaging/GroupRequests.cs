@@ -11,6 +11,7 @@ namespace Ocf.Groups;
 /// <param name="Rules">What the group must have, or gets from its first member.</param>
 /// <param name="KeepsState">It gets the state of the group when it joins, and gives it to others later.</param>
 /// <param name="Voters">Names of nodes that are added to the voters of the rules, with commas between them.</param>
+/// <param name="Sets">Quorum sets that are added to those of the rules, by names of nodes: <c>a,b;a,c</c>.</param>
 [Wire(11, 16), Since(2)]
 public sealed partial record JoinGroup(
     [Max(GroupItem.MaxName)] string Group,
@@ -18,8 +19,11 @@ public sealed partial record JoinGroup(
     bool IsMember,
     GroupRules Rules = default,
     bool KeepsState = false,
-    [Max(NodeSet.Capacity * 256)] string Voters = "") : ClientRequest
+    [Max(JoinGroup.MaxNames)] string Voters = "",
+    [Max(JoinGroup.MaxNames)] string Sets = "") : ClientRequest
 {
+    public const int MaxNames = NodeSet.Capacity * 256;
+
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
 }
 
@@ -59,6 +63,15 @@ public enum GoneReason
     /// <summary>Another member has sent it away.</summary>
     Expelled,
 }
+
+/// <summary>
+/// A view ends, and nodes of it are lost (the transitional signal of extended virtual synchrony). The lost nodes may
+/// lack the messages of that view that follow, also safe ones. Told before such a message, and before members go with
+/// their node.
+/// </summary>
+/// <param name="Together">The nodes that go on with this one. All of them hear the same of that view.</param>
+[Wire(11, 27), Since(2)]
+public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
 /// <summary>A program wants to join, and needs a member that lets it in.</summary>
 [Wire(11, 24), Since(2)]

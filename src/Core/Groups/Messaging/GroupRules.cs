@@ -11,10 +11,19 @@ namespace Ocf.Groups;
 /// <param name="Quorum">When the members in one partition may act for the group.</param>
 /// <param name="Voters">The nodes whose votes count for that; none for all nodes of the cluster.</param>
 /// <param name="NeedsCluster">The nodes of the partition must have quorum too.</param>
+/// <param name="Own">The rule <see cref="GroupQuorumRule.Sets"/>; absent with any other.</param>
 [Wire]
 public readonly partial record struct GroupRules(
     bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
-    bool NeedsCluster = false);
+    bool NeedsCluster = false, QuorumSets? Own = null);
+
+/// <summary>A quorum rule of the user's own. Any two sets share a node, so two partitions never both have one.</summary>
+/// <param name="Sets">The members may act when each node of one of these sets has a member.</param>
+[Wire]
+public sealed partial record QuorumSets([Max(QuorumSets.MaxSets)] IReadOnlyList<NodeSet> Sets)
+{
+    public const int MaxSets = 64;
+}
 
 /// <summary>When the members of a group in one partition may act for it (paper 4.3.2).</summary>
 public enum GroupQuorumRule
@@ -30,6 +39,9 @@ public enum GroupQuorumRule
 
     /// <summary>When they are most of the nodes whose members could act last (dynamic voting).</summary>
     LastView,
+
+    /// <summary>When the nodes that have members include one of the <see cref="QuorumSets"/>.</summary>
+    Sets,
 }
 
 /// <summary>What a member has of the state that the members of a group keep in common.</summary>

@@ -11,6 +11,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     private const int MaxAnswer = 256 << 10;
 
     private readonly List<MessageTold> _heard = [];
+    private ulong _endedView;
 
     public ClientCall Call => call;
 
@@ -82,6 +83,14 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     public void TellJoined(ulong view, ProgramCall member, Payload text, bool wasThere, Effects effects) =>
         Tell(new GroupChanged(view, [Told(member, text, wasThere)], []), effects);
+
+    /// <summary>Tells it once of the end of a view.</summary>
+    public void TellEnds(GroupViewEnds ends, Effects effects)
+    {
+        if (!IsIn || _endedView == ends.View) return;
+        _endedView = ends.View;
+        Tell(ends, effects);
+    }
 
     /// <summary>A program wants to join.</summary>
     public void TellAsked(GroupItem item, Effects effects)

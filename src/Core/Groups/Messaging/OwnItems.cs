@@ -41,6 +41,8 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>Items that cannot be refused, such as the rest of a message, have doubled the limit.</summary>
     public bool IsCongested => Count >= 2 * Max || _bytes >= 2 * MaxBytes;
 
+    public GroupServiceTold Service => new(GroupItem.MaxContent, MaxBytes, (ulong)_bytes, IsFull);
+
     private int Count => _given.Count + _new.Count + _held.Count;
 
     public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Life;

@@ -16,16 +16,29 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
     // The programs that are within a message.
     private readonly List<(string Group, ProgramCall From)> _within = [];
 
-    public void OnPart(GroupItem item)
+    // Those of them of whose message this node lacks a part, because it was said in another partition.
+    private readonly List<(string Group, ProgramCall From)> _torn = [];
+
+    /// <returns>False if the part must not be told: a program would join it to a beginning with a gap.</returns>
+    public bool OnPart(GroupItem item)
     {
+        var speaker = (item.Group, item.From);
+        if (!_within.Contains(speaker))
+        {
+            _within.Add(speaker);
+            if (item.IsRest) _torn.Add(speaker);
+        }
+
+        var isWhole = !_torn.Contains(speaker);
         if (!item.IsPart) OnSpoken(item.Group, item.From);
-        else if (!_within.Contains((item.Group, item.From))) _within.Add((item.Group, item.From));
+        return isWhole;
     }
 
     /// <summary>A program has ended its message, or itself.</summary>
     public void OnSpoken(string group, ProgramCall from)
     {
         if (!_within.Remove((group, from))) return;
+        _torn.Remove((group, from));
         foreach (var seat in seats.Of(group)) seat.Missed.Remove(from);
         Ask(group);
     }

@@ -88,6 +88,9 @@ public sealed class GroupQuorum : IComponent
             case GroupQuorumRule.Majority:
                 Decide(changed.Group, HasMajority(changed), effects);
                 break;
+            case GroupQuorumRule.Sets:
+                Decide(changed.Group, changed.Rules.Own?.Sets.Any(changed.Nodes.Nodes.Contains) == true, effects);
+                break;
             case GroupQuorumRule.LastView:
                 if (!goesOn) Decide(changed.Group, false, effects);
                 var voters = VotersOf(changed.Rules);

@@ -40,7 +40,7 @@ public sealed class GroupLimitTests
         _cluster.RunSeconds(5);
         Assert.Equal(
             [(1000, 0), (1, 0), (0, 1000), (0, 1)],
-            listener.Told.Cast<GroupChanged>().Select(told => (told.Joined.Count, told.Gone.Count)));
+            listener.Told.OfType<GroupChanged>().Select(told => (told.Joined.Count, told.Gone.Count)));
     }
 
     [Fact]

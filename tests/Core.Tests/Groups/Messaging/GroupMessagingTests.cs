@@ -1,6 +1,6 @@
-using System.Text;
 using Ocf.Groups;
 using Ocf.Kernel;
+using static Ocf.Tests.Groups.GroupSteps;
 
 namespace Ocf.Tests.Groups;
 
@@ -56,7 +56,7 @@ public sealed class GroupMessagingTests
         cluster.RunSeconds(1);
         cluster.Nodes[2].Crash();
         cluster.RunSeconds(3);
-        var last = cluster.Nodes[0].Told<GroupChanged>(first).Last();
+        var last = cluster.Nodes[0].Told<ClientAnswer>(first).OfType<GroupChanged>().Last();
         Assert.Equal([GoneReason.NodeGone, GoneReason.NodeGone], last.Gone.Select(gone => gone.Reason));
     }
 
@@ -80,33 +80,6 @@ public sealed class GroupMessagingTests
         cluster.RunSeconds(1);
         Assert.All(members.Index(), each => Assert.Equal("again", Heard(cluster.Nodes[each.Index], each.Item)[^1]));
         Assert.All(cluster.Nodes, node => Assert.Equal(3, node.Stack?.Of<GroupMessaging>().Status.First().Number));
-    }
-
-    /// <summary>
-    /// GS2, GS4: the sender is cut off before its message comes back, and meets the others before its own partition has
-    /// put the message in order.
-    /// </summary>
-    [Fact]
-    public void A_message_that_is_sent_again_after_a_partition_is_heard_once()
-    {
-        var isDeaf = false;
-        var cluster = new MiniCluster(3, replace: (_, sound) => sound is GroupMessaging
-            ? new Deaf(sound, input => isDeaf && input.Event is ItemsOrdered)
-            : sound).BootAll();
-        cluster.RunSeconds(5);
-        var (a, c) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
-        cluster.AfterStep = node => isDeaf = node.Id.Index == 2;
-        var said = Say(cluster.Nodes[2], "once");
-        cluster.RunSeconds(1);
-        cluster.Isolate(2);
-        cluster.RunSeconds(3);
-        (cluster.AfterStep, isDeaf) = (null, false);
-        cluster.Heal();
-        cluster.RunSeconds(5);
-        Say(cluster.Nodes[2], "next");
-        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[2], said, cluster));
-        Assert.Equal(["+a", "+c", "once", "-NodeGone", "+c", "next"], Heard(cluster.Nodes[0], a));
-        Assert.Equal(["+a", "+c", "-NodeGone", "once", "+a", "next"], Heard(cluster.Nodes[2], c));
     }
 
     /// <summary>GM4: the members do not see a program that only listens.</summary>
@@ -214,10 +187,15 @@ public sealed class GroupMessagingTests
         var member = Join(node, "a", cluster);
         cluster.Nodes[0].Crash();
         ClientCall[] said = [.. Enumerable.Range(0, 513).Select(_ => Say(node, text))];
+        Assert.Equal(new GroupServiceTold(32 << 10, 16 << 20, 16 << 20, IsBusy: true), Service());
         Assert.Equal(GroupOutcome.Busy, Outcome(node, said[^1], cluster));
         cluster.RunSeconds(5);
+        Assert.Equal(new GroupServiceTold(32 << 10, 16 << 20, 0, IsBusy: false), Service());
         Assert.Equal(512, Heard(node, member).Count(heard => heard == text));
         Assert.Equal(GroupOutcome.Done, Outcome(node, Say(node, text), cluster));
+
+        GroupServiceTold Service() =>
+            node.Told<GroupServiceTold>(StatePrograms.Ask(node, call => new AskGroupService { Call = call })).Single();
     }
 
     /// <summary>GM11.</summary>
@@ -228,64 +206,5 @@ public sealed class GroupMessagingTests
         var node = cluster.Nodes[0];
         node.Raise(new CallEnded(Join(node, "a", cluster, new GroupRules(IsClosed: true, AsksMembers: false))));
         Assert.Equal(["+b"], Heard(node, Join(node, "b", cluster, new GroupRules(IsClosed: false, AsksMembers: true))));
-    }
-
-    private static GroupStateStep[] Steps(MiniNode node, ClientCall call) =>
-        [.. node.Told<ClientAnswer>(call).OfType<GroupStateTold>().Select(told => told.Step)];
-
-    private static ClientCall Join(MiniNode node, string text) =>
-        StatePrograms.Ask(node, call => new JoinGroup("g", text, IsMember: true) { Call = call });
-
-    private static ClientCall Join(
-        MiniNode node, string text, MiniCluster cluster, GroupRules rules = default, bool keepsState = false)
-    {
-        var call = StatePrograms.Ask(
-            node, call => new JoinGroup("g", text, IsMember: true, rules, keepsState) { Call = call });
-        cluster.RunSeconds(1);
-        return call;
-    }
-
-    private static void Act(MiniNode node, ClientCall member, GroupItemKind kind, ProgramCall to, string text = "") =>
-        node.Raise(new ActInGroup("g", member.Number, kind, to, new Payload(Encoding.UTF8.GetBytes(text)), false)
-        {
-            Call = member with { Number = member.Number + 1 },
-        });
-
-    private static GroupOutcome Outcome(MiniNode node, ClientCall call, MiniCluster cluster)
-    {
-        cluster.RunSeconds(1);
-        return node.Told<ClientAnswer>(call).OfType<SaidInGroup>().Single().Outcome;
-    }
-
-    private static ClientCall Say(MiniNode node, string text, bool isSafe = false) => StatePrograms.Ask(
-        node, call => new SayInGroup("g", 0, [new Payload(Encoding.UTF8.GetBytes(text))], isSafe, false)
-        {
-            Call = call,
-        });
-
-    private static string[] Heard(MiniNode node, ClientCall call) =>
-    [
-        .. node.Answers.Where(each => each.Call == call).SelectMany(each => each.Answer switch
-        {
-            GroupChanged changed => changed.Joined.Select(joined => $"+{joined.Text}")
-                .Concat(changed.Gone.Select(gone => $"-{gone.Reason}")),
-            GroupSaid said => said.Messages.Select(message => Encoding.UTF8.GetString(message.Content.Bytes.Span)),
-            _ => [],
-        }),
-    ];
-
-    private static MiniCluster Formed(int nodes)
-    {
-        var cluster = new MiniCluster(nodes).BootAll();
-        cluster.RunSeconds(5);
-        return cluster;
-    }
-
-    private sealed class Deaf(IComponent sound, Predicate<Input> isLost) : IComponent
-    {
-        public void Step(in Input input, Effects effects)
-        {
-            if (!isLost(input)) sound.Step(input, effects);
-        }
     }
 }

@@ -92,6 +92,38 @@ public sealed class GroupQuorumTests
         Assert.Equal(told, Told(cluster.Nodes[2], member));
     }
 
+    /// <summary>GQ1: n0 with any other node may act, and so may all others together. No majority says that.</summary>
+    [Theory]
+    [InlineData("yes no", 0, 1)]
+    [InlineData("no yes", 0)]
+    [InlineData("yes no", 0, 3)]
+    public void A_rule_of_the_user_names_the_sets_of_nodes_that_may_act(string told, params int[] apart)
+    {
+        string[] sets = ["n0,n1", "n0,n2", "n0,n3", "n0,n4", "n1,n2,n3,n4"];
+        var cluster = Formed(5);
+        var rules = new GroupRules(false, false, GroupQuorumRule.Sets);
+        var members = cluster.Nodes.Select((node, i) => StatePrograms.Ask(node, call =>
+            new JoinGroup("g", "", true, rules, Sets: string.Join(';', [.. sets[i..], .. sets[..i]])) { Call = call }))
+            .ToArray();
+        cluster.RunSeconds(1);
+        cluster.Isolate(apart);
+        cluster.RunSeconds(5);
+        Assert.Equal(told, $"{Last(0)} {Last(4)}");
+
+        string Last(int node) => Told(cluster.Nodes[node], members[node]).Split(' ')[^1];
+    }
+
+    [Theory]
+    [InlineData(GroupQuorumRule.Sets, "n0,n1;n2")]
+    [InlineData(GroupQuorumRule.Sets, "n0,nobody")]
+    [InlineData(GroupQuorumRule.Sets, ",")]
+    [InlineData(GroupQuorumRule.Sets, "")]
+    [InlineData(GroupQuorumRule.Majority, "n0")]
+    public void Sets_that_could_act_apart_or_make_no_sense_are_refused(GroupQuorumRule rule, string sets) =>
+        Assert.Equal(
+            [new SaidInGroup(GroupOutcome.Invalid)],
+            new TestProgram(Formed(3), 0).Ask(new JoinGroup("g", "", true, new(false, false, rule), Sets: sets)).Told);
+
     private static GroupPrimary PrimaryOf(string text) => new((ulong)(text[0] - '0'), SetOf(text[2..]));
 
     private static NodeSet SetOf(string letters) =>

@@ -1,0 +1,40 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>What the node on this machine can do with messages, and its flow control at the time of asking.</summary>
+/// <param name="LargestAtomic">
+/// A message of up to so many bytes has one place in the order. A longer one is sent in parts, and heard as a whole.
+/// </param>
+/// <param name="MaxWaiting">The node takes no more when so many bytes of all groups wait for their place.</param>
+/// <param name="Waiting">So many bytes do.</param>
+/// <param name="IsBusy">A message would be refused now. The program can try again.</param>
+public sealed record GroupService(int LargestAtomic, long MaxWaiting, long Waiting, bool IsBusy)
+{
+    /// <summary>Each level that a message can ask for, and the level by which it is served.</summary>
+    public static IReadOnlyDictionary<GroupSend, GroupSend> Levels { get; } = new Dictionary<GroupSend, GroupSend>
+    {
+        [GroupSend.Unreliable] = GroupSend.Agreed,
+        [GroupSend.Reliable] = GroupSend.Agreed,
+        [GroupSend.Fifo] = GroupSend.Agreed,
+        [GroupSend.Causal] = GroupSend.Agreed,
+        [GroupSend.Agreed] = GroupSend.Agreed,
+        [GroupSend.Safe] = GroupSend.Safe,
+    };
+
+    private static readonly GroupSend Known = Levels.Keys.Aggregate(GroupSend.WithQuorum, (all, one) => all | one);
+
+    /// <summary>How a message is really sent.</summary>
+    internal static GroupSend Serve(GroupSend how) => (how & ~Known) == 0
+        ? how & (GroupSend.Safe | GroupSend.WithQuorum)
+        : throw new NotSupportedException($"{how} is no level; there are {string.Join(", ", Levels.Keys)}");
+
+    internal static async Task<GroupService> GetAsync(Cluster cluster, CancellationToken cancellation)
+    {
+        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        await connection.AskAsync(new AskGroupService(), cancellation).ConfigureAwait(false);
+        return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: GroupServiceTold told }
+            ? new GroupService(told.LargestAtomic, (long)told.MaxWaiting, (long)told.Waiting, told.IsBusy)
+            : throw new NodeUnavailableException("the node ended before it answered");
+    }
+}

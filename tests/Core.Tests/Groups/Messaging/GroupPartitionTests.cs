@@ -1,0 +1,83 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using static Ocf.Tests.Groups.GroupSteps;
+
+namespace Ocf.Tests.Groups;
+
+/// <summary>Paper 4.3.3: messages that are under way when the network is cut.</summary>
+public sealed class GroupPartitionTests
+{
+    /// <summary>
+    /// GS2, GS4: the sender is cut off before its message comes back, and meets the others before its own partition has
+    /// put the message in order.
+    /// </summary>
+    [Fact]
+    public void A_message_that_is_sent_again_after_a_partition_is_heard_once()
+    {
+        var isDeaf = false;
+        var cluster = new MiniCluster(3, replace: (_, sound) => sound is GroupMessaging
+            ? new Deaf(sound, input => isDeaf && input.Event is ItemsOrdered)
+            : sound).BootAll();
+        cluster.RunSeconds(5);
+        var (a, c) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
+        cluster.AfterStep = node => isDeaf = node.Id.Index == 2;
+        var said = Say(cluster.Nodes[2], "once");
+        cluster.RunSeconds(1);
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        (cluster.AfterStep, isDeaf) = (null, false);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Say(cluster.Nodes[2], "next");
+        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[2], said, cluster));
+        Assert.Equal(["+a", "+c", "once", "-NodeGone", "+c", "next"], Heard(cluster.Nodes[0], a));
+        Assert.Equal(["+a", "+c", "-NodeGone", "once", "+a", "next"], Heard(cluster.Nodes[2], c));
+    }
+
+    /// <summary>GS2: a safe message that a lost node lacks comes only after the transitional view.</summary>
+    [Fact]
+    public void A_transitional_view_comes_before_the_messages_that_lost_nodes_may_lack()
+    {
+        var cluster = Formed(3);
+        var (a, _) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
+        Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "before", isSafe: true), cluster);
+        var view = cluster.Nodes[0].View?.Id.Packed ?? 0;
+        cluster.Isolate(2);
+        Say(cluster.Nodes[0], "after", isSafe: true);
+        cluster.RunSeconds(3);
+        Assert.Equal(["+a", "+c", "before", "after", "-NodeGone"], Heard(cluster.Nodes[0], a));
+        ClientAnswer[] told = [.. cluster.Nodes[0].Told<ClientAnswer>(a)];
+        Assert.Equal(new GroupViewEnds(view, NodeSet.FirstNodes(2)), told[^3]);
+        Assert.Equal(view, Assert.IsType<GroupSaid>(told[^2]).Messages.Single().View);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.Single(cluster.Nodes[0].Told<ClientAnswer>(a).OfType<GroupViewEnds>());
+    }
+
+    /// <summary>GS2, GS5: a program would join the beginning and the end to a message that was never sent.</summary>
+    [Fact]
+    public void The_end_of_a_long_message_is_not_told_where_its_middle_is_missing()
+    {
+        var cluster = Formed(3);
+        var (a, sender) = (Join(cluster.Nodes[0], "a", cluster), new TestProgram(cluster, 2));
+        sender.Ask(new JoinGroup("g", "", IsMember: false)).Ask(Part("begin"u8, isPart: true));
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        sender.Ask(Part("middle"u8, isPart: true));
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        sender.Ask(Part("end"u8, isPart: false)).Ask(Part("next"u8, isPart: false));
+        Assert.Equal(["+a", "begin", "next"], Heard(cluster.Nodes[0], a));
+
+        static SayInGroup Part(ReadOnlySpan<byte> text, bool isPart) =>
+            new("g", 1, [new Payload(text.ToArray())], IsSafe: false, isPart);
+    }
+
+    private sealed class Deaf(IComponent sound, Predicate<Input> isLost) : IComponent
+    {
+        public void Step(in Input input, Effects effects)
+        {
+            if (!isLost(input)) sound.Step(input, effects);
+        }
+    }
+}

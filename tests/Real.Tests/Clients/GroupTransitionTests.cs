@@ -1,0 +1,41 @@
+using System.Net.Sockets;
+using Ocf.Client;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Tests;
+
+/// <summary>
+/// GS2: transitional views, as a .NET program gets them. The test plays the node, because a real one would have to lose
+/// another node at the right moment. <c>GroupPartitionTests</c> show that a node answers like this.
+/// </summary>
+public sealed class GroupTransitionTests
+{
+    [Fact]
+    public async Task Only_the_messages_between_a_transition_and_the_next_view_are_transitional()
+    {
+        using var folder = new TemporaryFolder();
+        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(new UnixDomainSocketEndPoint(folder.At("node.sock")));
+        listener.Listen();
+        await using var group = await new Cluster(folder.At("node.sock")).JoinAsync("g");
+        using var node = await listener.AcceptAsync();
+        var (own, lost) = (new ProgramCall(new NodeId(0), 1, 1), new ProgramCall(new NodeId(1), 1, 1));
+        ClientAnswer[] answers =
+        [
+            new GroupChanged(7, [new(own, "a", "", WasThere: false), new(lost, "b", "", WasThere: true)], []),
+            SaidIn(7), new GroupViewEnds(7, NodeSet.Of(own.Node)), SaidIn(7),
+            new GroupChanged(8, [], [new(lost, GoneReason.NodeGone)]), SaidIn(8),
+        ];
+        foreach (var answer in answers)
+            await node.SendAsync(
+                ClientFrames.Encode(new ClientTold(1, ClientStatus.Answered, "", default, IsLast: false, answer)));
+        var heard = await group.ReadAsync().Take(answers.Length).ToArrayAsync();
+        Assert.Equal([false, true, false], heard.OfType<GroupMessage>().Select(message => message.IsTransitional));
+        var transition = Assert.IsType<GroupTransition>(heard[2]);
+        Assert.Equal((7UL, "a"), (transition.View, Assert.Single(transition.Together).Node));
+
+        GroupSaid SaidIn(ulong view) => new([new MessageTold(own, default, false, false, 1, view, true, 0)]);
+    }
+}

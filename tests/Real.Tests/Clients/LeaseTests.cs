@@ -1,0 +1,76 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Tests;
+
+/// <summary>VO8: elections with a lease. A slow machine makes these tests longer, and never fails them.</summary>
+public sealed class LeaseTests : IDisposable
+{
+    private static readonly TimeSpan Short = TimeSpan.FromMilliseconds(400);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+
+    private readonly LocalNode _local = new LocalNode().Start();
+
+    private Cluster Cluster => new(_local.Socket);
+
+    public void Dispose() => _local.Dispose();
+
+    [Fact]
+    public async Task A_leader_that_hangs_is_replaced_after_its_own_lease_and_not_before()
+    {
+        using var hanging = await _local.ConnectAsync();
+        await hanging.AskAsync(1, new HoldEntry("elections/e", "\nlease-ms=1200", IsExclusive: true));
+        var held = Assert.IsType<HoldTold>((await hanging.HearAsync())?.Answer);
+        var began = Stopwatch.GetTimestamp();
+        await using var next = await Cluster.LeadAsync("e", Short).WaitAsync(Limit);
+        Assert.InRange(Stopwatch.GetElapsedTime(began), 3 * Short, TimeSpan.MaxValue);
+        Assert.True(next.Token > held.Token);
+        Assert.Equal(HoldState.Ended, Assert.IsType<HoldTold>((await hanging.HearAsync())?.Answer).State);
+    }
+
+    [Fact]
+    public async Task A_leader_without_a_lease_is_not_replaced()
+    {
+        var first = await Cluster.LeadAsync("e");
+        var next = Cluster.LeadAsync("e", Short);
+        await Task.Delay(3 * Short);
+        Assert.False(next.IsCompleted || first.Lost.IsCancellationRequested);
+        await first.DisposeAsync();
+        await (await next.WaitAsync(Limit)).DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_leader_that_renews_its_lease_stays()
+    {
+        using var limit = new CancellationTokenSource(Limit);
+        // A machine that stalls ends a lease rightly, and the next attempt has a longer one.
+        for (var (lease, hasStayed) = (Short, false); !hasStayed; lease *= 2)
+        {
+            var first = await Cluster.LeadAsync("e", lease, "", limit.Token);
+            var next = Cluster.LeadAsync("e", lease, "", limit.Token);
+            await Task.Delay(3 * lease, limit.Token);
+            hasStayed = !next.IsCompleted && !first.Lost.IsCancellationRequested;
+            await first.DisposeAsync();
+            await (await next).DisposeAsync();
+        }
+    }
+
+    [Fact]
+    public async Task A_leader_that_cannot_renew_its_lease_is_told_so_without_a_word_from_its_node()
+    {
+        await using var lead = await Cluster.LeadAsync("e", Short).WaitAsync(Limit);
+        File.Delete(_local.Socket); // The connection that holds the lead stays open.
+        await Assert.ThrowsAsync<TaskCanceledException>(() => Task.Delay(Limit, lead.Lost));
+    }
+
+    [Fact]
+    public async Task The_command_names_its_lease_and_a_wrong_one_is_refused()
+    {
+        using var ran = await OcfProgram.RunAsync(
+            90, "election", "run", "e", "--lease", "600", "--socket", _local.Socket, "--", "true");
+        Assert.Equal("", ran.Error);
+        Assert.NotNull(await Cluster.State.GetAsync("leases/e"));
+        await Assert.ThrowsAsync<RequestRefusedException>(() => Cluster.LeadAsync("e", TimeSpan.Zero));
+    }
+}
