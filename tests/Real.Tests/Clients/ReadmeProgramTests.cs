@@ -22,27 +22,36 @@ public sealed partial class ReadmeProgramTests : IDisposable
     }
 
     [Theory]
-    [InlineData("README.md", 0, "only")]
     [InlineData("docs/VOTING.md", 0, "schema 12")]
-    [InlineData("docs/VOTING.md", 1, "passed first")]
     [InlineData("docs/PROGRAMS.md", 0, "only")]
     [InlineData("docs/PROGRAMS.md", 1, "working")]
     [InlineData("docs/PROGRAMS.md", 2, "done")]
-    [InlineData("docs/PROGRAMS.md", 3, "leading")]
-    [InlineData("docs/PROGRAMS.md", 4, "http://10.0.0.1:8080 is ready")]
-    [InlineData("docs/PROGRAMS.md", 5, "5")]
-    [InlineData("docs/PROGRAMS.md", 6, "100")]
-    [InlineData("docs/PROGRAMS.md", 7, "1: version 12 is live")]
-    [InlineData("docs/PROGRAMS.md", 8, "changing order 17")]
-    [InlineData("docs/PROGRAMS.md", 9, "nodes: only")]
+    [InlineData("docs/PROGRAMS.md", 3, "5")]
+    [InlineData("docs/PROGRAMS.md", 4, "changed")]
+    [InlineData("docs/PROGRAMS.md", 5, "changing order 17")]
+    [InlineData("docs/PROGRAMS.md", 6, "nodes: only")]
     [InlineData("docs/TRANSACTIONS.md", 2, "committed")]
     [InlineData("docs/TRANSACTIONS.md", 3, "committed")]
     [InlineData("docs/TRANSACTIONS.md", 4, "committed")]
     [InlineData("docs/LOCKS.md", 0, "changing order 17")]
     [InlineData("docs/LOCKS.md", 1, "Granted")]
-    public async Task Does_what_the_page_says(string page, int place, string says)
+    public Task Does_what_the_page_says(string page, int place, string says) => RunAsync(ProgramOf(page, place), says);
+
+    [Theory]
+    [InlineData("A group", "ready")]
+    [InlineData("An election", "leading")]
+    [InlineData("A barrier", "passed first")]
+    [InlineData("A watch", "limits/connections = 100")]
+    [InlineData("Events", "version 12 is live")]
+    public Task Is_a_part_of_the_readme_behind_its_first_lines(string part, string says)
     {
-        Compile(Programs().Matches(File.ReadAllText(Path.Combine(Root(), page)))[place].Groups[1].Value);
+        var parts = ProgramOf("README.md", 0).Split("\n\n");
+        return RunAsync($"{parts[0]}\n{parts.Single(each => each.StartsWith($"// {part}"))}", says);
+    }
+
+    private async Task RunAsync(string source, string says)
+    {
+        Compile(source);
         using var program = Process.Start(new ProcessStartInfo("dotnet", [_folder.At("program.dll")])
         {
             RedirectStandardOutput = true,
@@ -68,7 +77,7 @@ public sealed partial class ReadmeProgramTests : IDisposable
         using var local = new LocalNode().Start(new AccessOptions(Read: group));
         foreach (var folder in new[] { _folder.Path, Path.GetDirectoryName(local.Socket) ?? "" })
             File.SetUnixFileMode(folder, all);
-        Compile(Programs().Match(File.ReadAllText(Path.Combine(Root(), "README.md"))).Groups[1].Value);
+        Compile(ProgramOf("docs/PROGRAMS.md", 0));
         using var program = Process.Start(new ProcessStartInfo(
             "setpriv",
             ["--reuid=65534", "--regid=65534", "--clear-groups", "dotnet", _folder.At("program.dll")])
@@ -86,6 +95,9 @@ public sealed partial class ReadmeProgramTests : IDisposable
         await program.WaitForExitAsync();
         if (says is null) Assert.Contains("this user may not", await program.StandardError.ReadToEndAsync());
     }
+
+    private static string ProgramOf(string page, int place) =>
+        Programs().Matches(File.ReadAllText(Path.Combine(Root(), page)))[place].Groups[1].Value;
 
     [GeneratedRegex("```csharp\n(.*?)```", RegexOptions.Singleline)]
     private static partial Regex Programs();
