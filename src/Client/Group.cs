@@ -107,9 +107,9 @@ public sealed class Group : IAsyncDisposable
     {
         await foreach (var happened in _events.Reader.ReadAllAsync(cancellation).ConfigureAwait(false))
         {
-            if (happened is not StateAsked { By: var member }) yield return happened;
+            if (happened is not StateAsked asked) yield return happened;
             // Sent in parts, which are answered while this loop goes on.
-            else if (_state is not null) _ = GiveStateAsync(member, _state());
+            else if (_state is not null) _ = GiveStateAsync(asked, _state());
         }
 
         if (_refusal is { } refusal) throw refusal;
@@ -153,11 +153,12 @@ public sealed class Group : IAsyncDisposable
 
     private Task AboutAsync(GroupMember member, GroupItemKind kind) => _sender.SendAsync(default, kind, member.Call);
 
-    private async Task GiveStateAsync(ProgramCall member, ReadOnlyMemory<byte> state)
+    private async Task GiveStateAsync(StateAsked asked, ReadOnlyMemory<byte> state)
     {
         try
         {
-            await _sender.SendAsync(state, GroupItemKind.StateGiven, member).ConfigureAwait(false);
+            await _sender.SendAsync(state, GroupItemKind.StateGiven, asked.By, about: asked.Request)
+                .ConfigureAwait(false);
         }
         catch (Exception end) when (end is NodeUnavailableException or RequestRefusedException)
         {

@@ -130,4 +130,4 @@ public sealed record GroupMember(string Id, string Node, string Text)
 }
 
 /// <summary>A member shall give its state to another one.</summary>
-internal sealed record StateAsked(ProgramCall By) : GroupEvent;
+internal sealed record StateAsked(ProgramCall By, ulong Request) : GroupEvent;

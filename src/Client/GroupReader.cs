@@ -63,7 +63,7 @@ internal sealed class GroupReader(bool skipsOwn)
         switch (told.Step)
         {
             case GroupStateStep.Wanted:
-                return [new StateAsked(told.Member)];
+                return [new StateAsked(told.Member, told.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 _early = [];
                 _state.Clear();

@@ -89,9 +89,9 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             {
                 _ends = ends;
             }
-            else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner })
+            else if (answer is GroupStateTold { Step: GroupStateStep.Wanted, Member: var joiner } wanted)
             {
-                Act(GroupItemKind.StateGiven, joiner, _replica.Content);
+                Act(GroupItemKind.StateGiven, joiner, _replica.Content, wanted.Request);
             }
             else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled })
             {
@@ -108,9 +108,9 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             if (!_replica.Hear(answer)) world.BlameAnswer("a program has another state of its group than others have");
         }
 
-        private void Act(GroupItemKind kind, ProgramCall to, Payload content) => node.Schedule(
+        private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) => node.Schedule(
             0, NodeInput.Command, 0,
-            new ActInGroup(_group, _call.Number, kind, to, content, IsPart: false)
+            new ActInGroup(_group, _call.Number, kind, to, content, IsPart: false, about)
             {
                 Call = _call with { Number = _call.Number + 1 },
             });

@@ -65,7 +65,7 @@ public enum GroupItemKind
 /// <param name="Rules">Those that a program joins with.</param>
 /// <param name="State">Whether a program that joins keeps the state of the group.</param>
 /// <param name="IsRest">An earlier part of the same message has come from the same program.</param>
-/// <param name="About">Of a reply: the number of the item that it answers.</param>
+/// <param name="About">Of a reply or a state: the number of the item that it answers.</param>
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,

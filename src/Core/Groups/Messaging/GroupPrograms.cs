@@ -230,7 +230,8 @@ internal sealed class GroupPrograms
 
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
             && _table.KeeperOf(item.Group) is null;
-        var member = new MemberEntry(item.Content, item.Rules, isFirst ? MemberState.Kept : item.State, item.To);
+        var state = isFirst ? MemberState.Kept : item.State;
+        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About);
         if (!_table.Add(item.Group, item.From, member)) return;
         foreach (var seat in _seats.Of(item.Group))
             if (seat != mine || seat.IsIn)

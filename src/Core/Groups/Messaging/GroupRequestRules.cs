@@ -31,7 +31,8 @@ internal static class GroupRequestRules
         // No member could read a list of members with a longer text.
         GroupItemKind.Changed => act.Content.Bytes.Length <= GroupItem.MaxName && Utf8.IsValid(act.Content.Bytes.Span),
         GroupItemKind.Replied => act is { IsPart: false, About: > 0 },
-        GroupItemKind.Expelled or GroupItemKind.Allowed or GroupItemKind.Refused or GroupItemKind.StateGiven => true,
+        GroupItemKind.StateGiven => act.About > 0,
+        GroupItemKind.Expelled or GroupItemKind.Allowed or GroupItemKind.Refused => true,
         _ => false,
     };
 

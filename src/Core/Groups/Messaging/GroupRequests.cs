@@ -84,9 +84,11 @@ public sealed partial record GroupQuorumTold(bool IsQuorate) : ClientAnswer;
 /// <summary>About the state that the members keep in common.</summary>
 /// <param name="Member">The one that wants it, or gives it.</param>
 /// <param name="Content">The state, or a part of it.</param>
+/// <param name="Request">Where the state is wanted: what the member gives back as <c>About</c> with each part.</param>
 [Wire(11, 25), Since(2)]
 public sealed partial record GroupStateTold(
-    GroupStateStep Step, ProgramCall Member, [Max(GroupItem.MaxContent)] Payload Content) : ClientAnswer;
+    GroupStateStep Step, ProgramCall Member, [Max(GroupItem.MaxContent)] Payload Content, ulong Request = 0)
+    : ClientAnswer;
 
 public enum GroupStateStep
 {
@@ -149,7 +151,7 @@ public sealed partial record SayInGroup(
 /// It changes its text, sends another one away, lets a program in or not, gives the state to another one, or replies.
 /// </param>
 /// <param name="To">The other one.</param>
-/// <param name="About">Of a reply: the number of the message that it answers.</param>
+/// <param name="About">Of a reply or a state: the number of the message or request that it answers.</param>
 [Wire(11, 23), Since(2)]
 public sealed partial record ActInGroup(
     [Max(GroupItem.MaxName)] string Group,

@@ -6,7 +6,9 @@ namespace Ocf.Groups;
 /// <param name="Text">What it says about itself.</param>
 /// <param name="Rules">Those of the group when it joined.</param>
 /// <param name="Donor">The member that it has asked for the state.</param>
-internal sealed record MemberEntry(Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default);
+/// <param name="Request">The number of the item by which it has asked last.</param>
+internal sealed record MemberEntry(
+    Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong Request = 0);
 
 /// <summary>
 /// The members of all groups (paper 4.3.1). It follows from the common order alone, so members of a view that have

@@ -67,7 +67,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own)
             if (own.IsOwn(id))
                 own.AddAhead(new GroupItem(
                     GroupItemKind.Present, group, id, 0, member.Text, To: member.Donor, Rules: member.Rules,
-                    State: member.State));
+                    State: member.State, About: member.Request));
         own.AddAhead(Mark(GroupItemKind.Announced));
     }
 

@@ -77,17 +77,20 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
 
     public void OnWanted(GroupItem item, Effects effects)
     {
+        var members = table.MembersOf(item.Group);
+        // Around a partition several requests can be under way, and an earlier one may have been answered.
+        if (members.GetValueOrDefault(item.From)?.State != MemberState.Wanted) return;
         var joiner = seats.Find(item.Group, item.From);
-        if (!table.MembersOf(item.Group).ContainsKey(item.To))
+        if (!members.ContainsKey(item.To))
         {
             AskAgain(joiner, item.To);
             return;
         }
 
-        if (table.Change(item.Group, item.From, member => member with { Donor = item.To }) is null) return;
+        table.Change(item.Group, item.From, member => member with { Donor = item.To, Request = item.Number });
         joiner?.Tell(new GroupStateTold(GroupStateStep.Begins, default, default), effects);
         var donor = seats.Find(item.Group, item.To);
-        donor?.Tell(new GroupStateTold(GroupStateStep.Wanted, item.From, default), effects);
+        donor?.Tell(new GroupStateTold(GroupStateStep.Wanted, item.From, default, item.Number), effects);
     }
 
     public void OnGiven(GroupItem item, Effects effects)
@@ -95,7 +98,8 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         var members = table.MembersOf(item.Group);
         // A member that was sent away has given what the others may have given up.
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
-        if (member.State != MemberState.Wanted || member.Donor != item.From) return;
+        // The answer to an earlier request lacks what was said between the two.
+        if (member.State != MemberState.Wanted || (member.Donor, member.Request) != (item.From, item.About)) return;
         if (!item.IsPart) SetKept(item.Group, item.To);
         var step = item.IsPart ? GroupStateStep.Part : GroupStateStep.Ends;
         seats.Find(item.Group, item.To)?.Tell(new GroupStateTold(step, item.From, item.Content), effects);

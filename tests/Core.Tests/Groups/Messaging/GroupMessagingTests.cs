@@ -167,7 +167,7 @@ public sealed class GroupMessagingTests
         Assert.Equal([GroupStateStep.Wanted, GroupStateStep.Wanted], Steps(cluster.Nodes[0], members[0]));
         Assert.Equal([GroupStateStep.Coming, GroupStateStep.Begins], Steps(cluster.Nodes[1], members[1]));
         var wanted = cluster.Nodes[0].Told<ClientAnswer>(members[0]).OfType<GroupStateTold>().First();
-        Act(cluster.Nodes[0], members[0], GroupItemKind.StateGiven, wanted.Member, "state");
+        Act(cluster.Nodes[0], members[0], GroupItemKind.StateGiven, wanted.Member, "state", wanted.Request);
         cluster.RunSeconds(1);
         Assert.Equal(GroupStateStep.Ends, Steps(cluster.Nodes[1], members[1])[^1]);
         cluster.Nodes[0].Crash();

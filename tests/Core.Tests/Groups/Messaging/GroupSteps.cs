@@ -22,8 +22,9 @@ internal static class GroupSteps
         return call;
     }
 
-    public static void Act(MiniNode node, ClientCall member, GroupItemKind kind, ProgramCall to, string text = "") =>
-        node.Raise(new ActInGroup("g", member.Number, kind, to, new Payload(Encoding.UTF8.GetBytes(text)), false)
+    public static void Act(
+        MiniNode node, ClientCall member, GroupItemKind kind, ProgramCall to, string text = "", ulong about = 0) =>
+        node.Raise(new ActInGroup("g", member.Number, kind, to, new(Encoding.UTF8.GetBytes(text)), false, about)
         {
             Call = member with { Number = member.Number + 1 },
         });

@@ -1,0 +1,58 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Tests.Groups;
+
+/// <summary>
+/// GM9: a new member asks a donor that is cut off and comes back, and so asks twice. The swarm of
+/// <c>groups-registers-and-events-survive-the-same-faults</c> found both cases.
+/// </summary>
+public sealed class StateTransfersTests
+{
+    private static readonly ProgramCall Donor = new(new NodeId(0), 1, 1);
+    private static readonly ProgramCall Joiner = new(new NodeId(1), 1, 1);
+
+    private readonly Effects _told = new();
+    private readonly StateTransfers _transfers;
+
+    public StateTransfersTests()
+    {
+        var (table, seats) = (new GroupTable(), new SeatList());
+        table.Add("g", Donor, new MemberEntry(default, default, MemberState.Kept));
+        table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
+        var seat = new GroupSeat(
+            StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true), TestConfiguration.Of(2, new()));
+        seat.TellAll(1, table.MembersOf("g"), new Effects());
+        seats.Add(seat);
+        _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node));
+    }
+
+    private string Steps => string.Join(' ', Enumerable.Range(0, _told.Count).Select(index =>
+        ((GroupStateTold)((Answered)_told[index].Event).Answer).Step));
+
+    [Fact]
+    public void Only_the_answer_to_the_last_request_counts()
+    {
+        Want(5);
+        Want(6);
+        Give(5);
+        Assert.Equal("Begins Begins", Steps);
+        Give(6);
+        Assert.Equal("Begins Begins Ends", Steps);
+    }
+
+    [Fact]
+    public void A_member_that_has_the_state_does_not_wait_for_it_again()
+    {
+        Want(5);
+        Give(5);
+        Want(6);
+        Assert.Equal("Begins Ends", Steps);
+    }
+
+    private void Want(ulong number) =>
+        _transfers.OnWanted(new(GroupItemKind.StateWanted, "g", Joiner, number, default, To: Donor), _told);
+
+    private void Give(ulong request) =>
+        _transfers.OnGiven(new(GroupItemKind.StateGiven, "g", Donor, 9, default, To: Joiner, About: request), _told);
+}
