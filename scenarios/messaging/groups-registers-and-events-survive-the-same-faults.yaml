@@ -11,6 +11,8 @@ cluster:
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 500ms..3s}
     - {id: boards, agent: "sim:power-switch", targets: all, off-takes: 200ms..1s}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy", monitor: 5s}
 
 network:
   default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
@@ -26,6 +28,8 @@ steps:
 expect:
   history:
     - {id: no-write-lost, workload: registers, check: linearizable, per: key}
+  always:
+    - {id: app-once, that: "active(app) <= 1"}
   eventually:
     - {id: goes-on, that: "done(swarm) and quorate(majority)", after: swarm, within: 5m, hold: 3s}
   sometimes:

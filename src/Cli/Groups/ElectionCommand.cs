@@ -31,7 +31,7 @@ internal static class ElectionCommand
         var program = HeldProgram.Argument("What to run once this program leads, after '--'");
         var lease = new Option<int?>("--lease")
         {
-            Description = "Lose the lead if it cannot be renewed for so long; the next leader then waits for no fencing",
+            Description = "Lose the lead if it cannot be renewed for so long; the next leader waits for no fencing",
             HelpName = "SECONDS",
         };
         return ClientCommand.CreateEndless(

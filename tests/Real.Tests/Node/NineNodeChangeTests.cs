@@ -2,7 +2,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10 in a large cluster. Nine nodes that take up five changes need minutes, so it runs on request.</summary>
+/// <summary>CF10 in a large cluster. Five changes of nine nodes take minutes, so it runs on request.</summary>
 public sealed class NineNodeChangeTests : ChangingCluster
 {
     private const string Nine = "a b c d e f g h i";

@@ -52,7 +52,7 @@ internal sealed class GroupPrograms
 
     public void Say(SayInGroup say, Effects effects)
     {
-        var seat = SeatOf(say.Group, say.Member, say.Call);
+        var seat = _seats.Find(say.Group, say.Member, say.Call);
         var refusal = seat is { IsWithinMessage: true } ? null : seat?.Refusal ?? WhyNot(say, seat);
         if (seat is not null) seat.Refusal = say.IsPart ? refusal : null;
         if (refusal is { } outcome)
@@ -79,7 +79,7 @@ internal sealed class GroupPrograms
     /// <summary>A member does something else than speak.</summary>
     public void Act(ActInGroup act, Effects effects)
     {
-        var seat = SeatOf(act.Group, act.Member, act.Call);
+        var seat = _seats.Find(act.Group, act.Member, act.Call);
         if (seat is not { IsIn: true, IsMember: true } || !GroupRequestRules.IsValid(act))
         {
             var refusal = GroupRequestRules.IsValid(act) ? GroupOutcome.NoMember : GroupOutcome.Invalid;
@@ -297,7 +297,4 @@ internal sealed class GroupPrograms
         if (_table.RulesOf(say.Group) is { IsClosed: true } && !isMember) return GroupOutcome.NoMember;
         return say.NeedsQuorum && _quorum.IsQuorate(say.Group) == false ? GroupOutcome.NoQuorum : null;
     }
-
-    private GroupSeat? SeatOf(string group, ulong member, ClientCall call) =>
-        _seats.Find(call with { Number = member }) is { } seat && seat.Group == group ? seat : null;
 }

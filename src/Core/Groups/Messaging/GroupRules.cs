@@ -17,7 +17,7 @@ public readonly partial record struct GroupRules(
     bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
     bool NeedsCluster = false, QuorumSets? Own = null);
 
-/// <summary>A quorum rule of the user's own. Any two sets share a node, so two partitions never both have one.</summary>
+/// <summary>A quorum rule of the user's own. Any two sets share a node, so no two partitions have one.</summary>
 /// <param name="Sets">The members may act when each node of one of these sets has a member.</param>
 [Wire]
 public sealed partial record QuorumSets([Max(QuorumSets.MaxSets)] IReadOnlyList<NodeSet> Sets)

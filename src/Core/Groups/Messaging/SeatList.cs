@@ -20,6 +20,10 @@ internal sealed class SeatList
 
     public GroupSeat? Find(ClientCall call) => _calls.GetValueOrDefault((call.Session, call.Number));
 
+    /// <summary>The seat that the program of a call has in a group, by the number of the call that took it.</summary>
+    public GroupSeat? Find(string group, ulong member, ClientCall call) =>
+        Find(call with { Number = member }) is { } seat && seat.Group == group ? seat : null;
+
     public void Add(GroupSeat seat)
     {
         if (!_groups.TryGetValue(seat.Group, out var seats)) _groups.Add(seat.Group, seats = []);
