@@ -3,7 +3,7 @@ ocf: 1
 name: groups-registers-and-events-survive-the-same-faults
 summary: Programs on five nodes speak in groups, write registers and publish events while the seed chooses the faults. S5, S6 and S9 hold in the same run.
 tags: [chaos, workload]
-seeds: 1..20
+seeds: 1..50
 limit: 15m
 
 cluster:
