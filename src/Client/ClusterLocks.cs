@@ -84,7 +84,8 @@ public sealed class ClusterLocks : LockScope
         TextLimit.Check(open.Name, LockLimits.Space, "the name of a lockspace", "name");
         while (true)
         {
-            var hold = new LockHold(await ConnectAsync(cancellation).ConfigureAwait(false), open.Name, null);
+            var line = await ConnectAsync(cancellation).ConfigureAwait(false);
+            var hold = new LockHold(line, open.Name, LockOptions.Default);
             var outcome = await hold.TakeAsync(open, cancellation).ConfigureAwait(false);
             if (outcome == LockOutcome.Granted) return new Lockspace(hold);
             if (outcome == LockOutcome.NotFound) return null;

@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Locks;
 
 namespace Ocf.Client;
@@ -37,7 +38,10 @@ public sealed record LockEntry(
     public string Master { get; init; } = "";
 
     /// <summary>The value that its program has read or left; empty in a restricted lockspace.</summary>
-    public string Value { get; init; } = "";
+    public string Value => Encoding.UTF8.GetString(ValueBytes.Span);
+
+    /// <summary>The same as bytes, for a value that is no text.</summary>
+    public ReadOnlyMemory<byte> ValueBytes { get; init; }
 
     /// <summary>The part of the name that it covers; null for all of it.</summary>
     public LockRange? Range { get; init; }
@@ -62,7 +66,7 @@ public sealed record LockEntry(
             seen.Owner)
         {
             Space = space, Parents = [.. path.SkipLast(1)], Number = seen.Number, IsOrphan = seen.IsOrphan,
-            Master = seen.Master, Value = seen.Value.Text, Range = seen.Range, Cycle = seen.Cycle,
+            Master = seen.Master, ValueBytes = seen.Value.Content.Bytes, Range = seen.Range, Cycle = seen.Cycle,
         };
     }
 }

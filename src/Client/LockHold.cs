@@ -1,4 +1,6 @@
+using System.Text;
 using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Locks;
 
 namespace Ocf.Client;
@@ -10,13 +12,13 @@ public sealed class LockHold : IAsyncDisposable
 {
     private static readonly LockTold Nothing = new(LockOutcome.Lost, LockMode.Null, 0, LockValue.None);
 
-    private readonly Action<LockHold, LockMode>? _onBlocking;
+    private readonly LockOptions _options;
     private readonly CancellationTokenSource _lost = new();
     private volatile CancellationTokenSource _wanted = new();
     private volatile LockTold _told = Nothing;
 
-    internal LockHold(LockLine line, string name, Action<LockHold, LockMode>? onBlocking) =>
-        (Line, Name, _onBlocking) = (line, name, onBlocking);
+    internal LockHold(LockLine line, string name, LockOptions options) =>
+        (Line, Name, _options) = (line, name, options);
 
     /// <summary>The name of the lock.</summary>
     public string Name { get; }
@@ -32,6 +34,9 @@ public sealed class LockHold : IAsyncDisposable
 
     /// <summary>The short text that the last writer has left, as of when the lock was granted.</summary>
     public string Value => _told.Value.Text;
+
+    /// <summary>The same as bytes, for a value that is no text.</summary>
+    public ReadOnlyMemory<byte> ValueBytes => _told.Value.Content.Bytes;
 
     /// <summary>
     /// A program that could write ended without leaving a value. What the lock protects may be half changed.
@@ -74,11 +79,22 @@ public sealed class LockHold : IAsyncDisposable
     /// <exception cref="DeadlockException">Another reader wants to write too. One of them has to release.</exception>
     /// <exception cref="RequestRefusedException">The request makes no sense, or another is under way.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
-    public async Task<bool> ConvertAsync(
+    public Task<bool> ConvertAsync(
         LockMode mode, string? value = null, TimeSpan? wait = null, LockFlags flags = LockFlags.None,
-        CancellationToken cancellation = default)
+        CancellationToken cancellation = default) =>
+        ChangeAsync(mode, value is null ? null : new Payload(Encoding.UTF8.GetBytes(value)), wait, flags, cancellation);
+
+    /// <summary>Leaves bytes of any kind as the value, and changes to a mode that is no stronger.</summary>
+    /// <exception cref="RequestRefusedException">The program does not write alone, or the mode is stronger.</exception>
+    /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
+    public Task LeaveValueAsync(LockMode mode, ReadOnlySpan<byte> value, CancellationToken cancellation = default) =>
+        ChangeAsync(mode, new Payload(value.ToArray()), null, LockFlags.None, cancellation);
+
+    private async Task<bool> ChangeAsync(
+        LockMode mode, Payload? value, TimeSpan? wait, LockFlags flags, CancellationToken cancellation)
     {
-        TextLimit.Check(value ?? "", LockLimits.Value, "a value", nameof(value));
+        if (value?.Bytes.Length > LockLimits.Value)
+            throw new ArgumentException($"a value has at most {LockLimits.Value} bytes", nameof(value));
         CheckKnown(mode, flags);
         var convert = new ConvertLock(Call, mode, wait ?? Timeout.InfiniteTimeSpan, value, (uint)flags);
         var call = await Line.AskAsync(convert, OnConverted).ConfigureAwait(false);
@@ -145,7 +161,8 @@ public sealed class LockHold : IAsyncDisposable
                 break;
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = _wanted.CancelAsync();
-                if (_onBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
+                if (_options.OnBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
+                if (_options.OnWaiter is { } tell) _ = Task.Run(() => tell(this, wanted.Mode, wanted.Signal));
                 break;
             default:
                 _ = _lost.CancelAsync();

@@ -17,6 +17,14 @@ public sealed record LockOptions
     /// </summary>
     public string Owner { get; init; } = "";
 
+    /// <summary>
+    /// Of the requests in such a circle, one with the lowest priority is refused: that of the youngest owner.
+    /// </summary>
+    public uint Priority { get; init; }
+
+    /// <summary>Any number, for the <see cref="OnWaiter"/> of the locks that keep this one waiting.</summary>
+    public ulong Signal { get; init; }
+
     /// <summary>How the request deviates from the usual rules.</summary>
     public LockFlags Flags { get; init; }
 
@@ -34,4 +42,11 @@ public sealed record LockOptions
     /// called again for the same or a weaker mode until the lock is converted.
     /// </summary>
     public Action<LockHold, LockMode>? OnBlocking { get; init; }
+
+    /// <summary>
+    /// Called on the thread pool for each request that the lock keeps waiting, with its mode and its
+    /// <see cref="Signal"/>. It is called again after a conversion of the lock, and after a change of the members. With
+    /// this callback, <see cref="OnBlocking"/> is called as often.
+    /// </summary>
+    public Action<LockHold, LockMode, ulong>? OnWaiter { get; init; }
 }

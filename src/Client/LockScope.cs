@@ -11,7 +11,7 @@ public abstract class LockScope
     private protected virtual LockHold? Root => null;
 
     /// <summary>Takes a lock, and waits until the programs that have it allow that.</summary>
-    /// <param name="name">There is no need to make a lock first.</param>
+    /// <param name="name">There is no need to make a lock first. <see cref="LockName.Of"/> takes bytes.</param>
     /// <param name="mode">What this program does with it, and what the others may do meanwhile.</param>
     /// <param name="options">What else can be said about it.</param>
     /// <param name="cancellation">Ends the wait.</param>
@@ -98,12 +98,14 @@ public abstract class LockScope
         TextLimit.Check(options.Owner, LockLimits.Text, "an owner", nameof(options));
         LockHold.CheckKnown(mode, options.Flags);
         var parent = options.Parent ?? Root;
+        var flags = options.Flags | (options.OnWaiter is null ? LockFlags.None : LockFlags.NotifyOfEach);
         var take = new TakeLock(
-            name, mode, wait, options.Program, options.Owner, (uint)options.Flags, parent?.Call ?? 0, options.Range);
+            name, mode, wait, options.Program, options.Owner, (uint)flags, parent?.Call ?? 0, options.Range,
+            options.Priority, options.Signal);
         // To give up an adoption would release the orphan, and the node answers at once.
         var giveUp = options.Flags.HasFlag(LockFlags.Adopt) ? default : cancellation;
         var line = parent?.Line ?? await ConnectAsync(cancellation).ConfigureAwait(false);
-        var hold = new LockHold(line, name, options.OnBlocking);
+        var hold = new LockHold(line, name, options);
         if (await hold.TakeAsync(take, giveUp).ConfigureAwait(false) == LockOutcome.Granted) return hold;
         if (parent is not null && (line.IsOver || parent.Lost.IsCancellationRequested))
             throw new NodeUnavailableException($"'{parent.Name}' is lost, or was released");

@@ -19,21 +19,23 @@ public sealed class SafResource : IAsyncDisposable
     /// <param name="mode">What the program does with the resource.</param>
     /// <param name="flags">Whether the request waits, and the lock outlives the program.</param>
     /// <param name="onWaiter">
-    /// <c>SaLckLockWaiterCallbackT</c>: called when this lock blocks a request, once for each stronger mode.
+    /// <c>SaLckLockWaiterCallbackT</c>: called for each request that this lock blocks, with its mode and its signal.
     /// </param>
+    /// <param name="waiterSignal">Any number, for the callbacks of the locks that block this request.</param>
     /// <param name="cancellation">Ends the wait, as a timeout does there.</param>
     /// <exception cref="NodeUnavailableException">The resource is lost with the node.</exception>
     public async Task<SafLock> LockAsync(
-        SafLockMode mode, SafLockFlags flags = SafLockFlags.None, Action<SafLockMode>? onWaiter = null,
-        CancellationToken cancellation = default)
+        SafLockMode mode, SafLockFlags flags = SafLockFlags.None, Action<SafLockMode, ulong>? onWaiter = null,
+        ulong waiterSignal = 0, CancellationToken cancellation = default)
     {
         if (!Enum.IsDefined(mode)) throw new ArgumentOutOfRangeException(nameof(mode));
         var options = new LockOptions
         {
             Owner = _service.Owner,
             Flags = flags.HasFlag(SafLockFlags.Orphan) ? LockFlags.Persistent : LockFlags.None,
-            OnBlocking = (_, wanted) =>
-                onWaiter?.Invoke(wanted == LockMode.Exclusive ? SafLockMode.Exclusive : SafLockMode.ProtectedRead),
+            Signal = waiterSignal,
+            OnWaiter = onWaiter is null ? null : (_, wanted, signal) =>
+                onWaiter(wanted == LockMode.Exclusive ? SafLockMode.Exclusive : SafLockMode.ProtectedRead, signal),
         };
         var mayWait = !flags.HasFlag(SafLockFlags.NoQueue);
         if (mode == SafLockMode.ProtectedRead)

@@ -37,12 +37,13 @@ internal static class Meaning
     private static string Of(IMessage message, FieldDescriptor field)
     {
         var value = field.Accessor.GetValue(message);
+        if (field.ToProto().Proto3Optional && !field.Accessor.HasValue(message)) return Of(null);
         // Both a message within another one and a payload are bytes to Google.
         var ours = OurTypeOf(message, field);
-        if (value is ByteString bytes && ours == typeof(Payload)) return Of(new Payload(bytes.Memory));
+        if (value is ByteString bytes && (ours == typeof(Payload) || ours == typeof(Payload?)))
+            return Of(new Payload(bytes.Memory));
         if (value is IEnumerable<ByteString> list && ours == typeof(IReadOnlyList<Payload>))
             return Of(list.Select(each => new Payload(each.Memory)));
-        if (field.ToProto().Proto3Optional && !field.Accessor.HasValue(message)) return Of(null);
         // A part that is all zero and empty is left out.
         return Of(value ?? field.MessageType.Parser.ParseFrom([]));
     }

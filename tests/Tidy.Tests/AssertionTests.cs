@@ -10,11 +10,13 @@ public sealed class AssertionTests
     /// </summary>
     private const double LeastForEachMethod = 1.0;
 
-    [Fact]
-    public void Components_have_as_many_assertions_as_methods()
+    [Theory]
+    [InlineData("Nodes", "Resources")]
+    [InlineData("Locks")]
+    public void Components_have_as_many_assertions_as_methods(params string[] folders)
     {
         var components = SourceTree.Core.Where(
-            source => source.Path.StartsWith("src/Core/Nodes/") || source.Path.StartsWith("src/Core/Resources/"));
+            source => folders.Any(folder => source.Path.StartsWith($"src/Core/{folder}/")));
         var nodes = components.SelectMany(source => source.Syntax.DescendantNodes()).ToArray();
         var methods = nodes.OfType<BaseMethodDeclarationSyntax>().Count(method => method.Body is not null);
         var assertions = nodes.OfType<InvocationExpressionSyntax>()

@@ -31,8 +31,8 @@ internal sealed class FuseRequest(byte[] bytes)
 
     public string Name(int at) => TextOf(Rest(at)[..Rest(at).IndexOf((byte)0)]);
 
-    /// <summary>Names and values of locks are texts.</summary>
-    public static string TextOf(ReadOnlySpan<byte> text) =>
+    /// <summary>The names of files are texts.</summary>
+    private static string TextOf(ReadOnlySpan<byte> text) =>
         System.Text.Unicode.Utf8.IsValid(text) ? Encoding.UTF8.GetString(text) : throw new FuseError(Errno.Invalid);
 }
 

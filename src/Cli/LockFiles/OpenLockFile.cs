@@ -1,4 +1,3 @@
-using System.Text;
 using Ocf.Client;
 using Ocf.Locks;
 using static Ocf.Cli.FuseSession;
@@ -71,7 +70,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     public byte[] Read(ulong offset, uint length)
     {
         if (_whole is { IsValueStale: true }) throw new FuseError(Errno.Stale);
-        var value = Encoding.UTF8.GetBytes(_whole?.Value ?? "");
+        var value = _whole?.ValueBytes.ToArray() ?? [];
         return offset >= (ulong)value.Length ? [] : [.. value.Skip((int)offset).Take((int)length)];
     }
 
@@ -80,9 +79,8 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
     {
         if (_whole is not { Mode: LockMode.Exclusive } hold) throw new FuseError(Errno.NoLocks);
         if (offset + (ulong)bytes.Length > LockLimits.Value) throw new FuseError(Errno.NoSpace);
-        var before = Encoding.UTF8.GetBytes(hold.Value);
+        var before = hold.ValueBytes.ToArray();
         Array.Resize(ref before, (int)offset);
-        var value = FuseRequest.TextOf([.. before, .. bytes]);
         if (inode.Keeper is not { Lost.IsCancellationRequested: false })
         {
             var space = await tree.SpaceOfAsync(inode.Parent, signal);
@@ -90,7 +88,7 @@ internal sealed class OpenLockFile(LockInode inode, LockTree tree, FuseSession s
                 inode.Name, LockMode.Null, new LockOptions { Flags = LockFlags.Expedite }, signal);
         }
 
-        await hold.ConvertAsync(LockMode.Exclusive, value, cancellation: signal).WaitAsync(signal);
+        await hold.LeaveValueAsync(LockMode.Exclusive, [.. before, .. bytes], signal).WaitAsync(signal);
         return Words((uint)bytes.Length, 0);
     }
 

@@ -98,11 +98,13 @@ internal static class LockSpeedCommand
         long[] Turn(Func<int, string> name) => TurnAsync(here, name).GetAwaiter().GetResult();
         RequestsRow.Of("warm", rounds, () => Turn(_ => "own"));
         yield return RequestsRow.Of("taken and released, on the node that uses it", rounds, () => Turn(_ => "own"));
-        // Their masters, which are all nodes alike, decide about them once two nodes have used them.
+        // Their masters, which are all nodes alike, decide about them while two nodes use them.
         var shared = Enumerable.Range(0, 30).Select(i => $"shared/{i}").ToArray();
-        foreach (var locks in new[] { there, here }) TurnAsync(locks, i => shared[i % 30]).GetAwaiter().GetResult();
+        var kept = shared.Select(name => there.AcquireAsync(name, LockMode.Null).GetAwaiter().GetResult()).ToArray();
+        Turn(i => shared[i % 30]);
         yield return RequestsRow.Of(
             "taken and released, where two nodes use it", rounds, () => Turn(i => shared[i % 30]));
+        foreach (var hold in kept) hold.ReleaseAsync().GetAwaiter().GetResult();
         yield return RequestsRow.Of(
             "handed over to a program on another node", rounds,
             () => HandOverAsync(here, there).GetAwaiter().GetResult());

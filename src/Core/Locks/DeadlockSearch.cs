@@ -31,6 +31,7 @@ internal sealed class DeadlockSearch(View view, TimeSpan patience)
         foreach (var known in told.Locks)
             _graph.Add(new ProgramCall(from, view.IncarnationOf(from), known.Number), known);
         foreach (var wait in told.Waits) _graph.Add(wait);
+        Invariant.That(view.Contains(from) && told.View == view.Id);
         _missing -= from;
         if (_missing.IsEmpty) Judge(now, effects);
     }
@@ -50,6 +51,7 @@ internal sealed class DeadlockSearch(View view, TimeSpan patience)
         var isNew = false;
         foreach (var circle in circles)
         {
+            Invariant.That(view.Contains(circle.Victim.Node) && circle.Turn > 0);
             if (before.Any(circle.IsSameAs))
                 effects.Send(
                     circle.Victim.Node,

@@ -32,6 +32,7 @@ internal sealed class DelegatedNames
     /// <summary>A new view begins, in which every master decides itself at first.</summary>
     public void Clear()
     {
+        Invariant.That(_order.Count == _byName.Count);
         _order.Clear();
         _byName.Clear();
     }

@@ -26,6 +26,8 @@ public sealed partial record NameReturned(
 /// <summary>A lock that a program has, or waits for.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>
 /// <param name="Notified">A bit for each mode that its program need not be notified of again.</param>
+/// <param name="Asked">Grows with each request for the name.</param>
+/// <param name="HeardUpTo">Its program was notified of each request that had asked by then.</param>
 [Wire]
 public readonly partial record struct ReturnedLock(
     ulong Number,
@@ -34,4 +36,8 @@ public readonly partial record struct ReturnedLock(
     LockRange? Range,
     LockMode? Wanted = null,
     [Max(LockLimits.Flags)] uint Flags = 0,
-    [Max(63)] int Notified = 0);
+    [Max(63)] int Notified = 0,
+    bool IsWitness = false,
+    ulong Signal = 0,
+    ulong Asked = 0,
+    ulong HeardUpTo = 0);

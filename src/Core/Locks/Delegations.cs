@@ -6,15 +6,12 @@ namespace Ocf.Locks;
 
 /// <summary>
 /// The names that a master has left to the nodes whose programs alone use them (paper 4.5). When a program elsewhere
-/// wants a lock of such a name, the master calls the name back, and decides itself for the rest of the view.
+/// wants a lock of such a name, the master calls the name back, and decides itself while the name is shared.
 /// </summary>
 internal sealed class Delegations(View view)
 {
-    /// <summary>Of so many names the master remembers that two nodes use them.</summary>
-    private const int MostShared = 10_000;
-
     private readonly SortedDictionary<string, Delegation> _names = new(StringComparer.Ordinal);
-    private readonly SortedSet<string> _shared = new(StringComparer.Ordinal);
+    private readonly SharedNames _shared = new(view.Id);
 
     /// <summary>
     /// What the next masters should know, if the delegate is lost while others wait: a program there may have written.
@@ -38,9 +35,11 @@ internal sealed class Delegations(View view)
     /// <returns>False if the name is here.</returns>
     public bool TryHold(NodeId from, LockOrder order, LockPost post, Effects effects)
     {
+        if (order.Kind == LockOrderKind.Ask) _shared.OnAsked(order.Name, from);
         if (_names.Count == 0 || !_names.TryGetValue(order.Name, out var delegation)) return false;
         // The delegate had said it before it heard of the delegation, and sees to it itself.
         if (from == delegation.Delegate) return true;
+        Invariant.That(MayDelegate(order.Name));
         if (delegation.Held.Count == 0)
             post.Add(delegation.Delegate, new NameRecalled(view.Id, order.Name, delegation.Token), effects);
         delegation.Held.Add((from, order));
@@ -52,15 +51,15 @@ internal sealed class Delegations(View view)
         && delegation.Delegate == from && delegation.Token == returned.Delegation;
 
     /// <returns>What programs elsewhere wanted meanwhile, in order.</returns>
-    public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name)
+    public IReadOnlyList<(NodeId From, LockOrder Order)> End(string name, Effects effects)
     {
-        var held = _names[name].Held;
-        _names.Remove(name);
-        if (held.Count == 0) return held;
-        if (_shared.Count == MostShared) _shared.Clear();
-        _shared.Add(name);
-        return held;
+        _names.Remove(name, out var delegation);
+        Invariant.That(delegation is not null);
+        if (delegation.Held.Count > 0) _shared.Add(name, delegation.Delegate, effects);
+        return delegation.Held;
     }
+
+    public void OnDue(Effects effects) => _shared.OnDue(effects);
 
     /// <summary>
     /// Whether a former master says only that this node was the delegate. A delegate that is still here says itself

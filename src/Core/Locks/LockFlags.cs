@@ -47,6 +47,9 @@ public enum LockFlags : uint
 
     /// <summary>IVVALBLK: a writer marks the value as stale instead of leaving a new one.</summary>
     InvalidateValue = 4096,
+
+    /// <summary>The holder is notified of each request that it keeps waiting, not only of stronger modes.</summary>
+    NotifyOfEach = 8192,
 }
 
 /// <summary>What follows from the flags of a request.</summary>

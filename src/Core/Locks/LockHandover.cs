@@ -21,13 +21,13 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
     ];
 
     /// <param name="locks">All locks of programs on this node.</param>
-    public LocksBrought Part(NodeId master, int from, IEnumerable<OwnLock> locks)
+    public LocksBrought Part(NodeId master, int from, OwnLocks locks)
     {
         Invariant.That(view.Contains(master));
         var luggage = _luggage[master.Index] ??= new Luggage(
-            [.. locks.Where(each => each.Mode is not null && each.Master == master)],
+            [.. locks.All.Where(each => each.Mode is not null && each.Master == master)],
             [.. values.Where(value => LockPlace.MasterOf(value.Name, view) == master)]);
-        return luggage.Part(view.Id, from);
+        return luggage.Part(view.Id, from, locks.LastSpoilt);
     }
 
     /// <summary>
@@ -46,7 +46,7 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
 
         public IEnumerable<BroughtValue> Left => values.Skip(Math.Max(0, _said - locks.Length));
 
-        public LocksBrought Part(ViewId view, int from)
+        public LocksBrought Part(ViewId view, int from, ulong lastSpoilt)
         {
             var (brought, known) = (new List<BroughtLock>(), new List<BroughtValue>());
             var end = locks.Length + values.Length;
@@ -61,17 +61,21 @@ internal sealed class LockHandover(View view, IReadOnlyList<BroughtValue> values
                 }
                 else if (locks[next] is { IsOver: false, Mode: { } mode } own)
                 {
-                    brought.Add(new BroughtLock(own.Number, own.Key, mode, own.Token, own.Value, own.Taken.Range));
-                    bytes += BytesOf(own.Key, own.Value);
+                    var value = own.Witnessed ?? own.Value;
+                    brought.Add(new BroughtLock(
+                        own.Number, own.Key, mode, own.Token, value, own.Taken.Range, own.Witnessed is not null,
+                        (uint)own.Lasting));
+                    bytes += BytesOf(own.Key, value);
                 }
             }
 
             _said = Math.Max(_said, next);
             Invariant.That(next > from || next == end);
-            return new LocksBrought(view, from, next, next == end, brought, known);
+            Invariant.That(brought.Count + known.Count <= LockLimits.Parts);
+            return new LocksBrought(view, from, next, next == end, brought, known, lastSpoilt);
         }
 
         private static int BytesOf(string name, LockValue value) =>
-            Overhead + Encoding.UTF8.GetByteCount(name) + Encoding.UTF8.GetByteCount(value.Text);
+            Overhead + Encoding.UTF8.GetByteCount(name) + value.Content.Bytes.Length;
     }
 }

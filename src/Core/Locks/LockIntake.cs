@@ -22,6 +22,7 @@ internal sealed class LockIntake(View view, TimeSpan pause)
     public void Begin(Effects effects)
     {
         if (IsBegun) return;
+        Invariant.That(_complete.IsEmpty);
         IsBegun = true;
         Ask(0, effects);
     }
@@ -38,6 +39,7 @@ internal sealed class LockIntake(View view, TimeSpan pause)
     {
         Invariant.That(IsBegun && view.Contains(from));
         if (_complete.Contains(from) || brought.From != _next[from.Index]) return false;
+        Invariant.That(brought.IsLast || brought.Next > brought.From);
         _next[from.Index] = brought.Next;
         if (brought.IsLast) _complete += from;
         else effects.Send(from, new LocksWanted(view.Id, brought.Next));

@@ -26,6 +26,7 @@ internal sealed class LockLists
     /// <summary>The members have changed, and with them what they have.</summary>
     public void Begin(View view, Effects effects)
     {
+        Invariant.That(view.Id != _view?.Id);
         _view = view;
         foreach (var question in _open.Values.Take(Window)) question.Ask(view, effects);
     }
@@ -46,6 +47,7 @@ internal sealed class LockLists
     {
         Invariant.That(told.Number <= _last);
         if (!_open.TryGetValue(told.Number, out var question) || !question.Add(from, told.Locks)) return;
+        Invariant.That(told.View == _view?.Id);
         _open.Remove(told.Number);
         if (_view is not null) _open.Values.ElementAtOrDefault(Window - 1)?.Ask(_view, effects);
         if (question.IsWithdrawn) return;
@@ -91,6 +93,7 @@ internal sealed class LockLists
         /// <summary>As many names as there is room for, with all of their locks that were told.</summary>
         public (IReadOnlyList<LockSeen> Locks, bool IsMore) Result()
         {
+            Invariant.That(!IsUnderWay && !IsWithdrawn);
             var locks = new List<LockSeen>();
             foreach (var name in _found.GroupBy(each => each.Key).OrderBy(each => each.Key, StringComparer.Ordinal))
             {

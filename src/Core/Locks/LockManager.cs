@@ -126,6 +126,9 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             case IntakeDue due when due.View == _term?.View.Id:
                 _term.OnDue(due, effects);
                 break;
+            case MasterAlarm due when due.View == _term?.View.Id:
+                _term.OnDue(due, effects);
+                break;
             case LeaveBegun:
                 _programs.Leave(effects);
                 break;
@@ -141,6 +144,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
         {
+            Invariant.That(orders.Length + news.Length > 0);
             foreach (var order in orders) term.OnOrder(order, effects);
             foreach (var each in news) _wishes.OnNews(each, effects);
         }
@@ -174,6 +178,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         var early = _early.ToArray();
         _early.Clear();
         foreach (var (from, message) in early) OnMessage(now, from, message, effects);
+        Invariant.That(!_term.IsOpen && _delegated.Count == 0);
     }
 
     private void OnMessage(Instant now, NodeId from, LockMessage message, Effects effects)
@@ -191,6 +196,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 foreach (var news in decided.News) OnNews(news, _term, now, effects);
                 break;
             case NameRecalled recalled when _delegated.IsCurrent(recalled.Name, recalled.Delegation):
+                Invariant.That(from == LockPlace.MasterOf(recalled.Name, _term.View));
                 _term.GiveBack(recalled.Name, effects);
                 break;
             case NameRecalled:
@@ -203,6 +209,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 break;
             case DeadlockFound found:
                 if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
+                Invariant.That(from == _term.View.Coordinator);
                 _report.AddVictim(victim, found.Cycle, now);
                 _wishes.Withdraw(victim, LockOutcome.Deadlock, effects);
                 break;
@@ -213,13 +220,14 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _purges.OnDone(from, done, effects);
                 break;
             default:
-                _term.OnMessage(now, from, message, _locks.All, effects);
+                _term.OnMessage(now, from, message, _locks, effects);
                 break;
         }
     }
 
     private void OnNews(in LockNews news, LockTerm term, Instant now, Effects effects)
     {
+        Invariant.That(news.Delegated == "" || news.Outcome == LockOutcome.Granted);
         _wishes.OnNews(news, effects);
         if (news.Outcome == LockOutcome.Granted) term.OnGranted(news, _locks, effects);
         if (news.Delegated != "") _wishes.Follow(news.Delegated, now, effects);

@@ -16,6 +16,10 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private readonly SortedDictionary<string, MasteredLock> _names = new(StringComparer.Ordinal);
     private readonly Delegations _delegations = new(view);
+    private readonly LockNotices _notices = new(post);
+
+    // By member: see LocksBrought.LastSpoilt.
+    private readonly ulong[] _lastSpoilt = new ulong[view.Nodes.IndexLimit];
     private ulong _decisions;
 
     /// <summary>It knows all locks that there are, and grants.</summary>
@@ -34,31 +38,42 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     /// <summary>Which lock waits for which.</summary>
     public IEnumerable<LockWait> Waits => _names.Values.SelectMany(each => each.Queue.Waits);
 
+    private Witnesses Witnesses => field ??= new Witnesses(view.Id, _notices);
+
     /// <summary>Takes over what a member knows.</summary>
     public void Restore(NodeId from, LocksBrought brought, Effects effects)
     {
         Invariant.That(!IsOpen && view.Contains(from));
+        _lastSpoilt[from.Index] = brought.LastSpoilt;
         foreach (var former in brought.Values)
             if (!Delegations.IsOutdated(former, view))
                 NameOf(former.Name).Learn(former);
         foreach (var known in brought.Locks)
         {
+            Invariant.That(LockPlace.MasterOf(known.Name, view) == post.Self);
             var claim = new LockClaim(IdOf(from, known.Number), known.Range);
             claim.Grant(known.Mode, known.Token);
+            (claim.IsWitness, claim.Flags) = (known.IsWitness, (LockFlags)known.Flags & LockFlags.NotifyOfEach);
             foreach (var lost in NameOf(known.Name).Restore(claim, known.Value))
-                Tell(lost, LockOutcome.Lost, LockMode.Null, LockValue.None, effects);
+                _notices.Tell(lost, LockOutcome.Lost, effects);
         }
     }
 
     /// <summary>All members have said what they know, and no other node has a lock.</summary>
-    /// <returns>How many values may be stale.</returns>
-    public int Open()
+    /// <returns>How many values may be stale, and how many would be without their witnesses.</returns>
+    public (int Stale, int Witnessed) Open(Effects effects)
     {
         Invariant.That(!IsOpen && view.Id.Epoch < 1UL << (64 - NumberBits));
         IsOpen = true;
         var own = _names.Values.Where(name => !delegated.Contains(name.Name)).ToArray();
-        foreach (var name in own) name.Settle();
-        return own.Count(name => name.Value.IsStale);
+        var witnessed = 0;
+        foreach (var name in own)
+        {
+            if (name.Settle(HasEndedWell)) witnessed++;
+            Witnesses.Watch(name, effects);
+        }
+
+        return (own.Count(name => name.Value.IsStale), witnessed);
     }
 
     /// <summary>A program on that node wants something.</summary>
@@ -66,18 +81,18 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     {
         Invariant.That(view.Contains(from));
         if (_delegations.TryHold(from, order, post, effects)) return;
+        var decides = Decides(order.Name);
+        if (!decides && order.Newest is { } newest)
+            NameOf(order.Name).Learn(new BroughtValue(order.Name, newest, default));
+        var isAsk = order.Kind == LockOrderKind.Ask;
+        Invariant.That(decides || !isAsk);
+        var name = isAsk ? NameOf(order.Name) : _names.GetValueOrDefault(order.Name);
+        if (name is null || Witnesses.TryHold(name, from, order, effects)) return;
         var id = IdOf(from, order.Number);
-        var name = _names.GetValueOrDefault(order.Name);
-        var claim = name?.Queue.Find(id);
-        if (order.Kind == LockOrderKind.Ask && Decides(order.Name))
-        {
-            name ??= NameOf(order.Name);
-            Ask(name, claim ?? new LockClaim(id, order.Range), order, effects);
-        }
-
-        if (name is null) return;
-        if (claim is not null && order.Kind != LockOrderKind.Ask) End(name, claim, order.Kind, effects);
-        if (Decides(order.Name)) GoOn(name, effects);
+        var claim = name.Queue.Find(id);
+        if (isAsk) Ask(name, claim ?? new LockClaim(id, order.Range), order, effects);
+        else if (claim is not null) End(name, claim, order.Kind, effects);
+        if (decides && _names.ContainsKey(order.Name)) GoOn(name, effects);
     }
 
     /// <summary>The master of a name leaves it to this node with a grant, since no other node uses it.</summary>
@@ -87,12 +102,15 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(!_names.ContainsKey(news.Delegated));
         // The name may be called back before that is sent, and the master would hear of each wish twice.
         post.Forget(LockPlace.MasterOf(news.Delegated, view), news.Delegated);
+        Invariant.That(own is null || own.Key == news.Delegated && own.Wish is null);
         delegated.Add(news.Delegated, news.Token);
         if (own is not null)
         {
             var name = NameOf(news.Delegated);
             name.Learn(news.Value);
-            Restore(name, post.Self, new ReturnedLock(news.Number, news.Mode, news.Token, own.Taken.Range));
+            var known = new ReturnedLock(news.Number, news.Mode, news.Token, own.Taken.Range, null, (uint)own.Lasting);
+            Restore(name, post.Self, known with { IsWitness = news.IsWitness });
+            Witnesses.Watch(name, effects);
         }
 
         if (delegated.Surplus is { } surplus && !_names.ContainsKey(surplus)) GiveBack(surplus, effects);
@@ -104,6 +122,7 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         var token = delegated.Remove(name);
         _names.Remove(name, out var known);
         var master = LockPlace.MasterOf(name, view);
+        Invariant.That(known?.Held is null && known?.Queue.All.All(each => each.Id.Node == post.Self) != false);
         ReturnedLock[][] parts = [.. (known?.Queue.All ?? []).Select(each => each.Return()).Chunk(LockLimits.Parts)];
         for (var i = 0; i < Math.Max(1, parts.Length); i++)
             post.Add(
@@ -118,14 +137,23 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
     public void OnReturned(NodeId from, NameReturned returned, Effects effects)
     {
         Invariant.That(IsOpen && _delegations.IsCurrent(from, returned));
+        Invariant.That(returned.Locks.All(known => known.Token <= returned.Last));
         var name = NameOf(returned.Name);
         foreach (var known in returned.Locks) Restore(name, from, known);
         if (!returned.IsLast) return;
         name.Learn(returned.Value);
         Follow(returned.Last);
-        var held = _delegations.End(returned.Name);
+        var held = _delegations.End(returned.Name, effects);
         GoOn(name, effects);
         foreach (var (node, order) in held) OnOrder(node, order, effects);
+    }
+
+    public void OnDue(MasterAlarm due, Effects effects)
+    {
+        Invariant.That(due.View == view.Id);
+        if (due is not WitnessesDue watch) _delegations.OnDue(effects);
+        else if (_names.TryGetValue(watch.Name, out var name) && name.Watch == watch.Turn)
+            Witnesses.OnDue(name, effects);
     }
 
     /// <summary>Another node has given out that token: those of this node are greater from now on.</summary>
@@ -137,36 +165,35 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
 
     private void Ask(MasteredLock name, LockClaim claim, LockOrder order, Effects effects)
     {
-        Invariant.That(claim.Wanted is null);
-        var isNew = claim.Mode is null;
-        claim.Flags = (LockFlags)order.Flags;
-        if (LockKey.IsSpace(name.Name) && name.Admit(order, NextToken()) is { } refusal)
+        Invariant.That(claim.Wanted is null && name.Held is null);
+        (claim.Flags, claim.Signal, claim.Asked) = ((LockFlags)order.Flags, order.Signal, NextToken());
+        if (LockKey.IsSpace(name.Name) && name.Admit(order, claim.Asked) is { } refusal)
         {
-            Tell(claim, refusal, LockMode.Null, LockValue.None, effects);
+            _notices.Tell(claim, refusal, effects);
             return;
         }
 
-        if (!isNew) name.Write(claim, order.Value);
+        if (claim.Mode is not null) name.Write(claim, order.Value);
         switch (name.Queue.Ask(claim, order.Mode, order.IsTry, NextToken()))
         {
-            // Of an older lock the program may be saying something by now that only this master understands.
-            case LockVerdict.Granted when isNew && IsForOneNode(name, claim):
+            case LockVerdict.Granted when IsForOneNode(name, claim):
                 _names.Remove(name.Name);
                 _delegations.Begin(name.Name, claim.Id.Node, claim.Token);
-                TellGranted(name, claim, effects, name.Name);
+                _notices.TellGranted(name, claim, effects, isDelegated: true);
                 break;
             case LockVerdict.Granted:
-                TellGranted(name, claim, effects);
+                _notices.TellGranted(name, claim, effects);
                 break;
             case LockVerdict.Demoted:
-                Tell(claim, LockOutcome.Demoted, LockMode.Null, LockValue.None, effects);
+                _notices.Tell(claim, LockOutcome.Demoted, effects);
                 break;
             case LockVerdict.Busy:
-                if (claim.Flags.HasAny(LockFlags.NotifyHolders)) Notify(name, claim, order.Mode, effects);
-                Tell(claim, LockOutcome.Busy, LockMode.Null, LockValue.None, effects);
+                if (claim.Flags.HasAny(LockFlags.NotifyHolders))
+                    _notices.NotifyOfTry(name.Queue, claim, order.Mode, effects);
+                _notices.Tell(claim, LockOutcome.Busy, effects);
                 break;
             case LockVerdict.Deadlock:
-                Tell(claim, LockOutcome.Deadlock, LockMode.Null, LockValue.None, effects);
+                _notices.Tell(claim, LockOutcome.Deadlock, effects);
                 break;
         }
     }
@@ -176,23 +203,21 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         Invariant.That(kind != LockOrderKind.Ask);
         if (kind == LockOrderKind.Abandon) name.Abandon(claim);
         else if (kind == LockOrderKind.Release) name.Queue.Release(claim);
-        else if (name.Queue.Cancel(claim)) Tell(claim, LockOutcome.Cancelled, LockMode.Null, LockValue.None, effects);
+        else if (kind == LockOrderKind.Resign) claim.IsWitness = false;
+        else if (name.Queue.Cancel(claim)) _notices.Tell(claim, LockOutcome.Cancelled, effects);
     }
 
     /// <summary>Grants what can be granted by now, and tells those in the way of the rest.</summary>
     private void GoOn(MasteredLock name, Effects effects)
     {
         Invariant.That(Decides(name.Name));
-        while (name.Queue.GrantNext(NextToken()) is { } granted) TellGranted(name, granted, effects);
-        foreach (var claim in name.Queue.Blocked()) Notify(name, claim, claim.Wanted ?? LockMode.Null, effects);
+        while (name.Queue.GrantNext(NextToken()) is { } granted) _notices.TellGranted(name, granted, effects);
+        Invariant.That(!name.Queue.HasWaiter || name.Queue.Granted.Count > 0);
+        _notices.NotifyOfWaiters(name.Queue, effects);
+        var held = name.TakeHeld();
         if (name.Queue.IsEmpty) _names.Remove(name.Name);
-    }
-
-    private void Notify(MasteredLock name, LockClaim claim, LockMode wanted, Effects effects)
-    {
-        foreach (var holder in name.Queue.Granted)
-            if (holder.Blocks(claim, wanted) && holder.TryNotify(wanted))
-                Tell(holder, LockOutcome.Wanted, wanted, LockValue.None, effects);
+        else if (held.Count == 0) Witnesses.Watch(name, effects);
+        foreach (var (node, order) in held) OnOrder(node, order, effects);
     }
 
     /// <summary>Whether its node may decide about the name itself, until a program elsewhere wants it.</summary>
@@ -200,26 +225,22 @@ internal sealed class LockMaster(View view, LockPost post, DelegatedNames delega
         claim.Id.Node != post.Self && name.Queue.HasOnlyOne && _delegations.MayDelegate(name.Name)
         && LockKey.MastersOf(name.Name).IsEmpty;
 
-    private void TellGranted(MasteredLock name, LockClaim claim, Effects effects, string delegatedName = "")
-    {
-        Invariant.That(claim.Mode is not null);
-        Tell(claim, LockOutcome.Granted, claim.Mode.Value, name.Value, effects, delegatedName);
-    }
-
-    private void Tell(
-        LockClaim claim, LockOutcome outcome, LockMode mode, LockValue value, Effects effects, string name = "") =>
-        post.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, mode, claim.Token, value, name), effects);
+    private bool HasEndedWell(ProgramCall writer) =>
+        view.Contains(writer.Node) && view.IncarnationOf(writer.Node) == writer.Life
+        && writer.Number > _lastSpoilt[writer.Node.Index];
 
     private void Restore(MasteredLock name, NodeId node, ReturnedLock known)
     {
         Invariant.That(Decides(name.Name));
-        name.Queue.Restore(LockClaim.Of(IdOf(node, known.Number), known));
+        Invariant.That((known.Mode is null) == (known.Token == 0));
+        name.Add(LockClaim.Of(IdOf(node, known.Number), known));
     }
 
     private bool Decides(string name) => IsOpen || delegated.Contains(name);
 
     private MasteredLock NameOf(string name)
     {
+        Invariant.That(name != "");
         if (!_names.TryGetValue(name, out var known)) _names.Add(name, known = new MasteredLock(name));
         return known;
     }

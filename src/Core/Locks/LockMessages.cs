@@ -35,6 +35,7 @@ public sealed partial record LocksWanted(ViewId View, [Max(int.MaxValue)] int Fr
 /// <param name="From">As it was asked.</param>
 /// <param name="Next">Where the next part begins.</param>
 /// <param name="Values">What the member knows as the former master of these names.</param>
+/// <param name="LastSpoilt">Each writer on the member with a greater number lives, or has ended in good order.</param>
 [Wire(13, 3), Since(2)]
 public sealed partial record LocksBrought(
     ViewId View,
@@ -42,14 +43,24 @@ public sealed partial record LocksBrought(
     [Max(int.MaxValue)] int Next,
     bool IsLast,
     [Max(LockLimits.Parts)] IReadOnlyList<BroughtLock> Locks,
-    [Max(LockLimits.Parts)] IReadOnlyList<BroughtValue> Values) : LockMessage;
+    [Max(LockLimits.Parts)] IReadOnlyList<BroughtValue> Values,
+    ulong LastSpoilt) : LockMessage;
 
 /// <summary>A lock that a program has.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>
 /// <param name="Value">As the program knows it, or has written it last.</param>
+/// <param name="IsWitness">No writer was let in since the lock got that value.</param>
+/// <param name="Flags">Those with which it was taken.</param>
 [Wire]
 public readonly partial record struct BroughtLock(
-    ulong Number, [Max(LockLimits.Key)] string Name, LockMode Mode, ulong Token, LockValue Value, LockRange? Range);
+    ulong Number,
+    [Max(LockLimits.Key)] string Name,
+    LockMode Mode,
+    ulong Token,
+    LockValue Value,
+    LockRange? Range,
+    bool IsWitness,
+    [Max(LockLimits.Flags)] uint Flags);
 
 /// <summary>The value of a lock as its former master knows it.</summary>
 /// <param name="Writer">The lock that could change it; the default if none could.</param>
@@ -77,11 +88,15 @@ public enum LockOrderKind
 
     /// <summary>The program has ended without releasing it.</summary>
     Abandon,
+
+    /// <summary>The lock was dismissed, and no longer takes its value for the newest.</summary>
+    Resign,
 }
 
 /// <param name="Name">With its lockspace and its parents, as all names between nodes.</param>
 /// <param name="IsTry">It does not wait. Of a lockspace: no program may have it open.</param>
 /// <param name="Value">What a writer leaves to others, or the rules of a lockspace; null for nothing new.</param>
+/// <param name="Newest">The newest value, if the lock knows it and ends before its master is open.</param>
 [Wire]
 public readonly partial record struct LockOrder(
     LockOrderKind Kind,
@@ -89,9 +104,11 @@ public readonly partial record struct LockOrder(
     [Max(LockLimits.Key)] string Name,
     LockMode Mode = LockMode.Null,
     bool IsTry = false,
-    [Max(LockLimits.Value)] string? Value = null,
+    [Max(LockLimits.Value)] Payload? Value = null,
     [Max(LockLimits.Flags)] uint Flags = 0,
-    LockRange? Range = null);
+    LockRange? Range = null,
+    ulong Signal = 0,
+    LockValue? Newest = null);
 
 /// <summary>A master tells a member what has become of its locks.</summary>
 [Wire(13, 5), Since(2)]
@@ -102,6 +119,8 @@ public sealed partial record LocksDecided(
 /// <param name="Delegated">
 /// The name of the lock, if the receiver decides about that name from now on; else empty.
 /// </param>
+/// <param name="IsWitness">The value of this grant is the newest until the lock is dismissed.</param>
+/// <param name="Signal">That of the request that waits.</param>
 [Wire]
 public readonly partial record struct LockNews(
     ulong Number,
@@ -109,7 +128,9 @@ public readonly partial record struct LockNews(
     LockMode Mode,
     ulong Token,
     LockValue Value,
-    [Max(LockLimits.Key)] string Delegated = "");
+    [Max(LockLimits.Key)] string Delegated = "",
+    bool IsWitness = false,
+    ulong Signal = 0);
 
 /// <summary>A member wants to know which locks the programs on the others have and want.</summary>
 /// <param name="Number">Counts these questions of one life of a node.</param>

@@ -47,6 +47,7 @@ internal sealed class LockPost(NodeId self)
         if (!_to.Contains(self)) return false;
         _to -= self;
         var box = BoxOf(self);
+        Invariant.That(box.Others.Count == 0 && box.Sent == 0);
         (orders, news) = ([.. box.Orders], [.. box.News]);
         box.Clear();
         return true;
@@ -75,6 +76,7 @@ internal sealed class LockPost(NodeId self)
 
     public void OnReceipt(NodeId from, LockReceipt receipt, Effects effects)
     {
+        Invariant.That(receipt.Count > BoxOf(from).Received && receipt.Count % Batch == 0);
         BoxOf(from).Received = receipt.Count;
         Transmit(from, effects);
     }
@@ -88,6 +90,8 @@ internal sealed class LockPost(NodeId self)
             effects.Send(node, message);
             if (++box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(message.View, box.Sent));
         }
+
+        Invariant.That(box.Sent - box.Received <= Window);
     }
 
     private Box SendSoon(NodeId to, Effects effects)

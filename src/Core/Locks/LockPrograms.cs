@@ -55,6 +55,13 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
 
     private LockTold? Take(TakeLock take, Instant now, Effects effects)
     {
+        Invariant.That(!_isLeaving);
+        if (take.BinaryName != default)
+        {
+            if (take.Name != "") return LockTold.Of(LockOutcome.Invalid, "a lock has a name or a binary name");
+            take = take with { Name = LockName.Of(take.BinaryName.Bytes.Span) };
+        }
+
         var parent = take.Parent == 0 ? null : locks.TakenBy(take, take.Parent);
         if (take.Parent != 0 && parent?.Mode is null) return LockTold.Of(LockOutcome.ParentNotGranted);
         var (key, flags) = (LockKey.Below(parent?.Stem, take.Name), (LockFlags)take.Flags);
@@ -62,7 +69,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
         if (flags.HasAny(LockFlags.Adopt)) return Adopt(take, key, parent, effects);
         if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
         var wish = new LockWish(take.Mode, flags, take.Patience, null, now) { Call = take.Call };
-        wishes.Want(locks.Add(key, take, parent), wish, effects);
+        wishes.Want(locks.Add(key, take, parent, now), wish, effects);
         return null;
     }
 
@@ -71,6 +78,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
         var orphans = Array.FindAll(locks.Of(key), each => each.IsOrphan && each.Taken.Range == take.Range);
         if (Array.Find(orphans, each => each.Mode == take.Mode && each.Wish is null) is not { } own)
             return LockTold.Of(orphans.Length == 0 ? LockOutcome.NotFound : LockOutcome.Busy);
+        Invariant.That(own.Token > 0 && !own.IsSpace);
         var former = own.Parent;
         (own.Taken, own.IsOrphan) = (take, false);
         own.MoveBelow(parent);
@@ -85,12 +93,16 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
     {
         var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, cluster) : null;
         if (LockRules.FaultOf(open, terms) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
+        Invariant.That((terms is null) == (open.Rules is null));
         var key = LockKey.OfSpace(open.Name);
         if (!locks.HasRoomFor(key)) return LockTold.Of(LockOutcome.Full);
         var take = new TakeLock(open.Name, LockMode.Null, Forever, open.Text, "") { Call = open.Call };
-        var own = locks.Add(key, take, null);
+        var own = locks.Add(key, take, null, now);
         own.IsPrivileged = open.Needs == ClientAccess.Administer;
-        var wish = new LockWish(take.Mode, default, Forever, terms?.Text, now) { Call = open.Call, IsTry = open.IsNew };
+        var wish = new LockWish(take.Mode, default, Forever, terms?.Content, now)
+        {
+            Call = open.Call, IsTry = open.IsNew,
+        };
         wishes.Want(own, wish, effects);
         return null;
     }
@@ -103,6 +115,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
             return own.Told(LockOutcome.Invalid) with { Why = fault };
         var flags = (LockFlags)convert.Flags;
         if (own.Terms.IsFair && !convert.Mode.IsWithin(held)) flags |= LockFlags.QueueConversion;
+        Invariant.That(!own.IsSpace && own.Parent?.IsOver != true);
         locks.Bind(convert.Call, own);
         var wish = new LockWish(convert.Mode, flags, convert.Patience, convert.Value, now) { Call = convert.Call };
         wishes.Want(own, wish, effects);
@@ -113,6 +126,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
     {
         if (locks.TakenBy(cancel, cancel.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
         wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+        Invariant.That(own.Wish is null or { Withdrawn: not null } or { IsBinding: true });
         return LockTold.Of(LockOutcome.Done);
     }
 
@@ -138,5 +152,6 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
             wishes.Withdraw(own, LockOutcome.Cancelled, effects);
         else
             wishes.Drop(own, isClean: !ended.HasDied, effects);
+        Invariant.That(own.IsOrphan && locks.Find(own.Taken.Call) is null);
     }
 }

@@ -30,6 +30,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfi
             effects.Answer(asked.Call, LockTold.Of(LockOutcome.Invalid, "that node is no member: see 'ocf status'"));
         else
         {
+            Invariant.That(_open.Count < MaxOpen && (nodes - view.Nodes).IsEmpty);
             _open.Add(new Purge(++_last, asked.Call) { Missing = nodes });
             effects.Send(nodes, new PurgeWanted(view.Id, _last, key, asked.Name == "", asked.Text));
         }
@@ -38,6 +39,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfi
     /// <summary>The members have changed. A purge is not repeated, for it would hit orphans that are newer.</summary>
     public void Abort(Effects effects)
     {
+        Invariant.That(_open.TrueForAll(purge => !purge.Missing.IsEmpty));
         foreach (var purge in _open) effects.Answer(purge.Call, LockTold.Of(LockOutcome.Unavailable));
         _open.Clear();
     }
@@ -52,6 +54,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfi
                select own,
         ];
         foreach (var orphan in orphans) wishes.Drop(orphan, isClean: false, effects);
+        Invariant.That(orphans.All(orphan => orphan.IsOver));
         effects.Send(from, new PurgeDone(wanted.View, wanted.Number, orphans.Length));
     }
 

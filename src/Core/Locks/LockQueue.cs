@@ -18,6 +18,13 @@ internal sealed class LockQueue
     /// <summary>One program has the lock, and no other wants it.</summary>
     public bool HasOnlyOne => _granted.Count == 1 && _waiting.Count == 0;
 
+    public bool HasWaiter => Next is not null;
+
+    /// <summary>A claim has or wants a mode in which it can change the value.</summary>
+    public bool HasWriter => _granted.Exists(IsWriter) || _waiting.Exists(IsWriter);
+
+    public IEnumerable<LockClaim> Waiters => _converting.Concat(_waiting);
+
     /// <summary>Also those that wait for another mode: they keep the one that they have.</summary>
     public IReadOnlyList<LockClaim> Granted => _granted;
 
@@ -30,7 +37,7 @@ internal sealed class LockQueue
         get
         {
             var before = new List<LockClaim>();
-            foreach (var claim in _converting.Concat(_waiting))
+            foreach (var claim in Waiters)
             {
                 if (claim.Wanted is { } wanted && !claim.Flags.HasAny(LockFlags.NoDeadlockWait))
                 {
@@ -116,20 +123,22 @@ internal sealed class LockQueue
     public void Restore(LockClaim claim)
     {
         Invariant.That(claim.Mode is not { } mode || IsAllowed(claim, mode));
+        Invariant.That((claim.Mode ?? claim.Wanted) is not null);
         if (claim.Mode is not null) _granted.Add(claim);
         if (claim.Wanted is not null) (claim.Mode is null ? _waiting : _converting).Add(claim);
     }
 
     /// <summary>Claims that wait, the strongest mode first. New claims for the same thing count as one.</summary>
-    public IEnumerable<LockClaim> Blocked() => Next is null
-        ? []
-        : _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
+    public IEnumerable<LockClaim> Blocked() =>
+        _converting.Concat(_waiting.DistinctBy(each => (each.Wanted, each.Range is null ? default : each.Id)))
             .OrderByDescending(each => each.Wanted);
 
     /// <summary>A conversion that waits behind one that it blocks would wait for ever.</summary>
     private LockVerdict Enqueue(LockClaim claim, LockMode mode)
     {
         var queue = claim.Mode is null ? _waiting : _converting;
+        Invariant.That(!queue.Contains(claim) && _granted.Count > 0);
+        Invariant.That(claim.Mode is not { } held || !mode.IsWithin(held));
         var isFirst = claim.Flags.HasAny(LockFlags.HeadOfQueue) && !queue.Exists(each => each.Blocks(claim, mode));
         var isDeadlock = !isFirst && _converting.Exists(each => claim.Blocks(each, each.Wanted));
         if (isDeadlock && !claim.Flags.HasAny(LockFlags.DemoteOnDeadlock | LockFlags.NoDeadlockWait))
@@ -148,6 +157,9 @@ internal sealed class LockQueue
                 return claim;
         return null;
     }
+
+    private static bool IsWriter(LockClaim claim) =>
+        claim.Mode?.IsWriting() == true || claim.Wanted?.IsWriting() == true;
 
     private bool IsDue(LockClaim claim) =>
         (claim == Next || claim.IsUnordered) && Possible(claim, claim.Wanted) is not null;

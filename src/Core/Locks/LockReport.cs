@@ -15,6 +15,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
 
     public void AddVictim(OwnLock own, string cycle, Instant now)
     {
+        Invariant.That(own.Wish is not null && _victims.Count <= MaxVictims);
         Deadlocks++;
         if (_victims.Count == MaxVictims) _victims.Dequeue();
         _victims.Enqueue((See(own, now) with { Cycle = cycle }, now));
@@ -22,6 +23,7 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
 
     public IReadOnlyList<LockSeen> Select(LockListWanted wanted, Instant now)
     {
+        Invariant.That(_victims.Count == Math.Min(Deadlocks, MaxVictims));
         var filter = wanted.Filter;
         if (filter.Selection == LockSelection.Victims)
             return

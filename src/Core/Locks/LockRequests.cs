@@ -26,6 +26,9 @@ public abstract record LockRequest : ClientRequest
 /// <param name="Flags">The sum of its <see cref="LockFlags"/>, whose numbers the page about locks lists.</param>
 /// <param name="Parent">The call that took its parent lock, or opened its lockspace; zero for none.</param>
 /// <param name="Range">Absent for the whole name.</param>
+/// <param name="Priority">Of requests that wait for each other in a circle, one with the lowest is refused.</param>
+/// <param name="Signal">Any number. The holders that keep the lock waiting find it in their notification.</param>
+/// <param name="BinaryName">The name as bytes of any kind. The other name is empty then.</param>
 [Wire(13, 16), Since(2)]
 public sealed partial record TakeLock(
     [Max(LockLimits.Name)] string Name,
@@ -35,7 +38,10 @@ public sealed partial record TakeLock(
     [Max(LockLimits.Text)] string Owner,
     [Max(LockLimits.Flags)] uint Flags = 0,
     ulong Parent = 0,
-    LockRange? Range = null) : LockRequest
+    LockRange? Range = null,
+    uint Priority = 0,
+    ulong Signal = 0,
+    [Max(LockLimits.BinaryName)] Payload BinaryName = default) : LockRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromDays(1);
 }
@@ -54,7 +60,7 @@ public sealed partial record ConvertLock(
     ulong Lock,
     LockMode Mode,
     TimeSpan Patience,
-    [Max(LockLimits.Value)] string? Value,
+    [Max(LockLimits.Value)] Payload? Value,
     [Max(LockLimits.Flags)] uint Flags = 0) : LockRequest;
 
 /// <summary>
@@ -145,6 +151,12 @@ public enum LockOutcome
 
     /// <summary>Only between nodes: the conversion waits, and the lock has given up its mode.</summary>
     Demoted,
+
+    /// <summary>Only between nodes: this value is the newest until the lock is dismissed.</summary>
+    Appointed,
+
+    /// <summary>Only between nodes: a writer waits until the lock no longer takes its value for the newest.</summary>
+    Dismissed,
 }
 
 /// <summary>
@@ -157,6 +169,7 @@ public enum LockOutcome
 /// </param>
 /// <param name="WasDemoted">The lock had a weaker mode while it waited: what the program has read may be old.</param>
 /// <param name="Why">A clause for people, if the request is invalid.</param>
+/// <param name="Signal">In a notification: that of the request that waits.</param>
 [Wire(13, 18), Since(2)]
 public sealed partial record LockTold(
     LockOutcome Outcome,
@@ -164,7 +177,8 @@ public sealed partial record LockTold(
     ulong Token,
     LockValue Value,
     bool WasDemoted = false,
-    [Max(200)] string Why = "") : ClientAnswer
+    [Max(200)] string Why = "",
+    ulong Signal = 0) : ClientAnswer
 {
     internal static LockTold Of(LockOutcome outcome, string why = "") =>
         new(outcome, LockMode.Null, 0, LockValue.None, Why: why);

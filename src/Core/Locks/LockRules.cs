@@ -1,4 +1,5 @@
 using System.Text;
+using Ocf.Kernel;
 using static Ocf.Locks.LockFlags;
 
 namespace Ocf.Locks;
@@ -29,16 +30,18 @@ internal static class LockRules
     public static string? FaultOf(ConvertLock convert, OwnLock own, LockMode held)
     {
         var flags = (LockFlags)convert.Flags;
+        Invariant.That(own.Mode == held && own.Wish is null);
         var isDown = convert.Mode.IsWithin(held);
         if (own.IsSpace) return "a lockspace has no mode";
-        if (flags.HasAny(Expedite | Adopt | Persistent)) return "Expedite, Adopt and Persistent are for new locks";
+        if (flags.HasAny(Expedite | Adopt | Persistent | NotifyOfEach))
+            return "Expedite, Adopt, Persistent and NotifyOfEach are for new locks";
         if (flags.HasAny(QueueConversion) && isDown) return "QueueConversion is for a conversion to a stronger mode";
         if (flags.HasAny(DemoteOnDeadlock) && convert.Patience == TimeSpan.Zero)
             return "DemoteOnDeadlock is for a conversion that may wait";
         if (convert.Value is null && !flags.HasAny(InvalidateValue)) return FaultOf(flags);
         if (!held.IsWriting() || !isDown || own.Taken.Range is not null)
             return "only the sole writer of a whole name changes its value, and with a mode that is no stronger";
-        return Encoding.UTF8.GetByteCount(convert.Value ?? "") > own.Terms.ValueLength
+        return convert.Value?.Bytes.Length > own.Terms.ValueLength
             ? $"a value has at most {own.Terms.ValueLength} bytes in this lockspace"
             : FaultOf(flags);
     }

@@ -43,9 +43,10 @@ internal sealed class LockTerm(
     public void Open(Effects effects)
     {
         Invariant.That(IsReady);
-        var stale = Master.Open();
+        var (stale, witnessed) = Master.Open(effects);
+        Invariant.That(!_askers.IsEmpty && (_askers - view.Nodes).IsEmpty);
         effects.Send(_askers, new MasterOpen(view.Id));
-        effects.Raise(new LockMasterOpened(view.Id, Names, stale));
+        effects.Raise(new LockMasterOpened(view.Id, Names, stale, witnessed));
     }
 
     /// <summary>A program here wants something of a lock about which this node decides.</summary>
@@ -54,6 +55,7 @@ internal sealed class LockTerm(
     /// <summary>Another master has granted a lock of this node, and may leave the name to it.</summary>
     public void OnGranted(LockNews news, OwnLocks locks, Effects effects)
     {
+        Invariant.That(news.Outcome == LockOutcome.Granted);
         Master.Follow(news.Token);
         if (news.Delegated != "") Master.Take(news, locks.Find(news.Number), effects);
     }
@@ -64,10 +66,11 @@ internal sealed class LockTerm(
 
     public void OnDue(IntakeDue due, Effects effects) => Intake.OnDue(due, effects);
 
+    public void OnDue(MasterAlarm due, Effects effects) => Master.OnDue(due, effects);
+
     /// <summary>Another member says something to this one as a master, or asks what it knows.</summary>
     /// <param name="locks">Those of programs on this node.</param>
-    public void OnMessage(
-        Instant now, NodeId from, LockMessage message, IEnumerable<OwnLock> locks, Effects effects)
+    public void OnMessage(Instant now, NodeId from, LockMessage message, OwnLocks locks, Effects effects)
     {
         Invariant.That(message.View == view.Id && view.Contains(from));
         switch (message)
@@ -97,10 +100,11 @@ internal sealed class LockTerm(
                 post.OnReceipt(from, receipt, effects);
                 break;
             case DeadlockSuspected:
+                Invariant.That(view.Coordinator == post.Self);
                 Deadlocks.OnSuspected(now, effects);
                 break;
             case WaitsWanted wanted:
-                effects.Send(from, new WaitsTold(view.Id, wanted.Round, Owned(locks), Waits()));
+                effects.Send(from, new WaitsTold(view.Id, wanted.Round, Owned(locks.All, now), Waits()));
                 break;
             case WaitsTold told:
                 Deadlocks.OnTold(now, from, told, effects);
@@ -110,12 +114,14 @@ internal sealed class LockTerm(
 
     private IReadOnlyList<LockWait> Waits() => [.. Master.Waits.Take(WaitsTold.MaxWaits)];
 
-    private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks) =>
+    private static IReadOnlyList<OwnedLock> Owned(IEnumerable<OwnLock> locks, Instant now) =>
     [
         .. locks.Where(own => own.Wish is not null || IsOfTransaction(own))
             .OrderBy(own => (own.Wish is null, own.Blocked is null))
             .Take(WaitsTold.MaxWaits)
-            .Select(own => new OwnedLock(own.Number, own.Wish?.Turn ?? 0, own.Taken.Owner)),
+            .Select(own => new OwnedLock(
+                own.Number, own.Wish is { Withdrawn: null } wish ? wish.Turn : 0, own.Taken.Owner, own.Taken.Priority,
+                now - own.Since)),
     ];
 
     private static bool IsOfTransaction(OwnLock own) =>
@@ -124,4 +130,5 @@ internal sealed class LockTerm(
 
 /// <summary>A master has learnt which locks there are, and grants from now on. Told to observers.</summary>
 /// <param name="Stale">How many of these names have a value that may be stale.</param>
-public sealed record LockMasterOpened(ViewId View, int Names, int Stale) : Event;
+/// <param name="Witnessed">How many have a value that only a witness shows to be the newest.</param>
+public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : Event;

@@ -1,9 +1,10 @@
+using System.Text;
 using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
 /// <summary>
-/// The value of a lock (paper 4.5): a short text about what the lock protects, which its writing holder leaves to those
+/// The value of a lock (paper 4.5): a few bytes about what the lock protects, which its writing holder leaves to those
 /// after it.
 /// </summary>
 /// <param name="Version">The token of the holder that wrote it; zero if nobody has.</param>
@@ -12,16 +13,20 @@ namespace Ocf.Locks;
 /// </param>
 [Wire]
 public readonly partial record struct LockValue(
-    [Max(LockLimits.Value)] string Text, ulong Version, bool IsStale)
+    [Max(LockLimits.Value)] Payload Content, ulong Version, bool IsStale)
 {
-    public static LockValue None { get; } = new("", 0, false);
+    public static LockValue None => default;
+
+    /// <summary>The content as UTF-8. Bytes that are no text read as U+FFFD.</summary>
+    public string Text => Encoding.UTF8.GetString(Content.Bytes.Span);
 
     /// <summary>The value after a conversion by the writer that has this token.</summary>
-    /// <param name="text">What the writer leaves; null for nothing new.</param>
-    internal LockValue After(string? text, LockFlags flags, ulong token)
+    /// <param name="content">What the writer leaves; null for nothing new.</param>
+    internal LockValue After(Payload? content, LockFlags flags, ulong token)
     {
         var isStale = flags.HasAny(LockFlags.InvalidateValue);
-        return text is null && !isStale ? this : new LockValue(text ?? Text, token, isStale);
+        Invariant.That(token > 0);
+        return content is null && !isStale ? this : new LockValue(content ?? Content, token, isStale);
     }
 
     /// <summary>The newer of two copies. Of one version the copy that is known to be stale is newer.</summary>
@@ -37,6 +42,9 @@ public static class LockLimits
 {
     public const int Name = 128;
     public const int Value = 64;
+
+    /// <summary>A name that is no text: see <see cref="LockName"/>.</summary>
+    public const int BinaryName = 64;
 
     /// <summary>The name of a lockspace.</summary>
     public const int Space = 64;
@@ -54,7 +62,7 @@ public static class LockLimits
     public const int OnName = 1024;
 
     /// <summary>All <see cref="LockFlags"/> together.</summary>
-    public const uint Flags = 2 * (uint)LockFlags.InvalidateValue - 1;
+    public const uint Flags = 2 * (uint)LockFlags.NotifyOfEach - 1;
 
     /// <summary>What a program says about itself.</summary>
     public const int Text = 64;

@@ -5,7 +5,7 @@ namespace Ocf.Locks;
 /// <summary>What a program wants of a lock, until it is answered.</summary>
 /// <param name="Patience">See <see cref="TakeLock.Patience"/>.</param>
 /// <param name="Value">What it leaves to others; null for nothing new.</param>
-internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patience, string? Value, Instant Since)
+internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patience, Payload? Value, Instant Since)
 {
     /// <summary>A recovery extends a timeout by so much at most, for a node without quorum has to answer too.</summary>
     private static readonly TimeSpan LongestRecovery = TimeSpan.FromSeconds(30);
@@ -28,6 +28,8 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patienc
 
     /// <summary>Other programs may have read the value that it leaves, so it cannot be withdrawn.</summary>
     public bool IsBinding { get; set; }
+
+    public bool ChangesValue => Value is not null || Flags.HasAny(LockFlags.InvalidateValue);
 
     public bool WasDemoted { get; set; }
 

@@ -34,6 +34,7 @@ internal sealed class LockWishes(
     public void Withdraw(OwnLock own, LockOutcome why, Effects effects)
     {
         if (own.Wish is not { Withdrawn: null, IsBinding: false } wish) return;
+        Invariant.That(why != LockOutcome.Granted && !own.IsOver);
         wish.Withdrawn = why;
         if (wish.IsGiven) Order(own, new LockOrder(LockOrderKind.Cancel, own.Number, own.Key), effects);
         else Answer(own, why, effects);
@@ -44,6 +45,7 @@ internal sealed class LockWishes(
     public void Detach(OwnLock own, LockOutcome? outcome, Effects effects)
     {
         if (own.IsOrphan) return;
+        Invariant.That(!own.IsOver && locks.Find(own.Taken.Call) == own);
         own.IsOrphan = true;
         locks.Unbind(own.Taken.Call);
         if (outcome is { } last) effects.Answer(own.Taken.Call, own.Told(last));
@@ -60,24 +62,26 @@ internal sealed class LockWishes(
     {
         foreach (var child in own.CopyChildren()) Drop(child, isClean && !child.IsOrphan, effects);
         if (own.IsOver) return; // It was kept only for its children.
+        Invariant.That(!own.HasChildren);
         var unclean = own.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(own, isClean ? LockOutcome.Released : unclean, effects);
         var parent = own.Parent;
         locks.Remove(own);
-        var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
-        Order(own, new LockOrder(kind, own.Number, own.Key), effects);
+        SayFarewell(own, isClean, effects);
         DropIfUnneeded(parent, effects);
     }
 
     /// <summary>The parent of a persistent lock outlives its program for as long as that lock needs it.</summary>
     public void DropIfUnneeded(OwnLock? parent, Effects effects)
     {
+        Invariant.That(parent is null or { Mode: not null });
         if (parent is { IsOrphan: true, IsPersistent: false, HasChildren: false }) Drop(parent, false, effects);
     }
 
     public void OnPatienceOver(LockPatienceOver over, Effects effects)
     {
         if (Waiting(over.Number, over.Turn) is not { Wish: { } wish } own) return;
+        Invariant.That(wish.Deadline(patience) is not null);
         if (wish.Deadline(patience) != over.Deadline) return; // A recovery has moved it.
         Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
     }
@@ -87,7 +91,8 @@ internal sealed class LockWishes(
     /// <summary>Has the coordinator look for a deadlock, again and again for as long as the wait lasts.</summary>
     public void OnLongWait(LongWaitDue due, Instant now, Effects effects)
     {
-        if (Waiting(due.Number, due.Turn) is null) return;
+        if (Waiting(due.Number, due.Turn) is not { } own) return;
+        Invariant.That(own.Taken.Owner != "");
         effects.After(LongWait, due);
         if (_view is null || now < _quietUntil) return;
         _quietUntil = now + LongWait / 10; // One search serves all locks, of which thousands may wait.
@@ -104,6 +109,7 @@ internal sealed class LockWishes(
     /// <summary>Other nodes are the masters now. They are looked for where something is wanted of them.</summary>
     public void Begin(View view, Instant now, Effects effects)
     {
+        Invariant.That(delegated.Count == 0 && view.Id != _view?.Id);
         _view = view;
         foreach (var own in locks.All.ToArray())
         {
@@ -116,6 +122,7 @@ internal sealed class LockWishes(
     /// <summary>This node decides about that key from now on. The master ignores what was under way to it.</summary>
     public void Follow(string key, Instant now, Effects effects)
     {
+        Invariant.That(delegated.Contains(key));
         foreach (var own in locks.Of(key)) GiveAgain(own, now, effects);
     }
 
@@ -133,7 +140,7 @@ internal sealed class LockWishes(
         switch (news.Outcome)
         {
             case LockOutcome.Granted when own is { IsSpace: true, IsPrivileged: false }
-                && new SpaceTerms(news.Value.Text).IsRestricted:
+                && new SpaceTerms(news.Value.Content).IsRestricted:
                 Detach(own, LockOutcome.Forbidden, effects);
                 Drop(own, isClean: true, effects);
                 break;
@@ -144,30 +151,61 @@ internal sealed class LockWishes(
                 break;
             case LockOutcome.Wanted:
                 own.Blocked = news.Mode;
-                Notify(own, effects);
+                Notify(own, effects, news.Signal);
+                break;
+            case LockOutcome.Appointed:
+                Invariant.That(own.Mode <= LockMode.ConcurrentRead);
+                own.Witnessed = news.Value;
+                break;
+            case LockOutcome.Dismissed:
+                own.Witnessed = null;
+                Order(own, new LockOrder(LockOrderKind.Resign, own.Number, own.Key), effects);
                 break;
             case LockOutcome.Demoted:
+                Invariant.That(own.Wish?.Flags.HasAny(LockFlags.DemoteOnDeadlock) == true);
                 own.Demote(LockMode.Null);
                 break;
             case LockOutcome.Lost:
                 Drop(own, isClean: false, effects);
                 break;
             default:
+                Invariant.That(news.Outcome != LockOutcome.Cancelled || own.Wish?.Withdrawn is not null);
+                Invariant.That(news.Outcome != LockOutcome.Busy || own.Wish?.IsTry == true);
                 Answer(own, own.Wish?.Withdrawn ?? news.Outcome, effects);
                 break;
         }
     }
 
     /// <summary>Tells the program if its lock keeps another request waiting.</summary>
-    public static void Notify(OwnLock own, Effects effects)
+    public static void Notify(OwnLock own, Effects effects, ulong signal = 0)
     {
-        if (own is { IsOrphan: false, Blocked: { } mode })
-            effects.Answer(own.Taken.Call, own.Told(LockOutcome.Wanted) with { Mode = mode }, isLast: false);
+        Invariant.That(own.Mode is not null);
+        if (own is not { IsOrphan: false, Blocked: { } mode }) return;
+        var told = own.Told(LockOutcome.Wanted) with { Mode = mode, Signal = signal };
+        effects.Answer(own.Taken.Call, told, isLast: false);
+    }
+
+    /// <summary>
+    /// Tells the master that the lock is gone. A master that is not open may never hear of the lock otherwise, and
+    /// would take the value for stale.
+    /// </summary>
+    private void SayFarewell(OwnLock own, bool isClean, Effects effects)
+    {
+        Invariant.That(own.IsOver);
+        var leavesValue = own is { IsSpace: false, Wish.ChangesValue: true };
+        if (leavesValue && own.Wish is { IsGiven: false }) isClean = false;
+        var isSpoilt = !isClean && own.Mode?.IsWriting() == true;
+        if (isSpoilt || leavesValue) locks.Spoil(own);
+        var newest = own.Master is { } master && !masters.IsOpen(master) ? own.Newest : null;
+        if (isSpoilt && newest is { } value) newest = value with { IsStale = true };
+        var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
+        Order(own, new LockOrder(kind, own.Number, own.Key, Newest: newest), effects);
     }
 
     private void GiveAgain(OwnLock own, Instant now, Effects effects)
     {
         if (own.Wish is not { } wish) return;
+        Invariant.That(!wish.IsBinding || wish.Withdrawn is null);
         wish.Pause(now);
         if (wish.Withdrawn is { } why) Answer(own, why, effects);
         else Give(own, now, effects);
@@ -185,10 +223,10 @@ internal sealed class LockWishes(
         else if (own.Master is not null)
         {
             wish.Resume(now);
-            wish.IsBinding = !own.IsSpace && (wish.Value is not null || wish.Flags.HasAny(LockFlags.InvalidateValue));
+            wish.IsBinding = !own.IsSpace && wish.ChangesValue;
             var order = new LockOrder(
-                LockOrderKind.Ask, own.Number, own.Key, wish.Mode, wish.IsTry, wish.Value, (uint)wish.Flags,
-                own.Taken.Range);
+                LockOrderKind.Ask, own.Number, own.Key, wish.Mode, wish.IsTry, wish.Value,
+                (uint)(wish.Flags | own.Lasting), own.Taken.Range, own.Taken.Signal);
             Order(own, order, effects);
         }
 
@@ -198,6 +236,7 @@ internal sealed class LockWishes(
 
     private void Order(OwnLock own, in LockOrder order, Effects effects)
     {
+        Invariant.That((own.Master is null) == (_view is null));
         if (own.Master is { } master) post.Add(delegated.Contains(own.Key) ? post.Self : master, order, effects);
     }
 
@@ -206,6 +245,7 @@ internal sealed class LockWishes(
     {
         var wish = own.Wish;
         Invariant.That(wish is not null);
+        Invariant.That(outcome == LockOutcome.Granted || !wish.IsBinding);
         own.Wish = null;
         if (own.Mode is null)
         {

@@ -18,10 +18,23 @@ internal sealed class MasteredLock(string name)
 
     public LockValue Value { get; private set; } = LockValue.None;
 
+    public NameRest Rest { get; set; }
+
+    /// <summary>Tells the alarm that <see cref="Witnesses"/> have set for it; zero for none.</summary>
+    public ulong Watch { get; set; }
+
+    /// <summary>Orders that wait until all witnesses have resigned; null while none is dismissed.</summary>
+    public List<(NodeId From, LockOrder Order)>? Held { get; set; }
+
+    public bool HasWitness => Queue.Granted.Any(claim => claim.IsWitness);
+
+    public bool LacksWitness => Queue.Granted.Any(claim => claim.IsBystander && !claim.IsWitness);
+
     /// <summary>What the next master should know; null if this one does not know it for certain.</summary>
     /// <param name="isOpen">This master has granted locks, and knows every change since.</param>
     public BroughtValue? Legacy(bool isOpen)
     {
+        Invariant.That(isOpen || Held is null);
         if (!isOpen) return _former;
         if (Queue.IsEmpty) return null;
         var writer = Queue.Granted.FirstOrDefault(claim => claim.Mode?.IsWriting() == true);
@@ -31,8 +44,10 @@ internal sealed class MasteredLock(string name)
     public void Learn(BroughtValue former)
     {
         Invariant.That(former.Name == name);
-        _former = former;
         Value = LockValue.Newer(Value, former.Value);
+        // A lock that has ended since knows more than its former master.
+        var hasNoWriter = _former is { } known && known.Writer == default;
+        _former = new BroughtValue(name, Value, hasNoWriter ? default : former.Writer);
     }
 
     /// <summary>
@@ -48,32 +63,53 @@ internal sealed class MasteredLock(string name)
         LockClaim[] rivals = Queue.IsEmpty ? [] : [.. Queue.Granted.Where(each => each.Blocks(claim, claim.Mode))];
         if (rivals.Any(each => each.Token > claim.Token)) return [claim];
         foreach (var rival in rivals) Queue.Release(rival);
-        Queue.Restore(claim);
+        Add(claim);
         return rivals;
     }
 
-    /// <summary>
-    /// All that is left of the name is here. The value is stale if its last writer is gone, or if no program is
-    /// left that must have seen the last change: neither the former master, nor a holder that no writer can have had
-    /// beside it.
-    /// </summary>
-    public void Settle()
+    /// <summary>Takes over a claim about which another node has decided until now.</summary>
+    public void Add(LockClaim claim)
     {
-        var isKnown = _former is { } former
-            ? former.Writer == default || Queue.Find(former.Writer) is not null
-            : !_isRestored || Queue.Granted.Any(claim => claim.Mode?.Allows(LockMode.ProtectedWrite) == false);
-        if (!isKnown) Value = Value with { IsStale = true };
+        Invariant.That(Held is null && (claim.IsBystander || !claim.IsWitness));
+        Queue.Restore(claim);
+        if (claim.Mode?.IsWriting() == true || claim.Wanted?.IsWriting() == true) Rest = NameRest.Stirred;
+    }
+
+    /// <returns>The orders that have waited for the witnesses, once all have resigned.</returns>
+    public IReadOnlyList<(NodeId From, LockOrder Order)> TakeHeld()
+    {
+        if (Held is not { } held || HasWitness) return [];
+        Invariant.That(Rest == NameRest.Stirred);
+        Held = null;
+        return held;
+    }
+
+    /// <summary>
+    /// All that is left of the name is here. The value is stale if a change may be lost: nothing is left that must have
+    /// seen the last one. That is a holder that allows no writer beside it, a witness, or the former master.
+    /// </summary>
+    /// <param name="hasEndedWell">Whether a writer that is gone has told its master all that it changed.</param>
+    /// <returns>True if only a witness has kept a value that a program has left.</returns>
+    public bool Settle(Func<ProgramCall, bool> hasEndedWell)
+    {
+        Invariant.That(!Queue.HasWaiter && Watch == 0);
+        var isKnown = Queue.Granted.Any(claim => claim.Mode > LockMode.ConcurrentRead)
+            || (_former is { Writer: var writer }
+                ? writer == default || Queue.Find(writer) is not null || hasEndedWell(writer)
+                : !_isRestored);
+        if (!isKnown && !HasWitness) Value = Value with { IsStale = true };
+        return !isKnown && Value is { IsStale: false, Version: > 0 } && !LockKey.IsSpace(name);
     }
 
     /// <summary>Takes over what the node says that has decided about the name until now.</summary>
     public void Learn(LockValue value) => Value = value;
 
     /// <summary>A holder that may write leaves a value to others.</summary>
-    public void Write(LockClaim claim, string? text)
+    public void Write(LockClaim claim, Payload? content)
     {
         Invariant.That(Queue.Find(claim.Id) == claim);
         // After a recovery the holder has less, and what it wrote is here already.
-        if (claim.Mode?.IsWriting() == true) Value = Value.After(text, claim.Flags, claim.Token);
+        if (claim.Mode?.IsWriting() == true) Value = Value.After(content, claim.Flags, claim.Token);
     }
 
     /// <summary>The program of a lock has died, and may have left half a change.</summary>
@@ -91,10 +127,11 @@ internal sealed class MasteredLock(string name)
         Invariant.That(LockKey.IsSpace(name) && order.Mode == LockMode.Null);
         if (!Queue.IsEmpty)
             return order.IsTry ? LockOutcome.Exists
-                : (order.Value ?? Value.Text) == Value.Text ? null
+                : (order.Value ?? Value.Content) == Value.Content ? null
                 : LockOutcome.Mismatch;
-        if (order.Value is null) return LockOutcome.NotFound;
-        Value = new LockValue(order.Value, token, false);
+        if (order.Value is not { } terms) return LockOutcome.NotFound;
+        Invariant.That(new SpaceTerms(terms).ValueLength is >= 0 and <= LockLimits.Value);
+        Value = new LockValue(terms, token, false);
         return null;
     }
 }

@@ -5,13 +5,16 @@ namespace Ocf.Locks;
 /// <summary>A lock that a program on this node has, wants, or has left as an orphan.</summary>
 /// <param name="number">Tells it from all others of this life of the node.</param>
 /// <param name="key">See <see cref="LockKey"/>.</param>
-internal sealed class OwnLock(ulong number, string key, TakeLock taken)
+internal sealed class OwnLock(ulong number, string key, TakeLock taken, Instant since)
 {
     private SortedDictionary<ulong, OwnLock>? _children;
 
     public ulong Number => number;
 
     public string Key => key;
+
+    /// <summary>When it was first asked for.</summary>
+    public Instant Since => since;
 
     /// <summary>The request that took or adopted it, and that lasts as long as the program has it.</summary>
     public TakeLock Taken { get; set; } = taken;
@@ -21,6 +24,9 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken)
 
     public bool IsPersistent => ((LockFlags)Taken.Flags).HasAny(LockFlags.Persistent);
 
+    /// <summary>The flags with which it was taken, and that its master must know for as long as it lasts.</summary>
+    public LockFlags Lasting => (LockFlags)Taken.Flags & LockFlags.NotifyOfEach;
+
     /// <summary>It stands for a lockspace that the program has open.</summary>
     public bool IsSpace => LockKey.IsSpace(key);
 
@@ -28,7 +34,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken)
     public bool IsPrivileged { get; set; }
 
     /// <summary>The rules of its lockspace.</summary>
-    public SpaceTerms Terms => Space is { } space ? new SpaceTerms(space.Value.Text) : SpaceTerms.Default;
+    public SpaceTerms Terms => Space is { } space ? new SpaceTerms(space.Value.Content) : SpaceTerms.Default;
 
     /// <summary>What the keys of its children begin with.</summary>
     public string Stem => IsSpace ? key + Terms.Masters : key;
@@ -50,6 +56,12 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken)
 
     /// <summary>The value that it was granted with, or has left since.</summary>
     public LockValue Value { get; private set; } = LockValue.None;
+
+    /// <summary>The newest value, while the lock is one of the <see cref="Witnesses"/>; else null.</summary>
+    public LockValue? Witnessed { get; set; }
+
+    /// <summary>The newest value; null if a writer may have changed the value unseen.</summary>
+    public LockValue? Newest => Mode > LockMode.ConcurrentRead ? Value : Witnessed;
 
     /// <summary>What is asked for and not answered; null if nothing is.</summary>
     public LockWish? Wish { get; set; }
@@ -78,6 +90,8 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken)
     {
         Invariant.That(news.Token > Token && Wish is not null);
         (Mode, Token, Value, Flags, Blocked) = (news.Mode, news.Token, news.Value, Wish.Flags, null);
+        Invariant.That(news.Mode == Wish.Mode || news.Mode == Wish.Flags.AlternativeTo(Wish.Mode));
+        Witnessed = news.IsWitness ? news.Value : null;
         // The value is older than the lockspace, which may have existed with other masters in between.
         if (Value.Version > 0 && Value.Version < Space?.Value.Version) Value = Value with { IsStale = true };
     }
@@ -98,6 +112,7 @@ internal sealed class OwnLock(ulong number, string key, TakeLock taken)
     public void GiveWay()
     {
         if (Mode is not { } mode || Wish is not { IsGiven: true } wish) return;
+        Invariant.That(mode.IsWriting() || !wish.ChangesValue || wish.IsBinding);
         if (mode.IsWriting()) Value = Value.After(wish.Value, wish.Flags, Token);
         if (wish.Mode.IsWithin(mode)) Demote(wish.Mode);
         else if (wish.Flags.HasAny(LockFlags.DemoteOnDeadlock)) Demote(LockMode.Null);

@@ -20,6 +20,9 @@ internal sealed class OwnLocks
     /// <summary>In the order in which they were taken.</summary>
     public IEnumerable<OwnLock> All => _locks.Values;
 
+    /// <summary>See <see cref="LocksBrought.LastSpoilt"/>.</summary>
+    public ulong LastSpoilt { get; private set; }
+
     public OwnLock? Find(ulong number) => _locks.GetValueOrDefault(number);
 
     /// <summary>The lock that a call has taken, or converts.</summary>
@@ -37,9 +40,10 @@ internal sealed class OwnLocks
     public bool HasRoomFor(string key) => Count < LockLimits.OnName || Count < LockLimits.OnNode
         && _byKey.GetViewBetween((key, 0), (key, ulong.MaxValue)).Count < LockLimits.OnName;
 
-    public OwnLock Add(string key, TakeLock taken, OwnLock? parent)
+    public OwnLock Add(string key, TakeLock taken, OwnLock? parent, Instant now)
     {
-        var own = new OwnLock(++_last, key, taken);
+        Invariant.That(Count < LockLimits.OnNode && (parent is null || LockKey.IsBelow(key, parent.Stem)));
+        var own = new OwnLock(++_last, key, taken, now);
         own.MoveBelow(parent);
         _locks.Add(own.Number, own);
         _byKey.Add((key, own.Number));
@@ -55,9 +59,24 @@ internal sealed class OwnLocks
         own.IsOver = true;
     }
 
-    public void Bind(ClientCall call, OwnLock own) => _byCall.Add((call.Session, call.Number), own);
+    /// <summary>The lock ends, and its master may not know all that its program has changed.</summary>
+    public void Spoil(OwnLock own)
+    {
+        Invariant.That(own.Mode is not null);
+        LastSpoilt = Math.Max(LastSpoilt, own.Number);
+    }
 
-    public void Unbind(ClientCall call) => _byCall.Remove((call.Session, call.Number));
+    public void Bind(ClientCall call, OwnLock own)
+    {
+        Invariant.That(own is { IsOver: false, IsOrphan: false });
+        _byCall.Add((call.Session, call.Number), own);
+    }
+
+    public void Unbind(ClientCall call)
+    {
+        var isBound = _byCall.Remove((call.Session, call.Number));
+        Invariant.That(isBound);
+    }
 
     private IEnumerable<OwnLock> Between((string?, ulong) first, (string?, ulong) last) =>
         _byKey.GetViewBetween(first, last).Select(each => _locks[each.Number]);

@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
 
@@ -7,21 +8,21 @@ namespace Ocf.Locks;
 /// The <see cref="LockspaceRules"/> as a short text. This text is the value of the lock that each user of the lockspace
 /// has, so the rules outlive a master as every value does.
 /// </summary>
-internal readonly record struct SpaceTerms(string Text)
+internal readonly record struct SpaceTerms(Payload Content)
 {
     /// <summary>Each number is one letter, counted from this one.</summary>
     private const char Zero = '0';
 
     public static SpaceTerms Default { get; } = Of(LockLimits.Value, false, false, []);
 
-    public int ValueLength => Text[0] - Zero;
+    public int ValueLength => Content.Bytes.Span[0] - Zero;
 
-    public bool IsFair => Text[1] != Zero;
+    public bool IsFair => Content.Bytes.Span[1] != Zero;
 
-    public bool IsRestricted => Text[2] != Zero;
+    public bool IsRestricted => Content.Bytes.Span[2] != Zero;
 
     /// <summary>A letter for each share of the names (<see cref="NodeOf"/>).</summary>
-    public string Masters => Text[3..];
+    public string Masters => Encoding.ASCII.GetString(Content.Bytes.Span[3..]);
 
     public static NodeId NodeOf(char master) => new((byte)(master - Zero));
 
@@ -39,6 +40,7 @@ internal readonly record struct SpaceTerms(string Text)
     private static SpaceTerms Of(int valueLength, bool isFair, bool isRestricted, IEnumerable<int> masters)
     {
         int[] numbers = [valueLength, isFair ? 1 : 0, isRestricted ? 1 : 0, .. masters];
-        return new SpaceTerms(string.Concat(numbers.Select(number => (char)(Zero + number))));
+        Invariant.That(numbers.All(number => char.IsAscii((char)(Zero + number))));
+        return new SpaceTerms(new Payload(numbers.Select(number => (byte)(Zero + number)).ToArray()));
     }
 }

@@ -16,27 +16,34 @@ internal sealed class WaitGraph
 
     public void Add(LockWait wait)
     {
+        Invariant.That(wait.Waiting != wait.For);
         if (!_waits.TryGetValue(wait.Waiting, out var others)) _waits.Add(wait.Waiting, others = []);
         others.Add(wait.For);
     }
 
     /// <summary>
-    /// One lock of each circle that has to wait no more, so that the others can go on: of those that belong to
-    /// transactions the last one. With it comes the whole circle.
+    /// One lock of each circle that has to wait no more, so that the others can go on: of those with the lowest
+    /// priority that of the youngest transaction, which has least to lose. With it comes the whole circle.
     /// </summary>
     public IReadOnlyList<WaitCircle> FindCircles()
     {
+        // A victim waits at its master for a moment longer than on its node. Its circle needs no second victim.
+        foreach (var (id, known) in _locks)
+            if (known.Turn == 0)
+                _waits.Remove(id);
         var circles = new List<WaitCircle>();
         var next = new SortedDictionary<ProgramCall, SortedSet<ProgramCall>>();
         foreach (var waiting in _waits.Keys) next.Add(waiting, NextOf(waiting));
         while (TakeEnds(next))
         {
             var circle = CircleIn(next);
-            var owned = circle.FindLast(id => _locks.TryGetValue(id, out var known) && known.Owner != "");
+            var owned = circle.Where(id => _locks.TryGetValue(id, out var known) && known.Owner != "")
+                .OrderByDescending(id => (_locks[id].Priority, AgeOf(_locks[id].Owner))).LastOrDefault();
             // A circle without transactions is none of ours.
             var broken = owned == default ? circle[^1] : owned;
             if (owned != default) circles.Add(new WaitCircle(owned, [.. circle.Select(id => (id, TurnOf(id)))]));
-            next.Remove(broken);
+            var isBroken = next.Remove(broken);
+            Invariant.That(isBroken);
         }
 
         return circles;
@@ -59,6 +66,7 @@ internal sealed class WaitGraph
                     next.Add(id);
         }
 
+        Invariant.That(next.All(_waits.ContainsKey));
         return next;
     }
 
@@ -94,6 +102,8 @@ internal sealed class WaitGraph
             Invariant.That(way.Count <= next.Count);
         }
     }
+
+    private TimeSpan AgeOf(string owner) => _locks.Values.Where(each => each.Owner == owner).Max(each => each.Age);
 
     private ulong TurnOf(ProgramCall id) => _locks.TryGetValue(id, out var known) ? known.Turn : 0;
 }

@@ -29,10 +29,12 @@ public sealed partial record WaitsTold(
     public const int MaxWaits = 256;
 }
 
-/// <param name="Turn">Changes with everything that its program asks for it.</param>
+/// <param name="Turn">Changes with everything that its program asks for it. Zero while it does not wait.</param>
 /// <param name="Owner">The transaction that it belongs to, or empty.</param>
+/// <param name="Age">How long ago it was first asked for.</param>
 [Wire]
-public readonly partial record struct OwnedLock(ulong Number, ulong Turn, [Max(LockLimits.Text)] string Owner);
+public readonly partial record struct OwnedLock(
+    ulong Number, ulong Turn, [Max(LockLimits.Text)] string Owner, uint Priority = 0, TimeSpan Age = default);
 
 /// <summary>One lock waits for another: for what that has, or because that came first.</summary>
 [Wire]

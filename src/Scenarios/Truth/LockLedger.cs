@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Buffers.Binary;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Locks;
@@ -16,6 +16,14 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// <summary>The first thing that was wrong, as a sentence.</summary>
     public string? Offence { get; private set; }
 
+    /// <summary>The value in which a program leaves a number. Its bits are inverted, so that it is no text.</summary>
+    public static Payload ValueOf(long number)
+    {
+        var bytes = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(bytes, ~number);
+        return new Payload(bytes);
+    }
+
     /// <summary>A program has a lock in a mode, for the first time or instead of another mode.</summary>
     /// <param name="program">Tells it from all others.</param>
     public void Granted(string name, object program, NodeId node, LockTold told, LockRange? range = null)
@@ -28,7 +36,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
         // Beside a writer the value may be another one by the time at which the program hears of it.
         if (told.Value.IsStale || !holder.Rights.Excludes(LockRights.Of(LockMode.ProtectedWrite))) return;
-        var value = told.Value.Text == "" ? 0 : long.Parse(told.Value.Text, CultureInfo.InvariantCulture);
+        var value = NumberIn(told.Value.Content);
         if (!known.MayBe(value))
             Blame($"a program on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
@@ -82,6 +90,9 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         known.Holders.Add(holder);
         return holder;
     }
+
+    private static long NumberIn(Payload value) =>
+        value == default ? 0 : ~BinaryPrimitives.ReadInt64BigEndian(value.Bytes.Span);
 
     private static bool Overlap(LockRange? left, LockRange? right) =>
         left is null || right is null || Math.Max(left.First, right.First) <= Math.Min(left.Last, right.Last);

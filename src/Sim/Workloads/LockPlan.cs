@@ -13,6 +13,14 @@ internal sealed record LockPlan(
 {
     public static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
+    private static readonly Payload Inode = new(new byte[] { 0, 1, 2, 0xFF });
+
+    /// <summary>The name as the program sends it, if that is no text.</summary>
+    public Payload Bytes { get; private init; }
+
+    /// <summary>It is kept for long and seldom written, so that it has witnesses when its master is lost.</summary>
+    public bool IsCalm { get; private init; }
+
     /// <summary>How many locks are above it, counting the lockspace.</summary>
     public int Depth => (Space is null ? 0 : 1) + (HasParent ? 1 : 0);
 
@@ -26,11 +34,20 @@ internal sealed record LockPlan(
         return dice.Below(10) switch
         {
             0 => plain with { Name = "l0", Path = "space:l0", Space = rules },
-            1 => plain with { Name = "l0", Path = "space:parent > l0", Space = rules, HasParent = true },
+            1 => plain with
+            {
+                Name = LockName.Of(Inode.Bytes.Span), Bytes = Inode, Path = "space:parent > inode", Space = rules,
+                HasParent = true,
+            },
             2 => plain with { Name = "file", Path = "file", Range = new(first, first + (ulong)dice.Below(3)) },
+            3 or 4 => plain with { Name = "calm", Path = "calm", IsCalm = true },
             _ => plain,
         };
     }
+
+    public LockMode DrawMode(Dice dice) => IsCalm && dice.Below(4) > 0
+        ? dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Null
+        : (LockMode)dice.Below(6);
 
     /// <summary>The request for what lies above the lock. The number of the call counts the levels from 1.</summary>
     public LockRequest Above(ClientCall call, string program) => Space is not null && call.Number == 1

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Scenarios;
@@ -53,7 +52,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
         if (_isOver) return;
         if (_isPurging) Purge();
         else if (_isOrphan) Begin();
-        else if (_left-- > 0) Convert((LockMode)dice.Below(6));
+        else if (_left-- > 0) Convert(plan.DrawMode(dice));
         else if (_willDie && plan.IsPersistent) LeaveOrphan();
         else if (_willDie) End(isClean: false);
         else if (LockRights.Of(_mode ?? LockMode.Null).WritesAlone) Convert(LockMode.Null);
@@ -108,11 +107,12 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
         else
         {
             var flags = _isOrphan ? LockFlags.Adopt : Draw(TakeFlags) | (_sentinel is null ? 0 : LockFlags.Persistent);
-            var mode = _mode ?? (LockMode)dice.Below(6);
+            var mode = _mode ?? plan.DrawMode(dice);
             var patience = dice.Below(4) == 0 ? TimeSpan.Zero : DrawPatience();
+            if (dice.Below(3) == 0) flags |= LockFlags.NotifyOfEach;
             Ask(new TakeLock(plan.Name, mode, patience, _text, "", (uint)flags, _call.Number - 1, plan.Range)
             {
-                Call = _call,
+                Call = _call, Name = plan.Bytes == default ? plan.Name : "", BinaryName = plan.Bytes,
             });
         }
     }
@@ -123,7 +123,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
         if (_isOrphan) Ledger.Kept(plan.Path, this, node.Id, told.Mode, plan.Range);
         else Ledger.Granted(plan.Path, this, node.Id, told, plan.Range);
         (_conversion, _mode, _isOrphan) = (null, told.Mode, false);
-        workload.Work(this, dice, times: dice.Below(10) == 0 ? 10 : 1);
+        workload.Work(this, dice, times: dice.Below(10) == 0 || plan.IsCalm && _mode == LockMode.Null ? 10 : 1);
     }
 
     private void Convert(LockMode mode)
@@ -142,7 +142,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
         };
         Ledger.Converts(plan.Path, this, least, null);
         Ledger.Converts(plan.Path, this, mode, _conversion.Value);
-        var value = _conversion.Value?.ToString(CultureInfo.InvariantCulture);
+        var value = _conversion.Value is { } number ? LockLedger.ValueOf(number) : (Payload?)null;
         Ask(new ConvertLock(_call.Number, mode, DrawPatience(), value, (uint)flags) { Call = Later(1) });
         if (!isDown && dice.Below(10) == 0) Ask(new CancelLock(_call.Number) { Call = Later(2) });
     }

@@ -12,6 +12,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     : ILockProgram
 {
     private ClientCall _call;
+    private uint _priority;
     private int _taken;
     private bool _isOver;
 
@@ -20,6 +21,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     public void Begin()
     {
         _call = node.Programs.Connect(this);
+        if (workload.Favourite is null) (workload.Favourite, _priority) = (this, workload.NextPriority());
         TakeNext();
     }
 
@@ -28,6 +30,8 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
         if (_isOver || answer is not LockTold told || told.Outcome == LockOutcome.Wanted) return;
         if (told.Outcome != LockOutcome.Granted)
         {
+            if (told.Outcome == LockOutcome.Deadlock && workload.Favourite == this)
+                Ledger.Blame($"the transaction with the highest priority is refused '{names[_taken]}' in a deadlock");
             Ended();
             return;
         }
@@ -45,6 +49,7 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     {
         if (_isOver) return;
         _isOver = true;
+        if (workload.Favourite == this) workload.Favourite = null;
         foreach (var name in names.Take(_taken)) Ledger.Ended(name, this, isClean: true);
         workload.World.Truth.Changed |= Aspect.Operators;
         for (var i = 0; node.IsRunning && i <= _taken && i < names.Count; i++)
@@ -57,7 +62,10 @@ internal sealed class LockTransaction(LockWorkload workload, SimNode node, Dice 
     {
         var owner = $"{node.Id}/{_call.Session}";
         var mode = dice.Below(3) == 0 ? LockMode.ProtectedRead : LockMode.Exclusive;
-        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, "", owner) { Call = CallOf(_taken) };
+        var take = new TakeLock(names[_taken], mode, LockPlan.Forever, "", owner)
+        {
+            Call = CallOf(_taken), Priority = _priority,
+        };
         node.Schedule(0, NodeInput.Command, 0, take);
     }
 

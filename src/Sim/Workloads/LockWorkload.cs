@@ -11,6 +11,12 @@ namespace Ocf.Sim;
 internal sealed class LockWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
 {
     private long _lastValue;
+    private uint _lastPriority;
+
+    /// <summary>The transaction with a higher priority than all before it and beside it; null for none.</summary>
+    public LockTransaction? Favourite { get; set; }
+
+    public uint NextPriority() => ++_lastPriority;
 
     public long NextValue() => ++_lastValue;
 

@@ -31,20 +31,48 @@ public sealed class DeadlockTests
         Assert.All(found, circle => Assert.NotEqual((byte)0, circle.Victim.Node.Index));
     }
 
-    /// <summary>One of them is told so, and no other. The others go on once it has released what it has.</summary>
     [Fact]
-    public void Of_three_transactions_in_a_circle_one_is_refused()
+    public void A_circle_whose_victim_has_given_up_needs_no_second_one()
+    {
+        var graph = new WaitGraph();
+        foreach (var name in new[] { "a1", "a2", "b1", "b2" })
+            graph.Add(IdOf(name), new OwnedLock(0, name == "a1" ? 1UL : 0, name[..1]));
+        graph.Add(new LockWait(IdOf("a1"), IdOf("b1")));
+        graph.Add(new LockWait(IdOf("b2"), IdOf("a2")));
+        Assert.Empty(graph.FindCircles());
+    }
+
+    /// <summary>One of them is told so, and no other. The others go on once it has released what it has.</summary>
+    /// <param name="begun">The nodes in the order in which their transactions begin.</param>
+    [Theory]
+    [InlineData("012", "000", 2)]
+    [InlineData("210", "000", 0)]
+    [InlineData("012", "101", 1)]
+    [InlineData("102", "559", 0)]
+    public void Of_the_transactions_with_the_lowest_priority_the_youngest_is_refused(
+        string begun, string priorities, int victim)
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(5);
         var users = cluster.Nodes.Select((_, node) => new LockUser(cluster, node)).ToArray();
         string[] names = ["a", "b", "c"];
-        var first = users.Select((user, i) => user.Take(names[i], owner: $"t{i}")).ToArray();
-        cluster.RunSeconds(1);
-        var second = users.Select((user, i) => user.Take(names[(i + 1) % 3], owner: $"t{i}")).ToArray();
+        ulong Take(int i, string name) => users[i].Ask(call =>
+            new TakeLock(name, LockMode.Exclusive, TimeSpan.MaxValue, "", $"t{i}")
+            {
+                Call = call, Priority = (uint)(priorities[i] - '0'),
+            });
+        var first = new ulong[3];
+        foreach (var i in begun.Select(digit => digit - '0'))
+        {
+            first[i] = Take(i, names[i]);
+            cluster.RunSeconds(1);
+        }
+
+        var second = users.Select((_, i) => Take(i, names[(i + 1) % 3])).ToArray();
         cluster.RunSeconds(5);
         var told = users.Select((user, i) => user.OutcomeOf(second[i])).ToArray();
         var refused = Array.IndexOf(told, LockOutcome.Deadlock);
+        Assert.Equal(victim, refused);
         Assert.Single(told, outcome => outcome is not null);
         users[refused].End(first[refused]);
         cluster.RunSeconds(1);

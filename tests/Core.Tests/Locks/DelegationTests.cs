@@ -59,6 +59,36 @@ public sealed class DelegationTests
         }
     }
 
+    /// <param name="converts">The last user keeps one lock and converts it, instead of taking new ones.</param>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_name_stays_with_its_master_while_it_is_shared_and_then_moves_to_its_last_user(bool converts)
+    {
+        var users = _cluster.Nodes.Select((_, node) => new LockUser(_cluster, node)).ToArray();
+        for (var name = 0; name < 6; name++)
+        {
+            var (key, delegated) = ($"orders/{name}", Delegated());
+            for (var turn = 0; turn < 12; turn++)
+            {
+                users[turn % 3].End(Granted(users[turn % 3], key));
+                if (turn > 2) Assert.Equal(delegated, Delegated());
+            }
+
+            var kept = Granted(users[0], key, LockMode.ProtectedRead);
+            if (!converts) users[0].End(kept);
+            for (var turn = 0; turn < 10; turn++)
+            {
+                if (turn == 6) _messages = 0;
+                if (converts) users[0].Convert(kept, turn % 2 == 0 ? LockMode.Exclusive : LockMode.Null);
+                else users[0].End(Granted(users[0], key));
+                _cluster.Run(TimeSpan.FromMilliseconds(500));
+            }
+
+            Assert.Equal(0, _messages);
+        }
+    }
+
     /// <summary>A node that has used more names than it keeps gives back those that it used first.</summary>
     [Fact]
     public void A_node_keeps_so_many_names_and_no_more()
@@ -72,9 +102,7 @@ public sealed class DelegationTests
         }
 
         _cluster.RunSeconds(1);
-        var kept = _cluster.Nodes[0].Stack!.Components.OfType<LockManager>().Single().Status
-            .Single(value => value.Name == "names delegated to this node");
-        Assert.Equal(10_000, kept.Number);
+        Assert.Equal(10_000, Delegated());
         Granted(new LockUser(_cluster, 1), "orders/0");
         Granted(new LockUser(_cluster, 1), $"orders/{names - 1}");
     }
@@ -114,6 +142,10 @@ public sealed class DelegationTests
 
         Assert.NotEqual(0, late);
     }
+
+    private long? Delegated() => _cluster.Nodes
+        .SelectMany(node => node.Stack!.Components.OfType<LockManager>().Single().Status)
+        .Where(value => value.Name == "names delegated to this node").Sum(value => value.Number);
 
     private ulong Granted(LockUser user, string name, LockMode mode = LockMode.Exclusive)
     {

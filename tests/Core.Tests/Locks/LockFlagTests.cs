@@ -166,6 +166,18 @@ public sealed class LockFlagTests
         f take EX -> a blocks EX
         """);
 
+    /// <summary>LK24: also while the name is called back, and after a recovery.</summary>
+    [Fact]
+    public void A_holder_can_be_notified_of_each_request_with_its_signal() => LockScript.Check("""
+        a take PR NotifyOfEach -> a PR
+        c take EX signal=1 -> a blocks EX 1
+        b take EX signal=2 -> a blocks EX 2
+        d take PR signal=3
+        c end
+        view -> a blocks EX 2
+        e take EX signal=4 -> a blocks EX 4
+        """);
+
     /// <summary>LK12.</summary>
     [Fact]
     public void A_cancelled_request_has_one_outcome() => LockScript.Check("""

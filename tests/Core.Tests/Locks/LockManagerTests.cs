@@ -131,6 +131,28 @@ public sealed class LockManagerTests
         Assert.Equal(LockOutcome.Invalid, users[1].OutcomeOf(refused));
     }
 
+    /// <summary>LK2, LK13.</summary>
+    [Fact]
+    public void Names_and_values_are_bytes_of_any_kind()
+    {
+        var users = Users();
+        byte[] bytes = [.. Enumerable.Range(0, 64).Select(i => (byte)(i * i * i % 256))];
+        ulong Take(int node, byte[] name, string text = "") => users[node].Ask(call =>
+            new TakeLock(text, LockMode.Exclusive, TimeSpan.MaxValue, "", "", BinaryName: new(name)) { Call = call });
+        var writer = Take(0, bytes);
+        users[0].Take("é");
+        Take(0, [0xFF]);
+        _cluster.RunSeconds(1);
+        ulong[] calls = [Take(1, bytes), Take(1, [.. "é"u8]), Take(1, [.. "base64:/w=="u8]), Take(1, [0xFE])];
+        var both = Take(1, bytes, "text");
+        _cluster.RunSeconds(1);
+        Assert.Equal([null, null, LockOutcome.Granted, LockOutcome.Granted], calls.Select(users[1].OutcomeOf));
+        Assert.Equal(LockOutcome.Invalid, users[1].OutcomeOf(both));
+        users[0].Ask(call => new ConvertLock(writer, LockMode.Null, default, new Payload(bytes)) { Call = call });
+        _cluster.RunSeconds(1);
+        Assert.Equal(bytes, users[1].Told(calls[0])[0].Value.Content.Bytes.ToArray());
+    }
+
     /// <summary>LK14: the next holder learns that what the lock protects may be half changed.</summary>
     [Theory]
     [InlineData(true, false)]

@@ -7,13 +7,14 @@ using Ocf.Resources;
 namespace Ocf.Tests.Locks;
 
 /// <summary>
-/// The lock managers of two nodes and nothing else, so that millions of runs are cheap. No time passes, and the test
-/// decides when a message arrives.
+/// The lock managers of two nodes and nothing else, so that millions of runs are cheap. The test decides when a message
+/// arrives, and when the alarms of the masters ring. No other time passes.
 /// </summary>
 internal sealed class LockPair
 {
     private readonly LockManager?[] _nodes = [new(new NodeId(0), Configuration), new(new NodeId(1), Configuration)];
     private readonly Queue<(int From, int To, Event Event)> _underWay = [];
+    private readonly List<(int Node, Event Alarm)> _alarms = [];
     private readonly Effects _effects = new();
     private readonly Action<Answered> _hear;
     private ulong _epoch;
@@ -28,6 +29,8 @@ internal sealed class LockPair
 
     public int Locks => _nodes.Sum(node => node?.Locks ?? 0);
 
+    public string Sketch(string name) => string.Join('|', _nodes.Select(node => MasterSketch.Of(node, name)));
+
     public void Ask(int node, Event asked) => Step(node, node, asked);
 
     /// <returns>How many messages and alarms have arrived.</returns>
@@ -36,6 +39,17 @@ internal sealed class LockPair
         var count = 0;
         for (; count < most && _underWay.TryDequeue(out var next); count++) Step(next.From, next.To, next.Event);
         return count;
+    }
+
+    /// <summary>No program does anything for so long that the masters have nothing left to wait for.</summary>
+    /// <remarks>What they send meanwhile stays under way.</remarks>
+    public void Rest()
+    {
+        while (_alarms is [var (node, alarm), ..])
+        {
+            _alarms.RemoveAt(0);
+            Ask(node, alarm);
+        }
     }
 
     /// <summary>The other node learns at once that this one is off. What is under way arrives after that.</summary>
@@ -66,6 +80,7 @@ internal sealed class LockPair
             var effect = _effects[i];
             foreach (var node in effect.To) _underWay.Enqueue((to, node.Index, effect.Event));
             if (effect is { Kind: EffectKind.After, Delay.Ticks: 0 }) _underWay.Enqueue((to, to, effect.Event));
+            if (effect.Event is MasterAlarm) _alarms.Add((to, effect.Event));
             if (effect.Event is Answered answered) _hear(answered);
         }
 

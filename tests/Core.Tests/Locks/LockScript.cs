@@ -41,6 +41,7 @@ internal sealed class LockScript
         var (program, node) = (request[0], (request[0] - 'a') % 2);
         if (words is ["locks"]) return $"{_pair.Locks}";
         if (words is ["view"]) _pair.ChangeView();
+        else if (words is ["rest"]) _pair.Rest();
         else if (words[1] == "crash") _pair.Crash(node);
         else if (words[1] == "end") _pair.Ask(node, new CallEnded(new ClientCall(program, _taken[words[0]])));
         else if (words[1] == "die")
@@ -77,8 +78,11 @@ internal sealed class LockScript
             [.. (Get("masters") ?? "").Select(NodeOf)]);
         return words[1] switch
         {
-            "take" => new TakeLock(name, mode, patience, text, "", flags, parent, range),
-            "to" => new ConvertLock(own, mode, patience, Get("value"), flags),
+            "take" => new TakeLock(name, mode, patience, text, "", flags, parent, range)
+            {
+                Signal = ulong.Parse(Get("signal") ?? "0"),
+            },
+            "to" => new ConvertLock(own, mode, patience, LockUser.ValueOf(Get("value")), flags),
             "cancel" => new CancelLock(own),
             "release" => new ReleaseLock(own, Enum.Parse<ReleaseScope>(words[2])),
             "open" => new OpenLockspace(name, rules, words.Contains("new"), false, text),
@@ -97,7 +101,7 @@ internal sealed class LockScript
     {
         LockTold { Outcome: LockOutcome.Granted } told => Modes[(int)told.Mode] + (told.WasDemoted ? " demoted" : "")
             + (told.Value.Text is ['v', ..] ? $" {told.Value.Text}{(told.Value.IsStale ? " stale" : "")}" : ""),
-        LockTold { Outcome: LockOutcome.Wanted } told => $"blocks {Modes[(int)told.Mode]}",
+        LockTold { Outcome: LockOutcome.Wanted } told => $"blocks {Modes[(int)told.Mode]} {told.Signal:#}".Trim(),
         LockTold told => $"{told.Outcome}",
         LocksPurged purged => $"purged {purged.Count}",
         _ => string.Concat(((LocksListed)answer).Locks.Select(each => each.Master == NodeOf('0') ? 0 : 1).Order()),

@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Kernel;
 using Ocf.Locks;
 
@@ -13,12 +14,14 @@ internal sealed class LockUser(MiniCluster cluster, int node)
 
     private MiniNode Node => cluster.Nodes[node];
 
+    public static Payload? ValueOf(string? text) => text is null ? null : new Payload(Encoding.UTF8.GetBytes(text));
+
     public ulong Take(
         string name, LockMode mode = LockMode.Exclusive, int seconds = 1000, string owner = "") =>
         Ask(call => new TakeLock(name, mode, TimeSpan.FromSeconds(seconds), $"user {_session}", owner) { Call = call });
 
     public ulong Convert(ulong taken, LockMode mode, string? value = null, int seconds = 1000) =>
-        Ask(call => new ConvertLock(taken, mode, TimeSpan.FromSeconds(seconds), value) { Call = call });
+        Ask(call => new ConvertLock(taken, mode, TimeSpan.FromSeconds(seconds), ValueOf(value)) { Call = call });
 
     public ulong Ask(Func<ClientCall, ClientRequest> make)
     {

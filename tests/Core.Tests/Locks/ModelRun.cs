@@ -7,6 +7,7 @@ namespace Ocf.Tests.Locks;
 internal sealed class ModelRun
 {
     public const int Locks = 3;
+    public const string Name = "x";
 
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
@@ -37,6 +38,12 @@ internal sealed class ModelRun
     {
         Heard.Clear();
         var (kind, at, mode) = step;
+        if (kind == "rest")
+        {
+            Pair.Rest();
+            return;
+        }
+
         var call = new ClientCall((ulong)at, ++_calls);
         var patience = kind == "try" ? TimeSpan.Zero : Forever;
         if (kind is "release" or "die")
@@ -48,8 +55,8 @@ internal sealed class ModelRun
 
         (Pending[at], _asked[at]) = (kind == "cancel" ? step with { Mode = Pending[at]!.Value.Mode } : step, _calls);
         LockRequest request = kind == "cancel" ? new CancelLock(_taken[at])
-            : Held[at] is null ? new TakeLock("x", mode, patience, "", "")
-            : new ConvertLock(_taken[at], mode, patience, value);
+            : Held[at] is null ? new TakeLock(Name, mode, patience, "", "")
+            : new ConvertLock(_taken[at], mode, patience, LockUser.ValueOf(value));
         if (request is TakeLock) _taken[at] = _calls;
         Pair.Ask(_nodes[at], request with { Call = call });
     }

@@ -81,13 +81,14 @@ public sealed class LockMountTests : IDisposable
         writer = make('a/space/f')
         assert error(make, 'b/space/f', os.O_RDONLY | os.O_NONBLOCK) == ETXTBSY
         elsewhere = make('b/f')
-        assert (error(os.write, writer, b'x' * 65), error(os.write, writer, b'\xff')) == (ENOSPC, EINVAL)
-        os.write(writer, b'first'); os.write(writer, b' value')
+        assert error(os.write, writer, b'x' * 65) == ENOSPC
+        os.write(writer, b'first'); os.write(writer, b'\0\xff')
         assert poll(writer, 0) == 0
         reader = later(lambda: os.close(make('b/space/f', os.O_RDONLY)))
         assert poll(writer) == select.POLLIN
         os.close(writer); reader.join()
-        with open('a/space/f') as one, open('b/space/f') as other: assert one.read() == other.read() == 'first value'
+        with open('a/space/f', 'rb') as one, open('b/space/f', 'rb') as other:
+            assert one.read() == other.read() == b'first\0\xff'
         assert (sorted(os.listdir('b')), error(os.rmdir, 'b/space')) == (['f', 'space'], ENOTEMPTY)
         os.unlink('b/space/f'); os.rmdir('b/space')
 

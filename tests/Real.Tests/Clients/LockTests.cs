@@ -31,6 +31,17 @@ public sealed class LockTests : IDisposable
         Assert.True(hold.Token > first.Token);
     }
 
+    /// <summary>LK2, LK13.</summary>
+    [Fact]
+    public async Task A_name_and_a_value_need_not_be_texts()
+    {
+        byte[] bytes = [0, 1, 2, 0xFF];
+        await using var first = await Locks.AcquireAsync(LockName.Of(bytes));
+        await first.LeaveValueAsync(LockMode.Null, bytes);
+        await using var second = await Locks.AcquireAsync("base64:AAEC/w==");
+        Assert.Equal(bytes, second.ValueBytes.ToArray());
+    }
+
     [Fact]
     public async Task Readers_share_a_lock_and_one_of_them_may_become_the_writer()
     {
@@ -48,19 +59,18 @@ public sealed class LockTests : IDisposable
     }
 
     [Fact]
-    public async Task Of_two_transactions_that_wait_for_each_other_one_is_refused()
+    public async Task Of_two_transactions_that_wait_for_each_other_the_one_with_the_lower_priority_is_refused()
     {
-        var (one, other) = (new LockOptions { Owner = "one" }, new LockOptions { Owner = "other" });
+        var (one, other) = (new LockOptions { Owner = "one" }, new LockOptions { Owner = "other", Priority = 1 });
         await using var a = await Locks.AcquireAsync("a", options: one);
         var b = await Locks.AcquireAsync("b", options: other);
-        var waiting = Locks.AcquireAsync("b", options: one);
-        var refused = Locks.AcquireAsync("a", options: other);
-        var ended = await Task.WhenAny(waiting, refused).WaitAsync(TimeSpan.FromSeconds(20));
-        await Assert.ThrowsAsync<DeadlockException>(() => ended);
+        var refused = Locks.AcquireAsync("b", options: one);
+        var waiting = Locks.AcquireAsync("a", options: other);
+        await Assert.ThrowsAsync<DeadlockException>(() => refused.WaitAsync(TimeSpan.FromSeconds(60)));
         Assert.EndsWith("because these waited for each other: one, other.", (await RunAsync("deadlocks")).Said
             .Replace("other, one", "one, other"));
-        await (ended == refused ? b : a).DisposeAsync();
-        await using var last = await (ended == refused ? waiting : refused);
+        await a.DisposeAsync();
+        await using var last = await waiting;
         await b.DisposeAsync();
     }
 

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Ocf.Client;
 using static Ocf.Client.SafLockMode;
 
@@ -17,7 +18,7 @@ public sealed class SafLockTests : IDisposable
         var (one, other) = (await OpenAsync(), await OpenAsync());
         using var told = new SemaphoreSlim(0);
         var readers = await Task.WhenAll(
-            Enumerable.Range(0, 3).Select(_ => one.LockAsync(ProtectedRead, onWaiter: _ => told.Release())));
+            Enumerable.Range(0, 3).Select(_ => one.LockAsync(ProtectedRead, onWaiter: (_, _) => told.Release())));
         Assert.Equal(SafLockStatus.NotQueued, (await other.LockAsync(Exclusive, SafLockFlags.NoQueue)).Status);
         var writing = other.LockAsync(Exclusive);
         Assert.Equal(SafLockStatus.DuplicateExclusive, (await other.LockAsync(Exclusive)).Status);
@@ -29,10 +30,28 @@ public sealed class SafLockTests : IDisposable
     }
 
     [Fact]
+    public async Task A_holder_hears_the_signal_of_each_waiter()
+    {
+        var signals = Channel.CreateUnbounded<(SafLockMode, ulong)>();
+        var holder = await (await OpenAsync()).LockAsync(
+            Exclusive, onWaiter: (mode, signal) => signals.Writer.TryWrite((mode, signal)));
+        var (other, waiting) = (await OpenAsync(), new List<Task<SafLock>>());
+        foreach (var signal in new[] { 7UL, ulong.MaxValue })
+        {
+            waiting.Add(other.LockAsync(ProtectedRead, waiterSignal: signal));
+            var heard = await signals.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(60));
+            Assert.Equal((ProtectedRead, signal), heard);
+        }
+
+        await holder.DisposeAsync();
+        Assert.All(await Task.WhenAll(waiting), each => Assert.Equal(SafLockStatus.Granted, each.Status));
+    }
+
+    [Fact]
     public async Task An_orphan_refuses_requests_until_it_is_purged()
     {
         var (one, other, third) = (await OpenAsync(), await OpenAsync(), await OpenAsync());
-        await one.LockAsync(ProtectedRead, SafLockFlags.Orphan, _ => one.DisposeAsync().AsTask());
+        await one.LockAsync(ProtectedRead, SafLockFlags.Orphan, (_, _) => one.DisposeAsync().AsTask());
         Assert.Equal(SafLockStatus.Orphaned, (await other.LockAsync(Exclusive)).Status);
         var reader = await third.LockAsync(ProtectedRead, SafLockFlags.Orphan);
         await other.PurgeAsync();

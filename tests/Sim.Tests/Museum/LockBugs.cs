@@ -52,6 +52,19 @@ internal static class LockBugs
             Planting.Hears<ConvertLock>("locks", convert => convert.Patience == TimeSpan.Zero
                 ? convert
                 : convert with { Flags = convert.Flags | (uint)LockFlags.DemoteOnDeadlock })),
+        Bug("every-holder-is-a-witness", "A lock beside a writer takes its old copy of the value for the newest.",
+            Planting.Does<LocksBrought>("locks", brought => brought with
+            {
+                Locks = [.. brought.Locks.Select(known => known with
+                {
+                    IsWitness = known is { Mode: <= LockMode.ConcurrentRead, Range: null },
+                })],
+            })),
+        Bug("a-victim-is-chosen-without-priority", "A member does not tell the priorities of its transactions.",
+            Planting.Does<WaitsTold>("locks", told => told with
+            {
+                Locks = [.. told.Locks.Select(known => known with { Priority = 0 })],
+            })),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>

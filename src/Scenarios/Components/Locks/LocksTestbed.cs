@@ -27,6 +27,7 @@ public static class LocksTestbed
         [
             Probe.Of<LockMasterOpened>("locks: a master takes over locks", opened => opened.Names > 0),
             Probe.Of<LockMasterOpened>("locks: a value may be stale after a recovery", opened => opened.Stale > 0),
+            Probe.Of<LockMasterOpened>("locks: a witness keeps a value good", opened => opened.Witnessed > 0),
         ],
         Facts =
         [

@@ -1,0 +1,65 @@
+using Ocf.Kernel;
+
+namespace Ocf.Locks;
+
+/// <summary>What a master tells the nodes of programs: decisions, and that others wait (paper 4.5).</summary>
+internal sealed class LockNotices(LockPost post)
+{
+    public void Tell(LockClaim claim, LockOutcome outcome, Effects effects, LockValue value = default)
+    {
+        Invariant.That(outcome is not (LockOutcome.Granted or LockOutcome.Wanted));
+        post.Add(claim.Id.Node, new LockNews(claim.Id.Number, outcome, LockMode.Null, claim.Token, value), effects);
+    }
+
+    /// <param name="isDelegated">The node of the claim decides about the name from now on.</param>
+    public void TellGranted(MasteredLock name, LockClaim claim, Effects effects, bool isDelegated = false)
+    {
+        Invariant.That(claim is { Mode: not null, Wanted: null });
+        var isWitness = claim.IsBystander && name.Rest == NameRest.Calm;
+        Invariant.That(!isWitness || !name.Queue.HasWriter);
+        // A witness that is being dismissed counts until it has resigned.
+        claim.IsWitness = isWitness || claim.IsWitness && claim.IsBystander;
+        var news = new LockNews(
+            claim.Id.Number, LockOutcome.Granted, claim.Mode.Value, claim.Token, name.Value,
+            isDelegated ? name.Name : "", isWitness);
+        post.Add(claim.Id.Node, news, effects);
+    }
+
+    /// <summary>Tells the holders in the way of a request that does not wait.</summary>
+    public void NotifyOfTry(LockQueue queue, LockClaim claim, LockMode wanted, Effects effects)
+    {
+        Invariant.That(claim.Wanted is null);
+        foreach (var holder in queue.Granted)
+            if (holder.Blocks(claim, wanted) && (holder.HearsEach || holder.TryNotify(wanted)))
+                Notify(holder, claim, wanted, effects);
+    }
+
+    /// <summary>Tells the holders in the way of requests that wait, unless they know.</summary>
+    public void NotifyOfWaiters(LockQueue queue, Effects effects)
+    {
+        if (!queue.HasWaiter) return;
+        foreach (var claim in queue.Blocked())
+            foreach (var holder in queue.Granted)
+                if (claim.Wanted is { } mode && !holder.HearsEach && holder.Blocks(claim, mode)
+                    && holder.TryNotify(mode))
+                    Notify(holder, claim, mode, effects);
+        LockClaim[]? newestFirst = null;
+        foreach (var holder in queue.Granted)
+        {
+            if (!holder.HearsEach) continue;
+            newestFirst ??= [.. queue.Waiters.OrderByDescending(each => each.Asked)];
+            Invariant.That(newestFirst[^1].Asked > 0);
+            foreach (var claim in newestFirst.TakeWhile(each => each.Asked > holder.HeardUpTo).Reverse())
+                if (claim.Wanted is { } mode && holder.Blocks(claim, mode))
+                    Notify(holder, claim, mode, effects);
+            holder.HeardUpTo = Math.Max(holder.HeardUpTo, newestFirst[0].Asked);
+        }
+    }
+
+    private void Notify(LockClaim holder, LockClaim waiter, LockMode wanted, Effects effects)
+    {
+        Invariant.That(holder.Mode > LockMode.Null && wanted > LockMode.Null);
+        var news = new LockNews(holder.Id.Number, LockOutcome.Wanted, wanted, holder.Token, LockValue.None);
+        post.Add(holder.Id.Node, news with { Signal = waiter.Signal }, effects);
+    }
+}

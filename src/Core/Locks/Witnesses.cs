@@ -1,0 +1,89 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>
+/// Keeps a value good through the loss of its master (paper 4.5). A lock that allows a writer beside it cannot know
+/// whether its copy is the newest, unless it is a <i>witness</i>: the master lets no writer in before the nodes of all
+/// witnesses have resigned. That costs a round trip, so a name has witnesses only while it has had no writer lately.
+/// </summary>
+internal sealed class Witnesses(ViewId view, LockNotices notices)
+{
+    /// <summary>For so long a name must have had no writer.</summary>
+    private static readonly TimeSpan Quiet = TimeSpan.FromMilliseconds(250);
+
+    private ulong _turn;
+
+    /// <summary>Dismisses the witnesses for a writer. Requests wait in their order until all have resigned.</summary>
+    /// <returns>False if the order can be carried out now.</returns>
+    public bool TryHold(MasteredLock name, NodeId from, LockOrder order, Effects effects)
+    {
+        // A lock that is gone cannot resign, so its end passes what waits.
+        if (order.Kind is LockOrderKind.Release or LockOrderKind.Abandon)
+            name.Held?.RemoveAll(each => each.From == from && each.Order.Number == order.Number);
+        if (order.Kind is not (LockOrderKind.Ask or LockOrderKind.Cancel)) return false;
+        if (name.Held is null)
+        {
+            if (order.Kind != LockOrderKind.Ask || !order.Mode.IsWriting()) return false;
+            name.Rest = NameRest.Stirred;
+            if (!name.HasWitness) return false;
+            foreach (var claim in name.Queue.Granted.Where(each => each.IsWitness))
+                notices.Tell(claim, LockOutcome.Dismissed, effects);
+            name.Held = [];
+        }
+
+        Invariant.That(name.Rest == NameRest.Stirred && name.HasWitness);
+        name.Held.Add((from, order));
+        return true;
+    }
+
+    /// <summary>Sets an alarm if the name has lost its last writer, or has locks that could be witnesses.</summary>
+    public void Watch(MasteredLock name, Effects effects)
+    {
+        if (name.Watch != 0 || name.Held is not null || name.Queue.IsEmpty || name.Queue.HasWriter) return;
+        if (name.Rest != NameRest.Stirred && !name.LacksWitness) return;
+        if (name.Rest == NameRest.Stirred) name.Rest = NameRest.Settling;
+        Invariant.That(name.Queue.Granted.Count > 0);
+        name.Watch = ++_turn;
+        effects.After(Quiet, new WitnessesDue(view, name.Name, _turn));
+    }
+
+    public void OnDue(MasteredLock name, Effects effects)
+    {
+        Invariant.That(name.Watch > 0 && name.Watch <= _turn);
+        name.Watch = 0;
+        if (name.Rest == NameRest.Stirred)
+        {
+            Watch(name, effects);
+            return;
+        }
+
+        Invariant.That(name.Held is null && !name.Queue.HasWriter);
+        name.Rest = NameRest.Calm;
+        foreach (var claim in name.Queue.Granted.Where(each => each.IsBystander && !each.IsWitness))
+        {
+            claim.IsWitness = true;
+            notices.Tell(claim, LockOutcome.Appointed, effects, name.Value);
+        }
+    }
+}
+
+/// <summary>How long ago a name has had a writer.</summary>
+internal enum NameRest
+{
+    /// <summary>Long ago, or never: a lock becomes a witness with its grant.</summary>
+    Calm,
+
+    /// <summary>A writer has asked since the last alarm was set.</summary>
+    Stirred,
+
+    /// <summary>No writer has asked since then.</summary>
+    Settling,
+}
+
+/// <summary>What a master wakes itself with. In any other view it means nothing.</summary>
+internal abstract record MasterAlarm(ViewId View) : Alarm;
+
+/// <summary>A name may have had no writer for long enough.</summary>
+internal sealed record WitnessesDue(ViewId View, string Name, ulong Turn) : MasterAlarm(View);
