@@ -6,8 +6,9 @@ namespace Ocf.Tests.Locks;
 /// <summary>
 /// LK2, LK5 to LK7, LK12 to LK14, LK18, LK20, LK21: two lock managers do what <see cref="LockModel"/> says, for every
 /// step from every state. Then each node crashes after each message of that step. OCF_STEPS sets the length of the
-/// sequences. Two sequences count as one state if they agree in the model, in the kind of value, and in which nodes
-/// have used the name first and since, which decides where the name is mastered.
+/// sequences. A rest, in which the alarms of the masters ring, may follow each step and does not count. Two sequences
+/// are one state if they agree in the model, the kind of value, the nodes that have asked, and the
+/// <see cref="MasterSketch"/>. Programs on one node are interchangeable.
 /// </summary>
 public sealed class TwoNodeModelTests(ITestOutputHelper output)
 {
@@ -17,6 +18,7 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
     [
         .. LockStep.All(ModelRun.Locks),
         .. Enumerable.Range(0, ModelRun.Locks).Select(at => new LockStep("die", at, default)),
+        new("rest", 0, default),
     ];
 
     [Theory]
@@ -26,23 +28,28 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
     [InlineData(1, 1, 1)]
     public void Every_sequence_ends_as_in_the_model_also_with_a_crash(params int[] nodes)
     {
-        var left = new Queue<State>([new State(LockModel.Of(ModelRun.Locks), "", false, [])]);
-        var (seen, steps, crashes) = (new HashSet<string>(), 0, 0);
-        while (left.TryDequeue(out var state))
+        var left = new PriorityQueue<State, int>([(new State(LockModel.Of(ModelRun.Locks), "", false, true, []), 0)]);
+        var (seen, steps, crashes) = (new Dictionary<string, int>(), 0, 0);
+        while (left.TryDequeue(out var state, out var depth))
             foreach (var step in Steps)
             {
+                if (depth == Depth && step.Kind != "rest" || state.IsMirrored(step, nodes)) continue;
                 if (state.After(step) is not var (next, told)) continue;
-                var messages = CheckStep(nodes, next, told);
+                var (messages, sketch) = CheckStep(nodes, next, told);
+                var (key, length) = (next.KeyOn(nodes) + sketch, step.Kind == "rest" ? depth : depth + 1);
                 for (var point = 0; point < 2 * (messages + 1); point++)
-                    CheckCrash(nodes, next, victim: point % 2, after: point / 2);
+                    CheckCrash(nodes, state, next, victim: point % 2, after: point / 2);
                 (steps, crashes) = (steps + 1, crashes + 2 * (messages + 1));
-                if (next.Way.Count < Depth && seen.Add(next.KeyOn(nodes))) left.Enqueue(next);
+                if (seen.GetValueOrDefault(key, int.MaxValue) <= length) continue;
+                seen[key] = length;
+                left.Enqueue(next, length);
             }
 
-        output.WriteLine($"{seen.Count} states, {steps} steps, {crashes} crashes");
+        var byLength = seen.Values.CountBy(length => length).OrderBy(each => each.Key).Select(each => each.Value);
+        output.WriteLine($"{seen.Count} states ({string.Join(" + ", byLength)}), {steps} steps, {crashes} crashes");
     }
 
-    private static int CheckStep(int[] nodes, State next, string told)
+    private static (int Messages, string Sketch) CheckStep(int[] nodes, State next, string told)
     {
         var run = Replay(nodes, next);
         var messages = run.Pair.Deliver();
@@ -54,10 +61,10 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
                     ? (answer.Value.Text, answer.Value.IsStale) == (next.Value, next.IsStale)
                     : told.StartsWith($"{answer.Outcome}", StringComparison.OrdinalIgnoreCase),
                 answer);
-        return messages;
+        return (messages, run.Pair.Sketch(ModelRun.Name));
     }
 
-    private static void CheckCrash(int[] nodes, State next, int victim, int after)
+    private static void CheckCrash(int[] nodes, State before, State next, int victim, int after)
     {
         var run = Replay(nodes, next);
         run.Pair.Deliver(after);
@@ -65,6 +72,9 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
         var locks = Enumerable.Range(0, ModelRun.Locks).ToLookup(at => nodes[at] == victim);
         var isKept = locks[false].Any(at => run.Held[at] is not null);
         var mayHaveWritten = locks[true].Any(at => run.Held[at] >= LockMode.ProtectedWrite && run.Pending[at] is null);
+        // A survivor knows the newest value if it allows no writer beside it, or if no writer has asked since a rest.
+        var isKnown = !before.IsStale && !next.IsStale && locks[false].Any(at => run.Pending[at] is null
+            && (run.Held[at] > LockMode.ConcurrentRead || run.Held[at] is not null && before.IsCalm && next.IsCalm));
         run.Heard.Clear();
         run.Pair.Crash(victim);
         run.Pair.Deliver();
@@ -88,6 +98,7 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
             var isNewest = !mayHaveWritten && !next.IsStale && told.Value.Text == next.Value;
             var isGone = !isKept && told.Value.Text == "";
             next.Check(told.Value.IsStale || isNewest || isGone, (victim, after, told));
+            next.Check(!told.Value.IsStale || !isKnown, (victim, after, told, "is stale without need"));
         }
     }
 
@@ -126,23 +137,36 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
     }
 
     /// <summary>The model with the value of the name, and the steps that have led there.</summary>
+    /// <param name="IsCalm">No program has had or wanted a writing mode since the beginning, or the last rest.</param>
     private sealed record State(
-        LockModel Model, string Value, bool IsStale, ImmutableList<(LockStep Step, string? Value)> Way)
+        LockModel Model, string Value, bool IsStale, bool IsCalm, ImmutableList<(LockStep Step, string? Value)> Way)
     {
         public string KeyOn(int[] nodes) =>
-            $"{Model.Key} {Value == ""} {IsStale} "
-            + string.Concat(Way.Select(each => nodes[each.Step.Lock]).Distinct());
+            $"{string.Concat(nodes.Select((_, at) => PlaceOf(at, nodes)).Order())} {Value == ""} {IsStale} {IsCalm} "
+            + string.Concat(
+                Way.Where(each => each.Step.Kind != "rest").Select(each => nodes[each.Step.Lock]).Distinct().Order());
+
+        /// <summary>An earlier program on the same node has no lock either, and takes the same step.</summary>
+        public bool IsMirrored(LockStep step, int[] nodes) => Model.Held[step.Lock] is null
+            && Enumerable.Range(0, step.Lock).Any(at => PlaceOf(at, nodes) == PlaceOf(step.Lock, nodes));
 
         /// <summary>A writer leaves a value with "ask" wherever it may, and none with "try".</summary>
         public (State, string)? After(LockStep step)
         {
+            if (step.Kind == "rest")
+            {
+                var hasWriter = Model.Held.Concat(Model.Wanted).Any(mode => mode >= LockMode.ProtectedWrite);
+                return (this with { IsCalm = !hasWriter, Way = Way.Add((step, null)) }, "");
+            }
+
             if (Model.Do(step) is not var (model, told)) return null;
             var isWriter = Model.Held[step.Lock] >= LockMode.ProtectedWrite;
             var left = isWriter && step.Kind == "ask" && step.Mode <= Model.Held[step.Lock] ? $"v{Way.Count}" : null;
             var (value, isStale) = model.Held.All(mode => mode is null)
                 ? ("", false)
                 : (left ?? Value, left is null && (IsStale || isWriter && step.Kind == "die"));
-            return (new State(model, value, isStale, Way.Add((step, left))), told);
+            var isCalm = IsCalm && step.Mode < LockMode.ProtectedWrite;
+            return (new State(model, value, isStale, isCalm, Way.Add((step, left))), told);
         }
 
         public void Check<T>(bool isRight, T what)
@@ -151,5 +175,8 @@ public sealed class TwoNodeModelTests(ITestOutputHelper output)
                 Assert.Fail($"{string.Join("; ", Way.Select(each => (each.Step.Kind, each.Step.Lock, each.Step.Mode)))}"
                     + $"\n{what}");
         }
+
+        private (int, LockMode?, LockMode?, int) PlaceOf(int at, int[] nodes) =>
+            (nodes[at], Model.Held[at], Model.Wanted[at], Model.Converting.AddRange(Model.Waiting).IndexOf(at));
     }
 }

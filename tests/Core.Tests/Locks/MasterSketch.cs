@@ -1,0 +1,27 @@
+using System.Collections;
+using System.Reflection;
+using Ocf.Locks;
+
+namespace Ocf.Tests.Locks;
+
+/// <summary>
+/// What a lock manager remembers of a name beyond modes, queues and value, without its numbers. The model knows nothing
+/// of it, yet it decides which messages the next step sends, and what is left after a crash.
+/// </summary>
+internal static class MasterSketch
+{
+    public static string Of(LockManager? manager, string key)
+    {
+        var term = Peek(manager, "_term");
+        var master = Peek(term, "_master");
+        var name = (MasteredLock?)((IDictionary?)Peek(master, "_names"))?[key];
+        var shared = ((IDictionary?)Peek(Peek(Peek(master, "_delegations"), "_shared"), "_names"))?[key];
+        var witnesses = (name?.Queue.Granted ?? []).Where(each => each.IsWitness)
+            .Select(each => $"{each.Id.Node}{each.Mode}").Order();
+        return $"{((LockTerm?)term)?.IsOpen} {((DelegatedNames?)Peek(manager, "_delegated"))?.Count} {shared is null} "
+            + $"{name?.Rest} {name?.Watch > 0} {string.Concat(witnesses)}";
+    }
+
+    private static object? Peek(object? owner, string field) =>
+        owner?.GetType().GetField(field, BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(owner);
+}
