@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 /// <param name="Delegation">The token of the grant with which the name was left to the receiver.</param>
 [Wire(13, 12), Since(2)]
 public sealed partial record NameRecalled(
-    ViewId View, [Max(LockLimits.Key)] string Name, ulong Delegation) : LockMessage;
+    ViewId View, [Max(LockLimits.Key)] string Name, ulong Delegation, ulong Serial = 0) : PostedMessage;
 
 /// <summary>A node gives a name back to its master, in as many parts as it needs. The last one counts.</summary>
 /// <param name="Delegation">As it was called back.</param>
@@ -21,7 +21,8 @@ public sealed partial record NameReturned(
     ulong Last,
     bool IsLast,
     LockValue Value,
-    [Max(LockLimits.Parts)] IReadOnlyList<ReturnedLock> Locks) : LockMessage;
+    [Max(LockLimits.Parts)] IReadOnlyList<ReturnedLock> Locks,
+    ulong Serial = 0) : PostedMessage;
 
 /// <summary>A lock that a program has, or waits for.</summary>
 /// <param name="Number">Tells it from all others of that life of its node.</param>

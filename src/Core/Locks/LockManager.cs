@@ -186,6 +186,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (message.View.CompareTo(_term?.View.Id ?? ViewId.None) > 0 && !_early.Contains((from, message)))
             _early.Add((from, message)); // Its sender has installed that view first.
         if (_term is null || message.View != _term.View.Id) return;
+        if (message is PostedMessage posted && !_post.TryAccept(from, posted)) return;
         switch (message)
         {
             case MasterOpen:

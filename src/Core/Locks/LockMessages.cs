@@ -12,6 +12,13 @@ public abstract record LockMessage : Message
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>A message that makes sense only after all those that its sender has posted before in this view.</summary>
+public abstract record PostedMessage : LockMessage
+{
+    /// <summary>Counts these messages from one node to another one in a view.</summary>
+    public abstract ulong Serial { get; init; }
+}
+
 /// <summary>A program on the sender wants something of a lock whose master the receiver is in that view.</summary>
 [Wire(13, 0), Since(2)]
 public sealed partial record MasterWanted(ViewId View) : LockMessage
@@ -74,7 +81,7 @@ public readonly partial record struct BroughtValue(
 /// </param>
 [Wire(13, 4), Since(2)]
 public sealed partial record LocksOrdered(
-    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last) : LockMessage;
+    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockOrder> Orders, ulong Last, ulong Serial = 0) : PostedMessage;
 
 public enum LockOrderKind
 {
@@ -113,7 +120,7 @@ public readonly partial record struct LockOrder(
 /// <summary>A master tells a member what has become of its locks.</summary>
 [Wire(13, 5), Since(2)]
 public sealed partial record LocksDecided(
-    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News) : LockMessage;
+    ViewId View, [Max(LockLimits.Parts)] IReadOnlyList<LockNews> News, ulong Serial = 0) : PostedMessage;
 
 /// <param name="Mode">The mode that the lock has, or that others wait for.</param>
 /// <param name="Delegated">

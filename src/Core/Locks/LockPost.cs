@@ -30,7 +30,7 @@ internal sealed class LockPost(NodeId self)
     public void Add(NodeId node, LockNews news, Effects effects) => SendSoon(node, effects).News.Add(news);
 
     /// <summary>About whole names. It arrives after the news and before the orders of the same moment.</summary>
-    public void Add(NodeId node, LockMessage message, Effects effects)
+    public void Add(NodeId node, PostedMessage message, Effects effects)
     {
         Invariant.That(node != self);
         SendSoon(node, effects).Others.Add(message);
@@ -63,6 +63,7 @@ internal sealed class LockPost(NodeId self)
         foreach (var node in _to)
         {
             var box = BoxOf(node);
+            Invariant.That(box.Ready.Count == 0 || box.Sent - box.Received == Window);
             foreach (var news in box.News.Chunk(LockLimits.Parts)) box.Ready.Enqueue(new LocksDecided(view, news));
             foreach (var message in box.Others) box.Ready.Enqueue(message);
             foreach (var some in box.Orders.Chunk(LockLimits.Parts))
@@ -72,6 +73,19 @@ internal sealed class LockPost(NodeId self)
         }
 
         (_isDue, _to) = (false, NodeSet.Empty);
+    }
+
+    /// <summary>
+    /// Messages are lost with a contact, and the contact can be back before the view is renewed. Nothing that follows
+    /// the gap counts: a release would pass the value before it. The next view makes up for all of it.
+    /// </summary>
+    public bool TryAccept(NodeId from, PostedMessage message)
+    {
+        Invariant.That(from != self && message.Serial > 0);
+        var box = BoxOf(from);
+        if (message.Serial != box.Accepted + 1) return false;
+        box.Accepted++;
+        return true;
     }
 
     public void OnReceipt(NodeId from, LockReceipt receipt, Effects effects)
@@ -87,8 +101,8 @@ internal sealed class LockPost(NodeId self)
         Invariant.That(box.Received <= box.Sent);
         while (box.Sent - box.Received < Window && box.Ready.TryDequeue(out var message))
         {
-            effects.Send(node, message);
-            if (++box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(message.View, box.Sent));
+            effects.Send(node, message with { Serial = ++box.Sent });
+            if (box.Sent % Batch == 0) effects.Send(node, new LockReceiptWanted(message.View, box.Sent));
         }
 
         Invariant.That(box.Sent - box.Received <= Window);
@@ -110,14 +124,17 @@ internal sealed class LockPost(NodeId self)
 
         public List<LockNews> News { get; } = [];
 
-        public List<LockMessage> Others { get; } = [];
+        public List<PostedMessage> Others { get; } = [];
 
         /// <summary>Messages of earlier moments that wait for a receipt.</summary>
-        public Queue<LockMessage> Ready { get; } = [];
+        public Queue<PostedMessage> Ready { get; } = [];
 
         public ulong Sent { get; set; }
 
         public ulong Received { get; set; }
+
+        /// <summary>How many messages of that node have come without a gap.</summary>
+        public ulong Accepted { get; set; }
 
         public void Clear()
         {

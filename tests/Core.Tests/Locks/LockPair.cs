@@ -41,6 +41,14 @@ internal sealed class LockPair
         return count;
     }
 
+    /// <summary>The nodes lose contact for a moment, and with it the messages between them.</summary>
+    public void Lose()
+    {
+        while (_underWay.TryDequeue(out var next))
+            if (next.From == next.To)
+                Step(next.From, next.To, next.Event);
+    }
+
     /// <summary>No program does anything for so long that the masters have nothing left to wait for.</summary>
     /// <remarks>What they send meanwhile stays under way.</remarks>
     public void Rest()

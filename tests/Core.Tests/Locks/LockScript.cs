@@ -41,6 +41,7 @@ internal sealed class LockScript
         var (program, node) = (request[0], (request[0] - 'a') % 2);
         if (words is ["locks"]) return $"{_pair.Locks}";
         if (words is ["view"]) _pair.ChangeView();
+        else if (words is ["lose"]) _pair.Lose();
         else if (words is ["rest"]) _pair.Rest();
         else if (words[1] == "crash") _pair.Crash(node);
         else if (words[1] == "end") _pair.Ask(node, new CallEnded(new ClientCall(program, _taken[words[0]])));

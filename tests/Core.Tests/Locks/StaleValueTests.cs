@@ -87,6 +87,21 @@ public sealed class StaleValueTests
             b to PR -> b PR v1{stale}
             """);
 
+    /// <summary>A contact can be back before the view is renewed.</summary>
+    [Fact]
+    public void A_release_does_not_pass_a_value_that_was_lost_with_a_contact() => LockScript.Check("""
+        a1 open masters=1 -> a1 NL
+        b1 join -> b1 NL
+        b take NL in=b1 -> b NL
+        a take EX in=a1 -> a EX
+        a to EX value=v1 -> a EX v1
+        a to EX value=v2,
+        lose
+        a end -> a Lost
+        view
+        b to PR -> b PR v1 stale
+        """);
+
     [Fact]
     public void A_value_that_never_reached_its_master_leaves_the_old_one_stale() => LockScript.Check("""
         b take NL -> b NL
