@@ -70,15 +70,22 @@ internal static class LockBugs
     private static PlantedBug Bug(string id, string story, RunOptions options) =>
         new(id, "locks", story, options, MuseumSwarm.Locks);
 
-    /// <summary>Takes every answer for one of the present view.</summary>
+    /// <summary>Takes every answer for one of the present view, and numbers it to fit.</summary>
     private sealed class Timeless(Site site) : IComponent
     {
+        private readonly Dictionary<(ViewId, NodeId), ulong> _serials = [];
         private ViewId _view;
 
         public void Step(in Input input, Effects effects)
         {
             if (input.Event is QuorumDecided decided) _view = decided.View.Id;
             var heard = input.Event is LocksDecided told ? told with { View = _view } : input.Event;
+            if (heard is PostedMessage posted)
+            {
+                var stream = (posted.View, input.From);
+                heard = posted with { Serial = _serials[stream] = _serials.GetValueOrDefault(stream) + 1 };
+            }
+
             site.Sound.Step(input with { Event = heard }, effects);
         }
     }
