@@ -19,6 +19,18 @@ public sealed class ClusterFencing
     /// <summary>The time within which an order is answered: at most an hour.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>
+    /// The newest life of a node. An order that names it can be given again after an unknown outcome, because the order
+    /// spares every later life.
+    /// </summary>
+    /// <exception cref="RequestRefusedException">This node can give no order about that node.</exception>
+    public async Task<ulong> LifeOfAsync(string node, CancellationToken cancellation = default)
+    {
+        var told = await AskAsync(new FenceNode(node, "", IsOff: false, Patience), cancellation).ConfigureAwait(false)
+            ?? throw new NodeUnavailableException("the node ended before it answered");
+        return told.Life ?? throw new RequestRefusedException(told.Why);
+    }
+
     /// <summary>Has a node cut off, and ends when a device has confirmed that it is off.</summary>
     /// <param name="node">Its name. No node cuts off itself.</param>
     /// <param name="by">Who wants it, for the history.</param>
@@ -26,7 +38,11 @@ public sealed class ClusterFencing
     /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be.</exception>
     /// <exception cref="OutcomeUnknownException">The node may be off, or may yet be cut off.</exception>
     public Task FenceAsync(string node, string by, CancellationToken cancellation = default) =>
-        AskAsync(new FenceNode(node, by, IsOff: false, Patience), cancellation);
+        OrderAsync(new FenceNode(node, by, IsOff: false, Patience), cancellation);
+
+    /// <summary>Has one life of a node cut off (<see cref="LifeOfAsync"/>). Refused once a later life joins.</summary>
+    public Task FenceAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
+        OrderAsync(new FenceNode(node, by, IsOff: false, Patience, life), cancellation);
 
     /// <summary>
     /// Tells the cluster that a lost node is off, where no device can. What it ran is started elsewhere at once. If the
@@ -37,7 +53,12 @@ public sealed class ClusterFencing
     /// <param name="cancellation">Ends the wait, not the order.</param>
     /// <exception cref="RequestRefusedException">The node is a member, or this node has no quorum.</exception>
     public Task ConfirmOffAsync(string node, string by, CancellationToken cancellation = default) =>
-        AskAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
+        OrderAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
+
+    /// <summary>Says that one life of a node is off (<see cref="LifeOfAsync"/>). Refused once a later one joins.
+    /// </summary>
+    public Task ConfirmOffAsync(string node, ulong life, string by, CancellationToken cancellation = default) =>
+        OrderAsync(new FenceNode(node, by, IsOff: true, Patience, life), cancellation);
 
     /// <summary>
     /// Has the node on this machine ask its fence devices for the state of a member. Nothing is switched.
@@ -59,12 +80,17 @@ public sealed class ClusterFencing
         }
     }
 
-    private async Task AskAsync(FenceNode order, CancellationToken cancellation)
+    private async Task<NodeFenced?> AskAsync(FenceNode order, CancellationToken cancellation)
     {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(order, cancellation).ConfigureAwait(false);
-        var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-        switch (told?.Answer)
+        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as NodeFenced;
+    }
+
+    private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
+    {
+        var life = order.Life ?? await LifeOfAsync(order.Node, cancellation).ConfigureAwait(false);
+        switch (await AskAsync(order with { Life = life }, cancellation).ConfigureAwait(false))
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:
                 return;

@@ -8,9 +8,10 @@ public sealed class HealthReporter
     private readonly Cluster _cluster;
     private readonly string _resource;
     private readonly ulong _token;
+    private readonly ulong? _instance;
 
-    internal HealthReporter(Cluster cluster, string resource, ulong token) =>
-        (_cluster, _resource, _token) = (cluster, resource, token);
+    internal HealthReporter(Cluster cluster, string resource, ulong token, ulong? instance = null) =>
+        (_cluster, _resource, _token, _instance) = (cluster, resource, token, instance);
 
     /// <summary>
     /// A heartbeat: the resource is well. Call it from the loop that does the work, not from a timer that would go on
@@ -41,8 +42,26 @@ public sealed class HealthReporter
     public async Task<bool> ReportAsync(
         ResourceHealth health, string reason = "", string evidence = "", CancellationToken cancellation = default)
     {
+        var report = new ReportHealth(_resource, _token, health, Cut(reason), Cut(evidence), _instance);
+        return (await AskAsync(report, cancellation).ConfigureAwait(false)).Outcome == HealthOutcome.Accepted;
+    }
+
+    /// <summary>
+    /// Reports only about the instance that runs now, so that a failure can be reported again after a lost answer. The
+    /// reports are ignored once the instance is replaced or the node restarts, and if no instance runs now.
+    /// </summary>
+    /// <exception cref="RequestRefusedException">There is no such resource, or it takes no reports.</exception>
+    /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+    public async Task<HealthReporter> PinAsync(CancellationToken cancellation = default)
+    {
+        var question = new ReportHealth(_resource, _token, ResourceHealth.Ok, "", "", Instance: 0);
+        var noted = await AskAsync(question, cancellation).ConfigureAwait(false);
+        return new HealthReporter(_cluster, _resource, _token, noted.Instance);
+    }
+
+    private async Task<HealthNoted> AskAsync(ReportHealth report, CancellationToken cancellation)
+    {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
-        var report = new ReportHealth(_resource, _token, health, Cut(reason), Cut(evidence));
         await connection.AskAsync(report, cancellation).ConfigureAwait(false);
         if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: HealthNoted noted })
             throw new NodeUnavailableException("the node ended before it answered");
@@ -51,7 +70,7 @@ public sealed class HealthReporter
             HealthOutcome.NoSuchResource => throw new RequestRefusedException($"there is no resource '{_resource}'"),
             HealthOutcome.NotAllowed => throw new RequestRefusedException(
                 $"'{_resource}' takes no reports; give it 'watch: {{reports: true}}' in the cluster file"),
-            var outcome => outcome == HealthOutcome.Accepted,
+            _ => noted,
         };
     }
 

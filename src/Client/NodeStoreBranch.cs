@@ -10,6 +10,9 @@ public sealed class NodeStoreBranch : ITransactionBranch
 {
     private readonly NodeStore _store;
     private readonly string _branch;
+
+    // The name cannot serve as the key, because an XA transaction manager may use a name again.
+    private readonly string _once = Guid.NewGuid().ToString("N");
     private readonly SortedDictionary<string, StoreValue> _reads = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
 
@@ -36,6 +39,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
             : BranchVote.Prepared;
 
     /// <inheritdoc/>
+    /// <remarks>It can be called again after an unknown outcome: the store commits the branch once.</remarks>
     public Task CommitAtOnceAsync(CancellationToken cancellation) => PrepareAsync(isAlone: true, cancellation);
 
     /// <inheritdoc/>
@@ -52,7 +56,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
         StoreRead[] reads = [.. _reads.Select(read => new StoreRead(read.Key, read.Value.Version))];
         StoreWrite[] writes = [.. _writes.Select(write => new StoreWrite(write.Key, write.Value))];
         var told = await _store.AskAsync<BranchTold>(
-            new PrepareBranch(_branch, reads, writes, isAlone), cancellation).ConfigureAwait(false);
+            new PrepareBranch(_branch, reads, writes, isAlone, _once), cancellation).ConfigureAwait(false);
         return told.State != BranchState.Refused ? told.State : throw new TransactionRolledBackException(told.Why);
     }
 }

@@ -29,9 +29,12 @@ public sealed class WatchedServiceTests : IDisposable
         var first = Health.Of("app", ulong.Parse(Starts[0]));
         Assert.True(await first.ReportAsync(ResourceHealth.Degraded, "slow", cancellation: Stop));
         Assert.Contains("app on only is degraded: reported: slow", await OcfAsync("status"));
+        var pinned = await Health.Of("app").PinAsync(Stop);
+        Assert.True(await pinned.ReportAsync(ResourceHealth.Ok, cancellation: Stop));
         using (var service = Process.GetProcessById(int.Parse(File.ReadAllText(_folder.At("pid"))))) service.Kill();
         await StartedAsync(2);
         Assert.False(await first.ReportAsync(ResourceHealth.Failed, cancellation: Stop));
+        Assert.False(await pinned.ReportAsync(ResourceHealth.Failed, cancellation: Stop));
         File.WriteAllText(_folder.At("damage"), "");
         await StartedAsync(3);
         await OcfAsync("resource", "report", "app", "failed", "no memory", "--evidence", "at Main");

@@ -121,7 +121,7 @@ public abstract class EveryRequestRules
     {
         await BecomeQuorateAsync();
         foreach (var request in DeclaredRequests.Filled(Long))
-            if (Repetitions.Of(request) is Repetition.Recognised or Repetition.Idempotent)
+            if (Repetitions.Of(request) is Repetition.Recognised or Repetition.Idempotent or Repetition.NamesItsTarget)
                 Assert.Equal((request, await AnswerAsync(request)), (request, await AnswerAsync(request)));
     }
 

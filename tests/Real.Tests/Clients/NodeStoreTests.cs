@@ -48,6 +48,24 @@ public sealed class NodeStoreTests : IDisposable
         Assert.Equal("1", await ReadAsync(store, "alice"));
     }
 
+    [Fact]
+    public async Task X12_A_commit_that_is_repeated_after_a_crash_is_done_once()
+    {
+        var store = await Transactions.OpenNodeStoreAsync();
+        // A transaction begins only in a view, and the store takes branches from then on.
+        Assert.Null(await ReadAsync(store, "alice"));
+        var first = (NodeStoreBranch)await store.BeginAsync("same name", default);
+        var second = (NodeStoreBranch)await store.BeginAsync("same name", default);
+        first.Set("alice", "1");
+        second.Set("alice", "2");
+        await first.CommitAtOnceAsync(default);
+        await second.CommitAtOnceAsync(default);
+        Restart();
+        Assert.Equal("2", await ReadAsync(store, "alice"));
+        await first.CommitAtOnceAsync(default);
+        Assert.Equal("2", await ReadAsync(store, "alice"));
+    }
+
     /// <summary>TX7: the program has died, and the cluster knows of no decision.</summary>
     [Fact]
     public async Task A_branch_that_is_prepared_outlives_the_node_and_is_ended_by_any_program()

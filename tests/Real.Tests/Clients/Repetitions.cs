@@ -23,11 +23,13 @@ internal enum Repetition
     /// <summary>The request names a call of its own connection, and no other connection has that call.</summary>
     NamesItsCall,
 
-    /// <summary>The repetition counts as another request. <c>docs/PROGRAMS.md</c> lists these.</summary>
-    Counts,
+    /// <summary>The request names the life or instance that it is for, so the repetition spares a later one.</summary>
+    NamesItsTarget,
 }
 
-/// <summary>Why the requests that may change something, and take no key, need none.</summary>
+/// <summary>
+/// Why the requests that may change something, and take no key, need none. No reason lets a repetition count again.
+/// </summary>
 internal static class Repetitions
 {
     private static readonly (Repetition Reason, Type[] Requests)[] Declared =
@@ -52,19 +54,20 @@ internal static class Repetitions
                 typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
                 typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches),
             ]),
-        (Repetition.Counts, [typeof(SayInGroup), typeof(FenceNode), typeof(ReportHealth), typeof(PrepareBranch)]),
     ];
 
     public static Repetition Of(ClientRequest request)
     {
         var type = request.GetType();
         if (type.GetProperty("Once") is not null) return Repetition.Recognised;
+        if ((type.GetProperty("Life") ?? type.GetProperty("Instance")) is not null) return Repetition.NamesItsTarget;
         foreach (var (reason, requests) in Declared)
             if (requests.Contains(type))
                 return reason;
         Assert.True(
             request.Needs == ClientAccess.Read,
-            $"{type.Name} may change something: give it a key 'Once', or say in Repetitions why it needs none");
+            $"{type.Name} may change something: give it a key 'Once', or the 'Life' or 'Instance' that it is for, "
+            + "or say in Repetitions why a repetition does no harm");
         return Repetition.OnlyReads;
     }
 }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Ocf.Client;
 
 namespace Ocf.Tests;
 
@@ -81,6 +82,28 @@ public sealed class AdministratorTests : ChangingCluster
         Assert.Equal("", await RunAsync("node", "attribute", "--node", "bob"));
         Assert.Equal((file, starts), (await RunAsync("config", "show"), Count("start", "web")));
         Assert.DoesNotContain(Folder.At("fenced"), Directory.GetFiles(Folder.Path));
+    }
+
+    [Fact]
+    public async Task X12_An_order_to_fence_names_the_life_of_its_target()
+    {
+        await StartAsync("alice bob");
+        // The usual agent never says that a node is off. A running agent keeps its file, because this one is renamed.
+        var agent = Folder.Script("fence/next", $"""
+            case $(cat) in
+                *action=off*) touch {Folder.At("fenced")} ;;
+                *action=status*) [ ! -e {Folder.At("fenced")} ] || exit 2 ;;
+            esac
+            """);
+        File.Move(agent, Folder.At("fence/fence_test"), overwrite: true);
+        await RunAsync("resource", "move", "web", "bob");
+        var fencing = new Cluster(Socket).Fencing;
+        var life = await fencing.LifeOfAsync("bob");
+        var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => fencing.FenceAsync("bob", life - 1, "x"));
+        Assert.Equal("bob has started again", refused.Message);
+        Assert.False(File.Exists(Folder.At("fenced")));
+        await fencing.FenceAsync("bob", "x");
+        Assert.True(File.Exists(Folder.At("fenced")));
     }
 
     [Fact]

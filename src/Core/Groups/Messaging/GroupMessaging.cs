@@ -26,6 +26,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly GroupTable _table = new();
     private readonly OwnItems _own;
     private readonly GroupPrograms _programs;
+    private readonly SpeechKeys _keys;
     private ItemStream _stream = new(default);
     private OrderChange? _change;
     private View? _view;
@@ -38,6 +39,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         (_self, _configuration) = (self, configuration);
         _own = new OwnItems(self);
+        _keys = new SpeechKeys(configuration.NameOf(self));
         _programs = new GroupPrograms(configuration, _table, _own);
     }
 
@@ -95,7 +97,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                _programs.Say(say, effects);
+                if (_keys.Admit(say, _own.Life, effects) is { } speech) _programs.Say(say, speech, effects);
                 SendSoon(effects);
                 break;
             case ActInGroup act:

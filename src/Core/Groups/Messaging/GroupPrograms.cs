@@ -50,19 +50,19 @@ internal sealed class GroupPrograms
         else seat.TellAll(_view, _table.MembersOf(join.Group), effects);
     }
 
-    public void Say(SayInGroup say, Effects effects)
+    public void Say(SayInGroup say, Speech speech, Effects effects)
     {
         var seat = _seats.Find(say.Group, say.Member, say.Call);
         var refusal = seat is { IsWithinMessage: true } ? null : seat?.Refusal ?? WhyNot(say, seat);
+        if (say.Once != "" && (say.IsPart || seat is { IsWithinMessage: true })) refusal = GroupOutcome.Invalid;
         if (seat is not null) seat.Refusal = say.IsPart ? refusal : null;
         if (refusal is { } outcome)
         {
-            effects.Answer(say.Call, new SaidInGroup(outcome));
+            speech.End(outcome, effects);
             return;
         }
 
         var from = seat?.Id ?? _own.NextCall();
-        var speech = new Speech(say.Call, say.Messages.Count, say.NeedsQuorum);
         for (var i = 0; i < say.Messages.Count; i++)
         {
             var isPart = say.IsPart && i == say.Messages.Count - 1;

@@ -132,6 +132,14 @@ public readonly partial record struct MessageTold(
 /// <param name="IsSafe">No program hears it before all nodes of the view have it.</param>
 /// <param name="IsPart">More of the last message follows with the next request. That needs <c>Member</c>.</param>
 /// <param name="NeedsQuorum">It is said only while the group has quorum.</param>
+/// <param name="Once">
+/// Chosen by the program: a second request with the same text in this group says nothing, and is answered as the first.
+/// Empty for none, and for the parts of a long message.
+/// </param>
+/// <param name="Node">With a key: the name of the node that was asked first.</param>
+/// <param name="Life">
+/// With a key: the incarnation of that node as a member. Any other life or node says nothing, and answers Unknown.
+/// </param>
 [Wire(11, 19), Since(2)]
 public sealed partial record SayInGroup(
     [Max(GroupItem.MaxName)] string Group,
@@ -139,7 +147,10 @@ public sealed partial record SayInGroup(
     [Max(SayInGroup.MaxMessages, GroupItem.MaxContent)] IReadOnlyList<Payload> Messages,
     bool IsSafe,
     bool IsPart,
-    bool NeedsQuorum = false) : ClientRequest
+    bool NeedsQuorum = false,
+    [Max(StateCommand.MaxOnce)] string Once = "",
+    [Max(255)] string Node = "",
+    ulong Life = 0) : ClientRequest
 {
     public const int MaxMessages = 512;
 
@@ -188,6 +199,7 @@ public enum GroupOutcome
 
     /// <summary>
     /// The view has changed before the message had its place. Members that this node has lost may have heard it.
+    /// Or its key belongs to another life of a node, or a repetition has taken over its answer.
     /// </summary>
     Unknown,
 

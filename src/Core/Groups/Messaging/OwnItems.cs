@@ -80,7 +80,7 @@ internal sealed class OwnItems(NodeId self)
     {
         foreach (var own in _given.Concat(_new).Concat(_held))
             if (own.Speech is { NeedsQuorum: true } speech && --speech.Left == 0)
-                effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Unknown));
+                speech.End(GroupOutcome.Unknown, effects);
         Sort([_given, _new], own => own.Speech is { NeedsQuorum: true } ? null : _new);
         Sort([_held], own => own.Speech is { NeedsQuorum: true } ? null : _held);
         _givenBytes = 0;
@@ -111,7 +111,7 @@ internal sealed class OwnItems(NodeId self)
         _bytes -= item.Content.Bytes.Length;
         _givenBytes -= next.Content.CountBytes();
         if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
-            effects.Answer(speech.Call, new SaidInGroup(GroupOutcome.Done));
+            speech.End(GroupOutcome.Done, effects);
     }
 
     private void Add(Queue<Item> queue, GroupItem item, Speech? speech)
@@ -138,10 +138,20 @@ internal sealed class OwnItems(NodeId self)
 /// <summary>A request to say something.</summary>
 internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = false)
 {
-    public ClientCall Call => call;
+    public ClientCall Call { get; set; } = call;
+
+    /// <summary>Null until it is answered.</summary>
+    public GroupOutcome? Outcome { get; private set; }
 
     public bool NeedsQuorum => needsQuorum;
 
     /// <summary>How many of its messages are not in the common order yet.</summary>
     public int Left { get; set; } = messages;
+
+    public void End(GroupOutcome outcome, Effects effects)
+    {
+        Invariant.That(Outcome is null);
+        Outcome = outcome;
+        effects.Answer(Call, new SaidInGroup(outcome));
+    }
 }

@@ -28,13 +28,15 @@ public sealed partial record EntryRecord(
 /// <param name="Slot">Tells its record from that of other branches.</param>
 /// <param name="Reads">Entries that nobody may change before the branch has ended.</param>
 /// <param name="Version">That of its values, once it is committed; zero before that.</param>
+/// <param name="Once">See <see cref="PrepareBranch"/>.</param>
 [Wire(20, 33), Since(2)]
 public sealed partial record BranchRecord(
     ulong Slot,
     [Max(TransactionLimits.Branch)] string Branch,
     [Max(StoreLimits.Parts, StoreLimits.Key)] IReadOnlyList<string> Reads,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreWrite> Writes,
-    ulong Version) : Record
+    ulong Version,
+    [Max(StateCommand.MaxOnce)] string Once = "") : Record
 {
     public override ulong Key => Slot;
 
@@ -45,4 +47,12 @@ public sealed partial record BranchRecord(
         foreach (var (key, value) in Writes) bytes += EntryRecord.CountBytes(key, value);
         return bytes;
     }
+}
+
+/// <summary>The key of a branch that was committed at once. It replaces the record of the oldest key.</summary>
+/// <param name="Number">Counts these commits.</param>
+[Wire(20, 34), Since(2)]
+public sealed partial record CommitKeyRecord(ulong Number, [Max(StateCommand.MaxOnce)] string Once) : Record
+{
+    public override ulong Key => Number % StoreLimits.Keys;
 }

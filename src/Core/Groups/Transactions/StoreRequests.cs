@@ -28,12 +28,17 @@ public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string
 /// <param name="Branch">A name that no other branch has. To prepare it again while it is prepared does nothing.</param>
 /// <param name="Reads">What the program has read.</param>
 /// <param name="IsAlone">No other store takes part, so the branch is committed at once.</param>
+/// <param name="Once">
+/// Chosen by the program for a branch that is alone: a second one with the same text changes nothing, and is answered
+/// as done. Empty for none.
+/// </param>
 [Wire(20, 18), Since(2)]
 public sealed partial record PrepareBranch(
     [Max(TransactionLimits.Branch)] string Branch,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreRead> Reads,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreWrite> Writes,
-    bool IsAlone) : ClientRequest
+    bool IsAlone,
+    [Max(StateCommand.MaxOnce)] string Once = "") : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -85,6 +90,9 @@ public static class StoreLimits
 
     /// <summary>The most branches that are prepared at a time.</summary>
     public const int Branches = 1000;
+
+    /// <summary>The keys of so many commits are remembered.</summary>
+    public const int Keys = 1000;
 
     /// <summary>All entries and branches together, in bytes.</summary>
     public const int Total = 16 << 20;

@@ -21,6 +21,7 @@ internal sealed class StoreTable
     private readonly SortedDictionary<string, BranchRecord> _prepared = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, int> _readers = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _written = new(StringComparer.Ordinal);
+    private readonly CommitKeys _keys = new();
     private ulong _lastSlot;
     private ulong _lastBranch;
     private ulong _lastVersion;
@@ -33,6 +34,7 @@ internal sealed class StoreTable
     {
         Invariant.That(_entries.Count + _prepared.Count == 0);
         _lastVersion = started.Incarnation << CommitBits;
+        _keys.Restore(started.Records.OfType<CommitKeyRecord>());
         foreach (var record in started.Records)
             if (record is EntryRecord entry) Keep(entry);
             else if (record is BranchRecord branch) Hold(branch);
@@ -47,11 +49,13 @@ internal sealed class StoreTable
     public BranchTold Prepare(PrepareBranch asked, Effects effects)
     {
         if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, "");
+        var once = asked.IsAlone ? asked.Once : "";
+        if (_keys.Contains(once)) return new BranchTold(BranchState.Done, "");
         if (Objection(asked) is { } why) return new BranchTold(BranchState.Refused, why);
         if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, "");
         var version = asked.IsAlone ? ++_lastVersion : 0;
         string[] reads = [.. asked.Reads.Select(read => read.Key)];
-        var branch = new BranchRecord(_lastBranch + 1, asked.Branch, reads, asked.Writes, version);
+        var branch = new BranchRecord(_lastBranch + 1, asked.Branch, reads, asked.Writes, version, once);
         effects.Write(branch);
         Hold(branch);
         if (!asked.IsAlone) return new BranchTold(BranchState.Prepared, "");
@@ -111,6 +115,8 @@ internal sealed class StoreTable
             Keep(entry);
         }
 
+        // Until the record of the branch is deleted, that record holds the key.
+        _keys.Add(branch.Once, effects);
         Forget(branch, effects);
     }
 

@@ -24,7 +24,7 @@ public sealed class TransactionalStore : IComponent
             ReadStore.Wire, StoreTold.Wire, PrepareBranch.Wire, EndBranch.Wire, BranchTold.Wire, ListBranches.Wire,
             BranchesTold.Wire,
         ],
-        Records = [EntryRecord.Wire, BranchRecord.Wire],
+        Records = [EntryRecord.Wire, BranchRecord.Wire, CommitKeyRecord.Wire],
         Hears = [typeof(ViewInstalled)],
         Commands = [typeof(ReadStore), typeof(PrepareBranch), typeof(EndBranch), typeof(ListBranches)],
     };

@@ -28,6 +28,13 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         var target = configuration.FindNode(request.Node) ?? default;
         Invariant.That(target != off.Self);
         var life = off.View.LastLifeOf(target);
+        if (AnswerWithoutAction(request, target, life) is { } answer)
+        {
+            effects.Answer(request.Call, answer);
+            return null;
+        }
+
+        Invariant.That(request.Life == life);
         if (request.IsOff)
         {
             off.Learn(new OffFact(target, life, OffReason.Fenced), effects);
@@ -87,11 +94,24 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         if (target == off.Self) return "this is the node itself: give the order on another one";
         if (off.View is not { } view || !off.IsQuorate) return "this node is in no partition with quorum";
         if (view.Level < FenceOrdered.Level) return "a member runs an older release, which knows no such order";
-        if (request.IsOff && view.Contains(target)) return $"{request.Node} is a member, so it is not off";
+        if (request.Life is null) return null;
+        if (request.Life > view.LastLifeOf(target)) return $"no life {request.Life} of {request.Node} is known here";
+        if (request.IsOff && view.Contains(target) && request.Life == view.LastLifeOf(target))
+            return $"{request.Node} is a member, so it is not off";
         if (!request.IsOff && configuration.LevelsOf(target).Count == 0) return "no fence device reaches that node";
         if (request.Patience <= TimeSpan.Zero || request.Patience > FenceNode.MaxPatience)
             return "no answer can take so long";
         return _waiting.Count == MaxWaiting ? $"{MaxWaiting} orders wait on this node already" : null;
+    }
+
+    /// <summary>An order acts on the life that it names, and only until that life is off (X12).</summary>
+    private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
+    {
+        if (request.Life is not { } life)
+            return new NodeFenced(FenceOutcome.Failed, $"name the life of {request.Node}: it is {newest}", newest);
+        // A confirmation would be taken for the node, which is on again.
+        if (life < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
+        return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, "") : null;
     }
 
     private void End(Order order, FenceOutcome outcome, string why, Effects effects)

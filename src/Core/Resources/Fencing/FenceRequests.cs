@@ -7,9 +7,17 @@ namespace Ocf.Resources;
 /// <param name="Operator">Who says so, for the history.</param>
 /// <param name="IsOff">The operator has made sure that the node is off, and no device is asked.</param>
 /// <param name="Patience">The time within which it is answered.</param>
+/// <param name="Life">
+/// The life of the node that is meant, so that a repetition spares a later life. Absent: nothing is done, and the
+/// answer names the newest life.
+/// </param>
 [Wire(5, 16), Since(2)]
 public sealed partial record FenceNode(
-    [Max(255)] string Node, [Max(255)] string Operator, bool IsOff, TimeSpan Patience) : ClientRequest
+    [Max(255)] string Node,
+    [Max(255)] string Operator,
+    bool IsOff,
+    TimeSpan Patience,
+    ulong? Life = null) : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
@@ -18,8 +26,10 @@ public sealed partial record FenceNode(
 
 /// <summary>What became of a <see cref="FenceNode"/>.</summary>
 /// <param name="Outcome">Failed: nothing was done, and nothing will be.</param>
+/// <param name="Life">Only for an order without a life: the newest life of the node, zero if none was a member.</param>
 [Wire(5, 17), Since(2)]
-public sealed partial record NodeFenced(FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why) : ClientAnswer;
+public sealed partial record NodeFenced(
+    FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer;
 
 /// <summary>An operator on another node wants a node cut off, told to the coordinator until it is.</summary>
 /// <param name="Life">The newest life of the target that was known when the operator said so.</param>

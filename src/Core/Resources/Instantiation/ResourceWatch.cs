@@ -10,12 +10,17 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, StandAlone alone)
 {
+    /// <summary>No life of a node hears reports about more instances.</summary>
+    private const int InstanceBits = 24;
+
     private ResourceTraces? _traces;
+    private ulong _lastInstance;
     private (Instant Now, long Date) _started;
 
     private ResourceTraces Traces => _traces ??= new ResourceTraces(resources.Count);
 
-    public void Begin(Instant now, Started started) => _started = (now, started.Date);
+    public void Begin(Instant now, Started started) =>
+        (_started, _lastInstance) = ((now, started.Date), started.Incarnation << InstanceBits);
 
     public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Definition.Index);
 
@@ -30,7 +35,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 OnProcessEnded(input.Now, resources[ended.Resource], ended.Call, effects);
                 break;
             case ReportHealth report:
-                effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects)));
+                var instance = NameInstance(report.Resource);
+                effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects), instance));
                 break;
             case TraceResource trace when resources.Find(trace.Resource) is { } resource:
                 Traces.Tell(resource.Definition.Index, trace, effects);
@@ -125,6 +131,10 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         GoOn(resource, effects);
     }
 
+    /// <summary>A token cannot serve: the node does not know that of an instance that it has found running.</summary>
+    private ulong NameInstance(string resource) =>
+        resources.Find(resource)?.Health is { } health ? health.Number ??= ++_lastInstance : 0;
+
     private HealthOutcome OnReport(Instant now, ReportHealth report, Effects effects)
     {
         if (resources.Find(report.Resource) is not { } resource) return HealthOutcome.NoSuchResource;
@@ -133,6 +143,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         Invariant.That(resource.StartToken <= resource.Token);
         var isReplaced = report.Token != 0 && report.Token < resource.StartToken;
         if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
+        if (report.Instance is { } meant && meant != health.Number) return HealthOutcome.NotRunning;
         var line = string.Concat(report.Reason.Select(static each => char.IsControl(each) ? ' ' : each));
         var reason = ResourceStatus.Shortened(line == "" ? "reported by its program" : $"reported: {line}");
         health.NoteHeartbeat(report.Health == ResourceHealth.Ok ? null : reason);

@@ -85,7 +85,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
 
     /// <summary>
     /// Whether a repetition is recognised by its key. An order to leave is for one life of one node and needs no
-    /// quorum, so no coordinator could keep its key.
+    /// quorum, so no coordinator could keep its key: the order names that life instead.
     /// </summary>
     public bool TakesKey => Action != OperatorAction.Leave;
 

@@ -80,7 +80,8 @@ internal sealed class OperatorCommands(ManagerView view)
         };
         var why = node is null ? $"there is no node '{order.Node}'"
             : subject < 0 ? $"there is no {what} '{order.Subject}'"
-            : order.Once != "" && !kind.TakesKey ? $"'{kind.Word}' takes no key: to repeat it is another order"
+            : !kind.TakesKey && (order.Once != "" || order.Life == 0)
+                ? $"'{kind.Word}' takes no key, but the life of the node: its incarnation as a member"
             : order.Patience <= TimeSpan.Zero || order.Patience > OrderGiven.MaxPatience ? "no answer can take so long"
             : "";
         var command = new OperatorCommand(order.Action, node ?? view.Self, subject)
@@ -88,6 +89,7 @@ internal sealed class OperatorCommands(ManagerView view)
             Patience = order.Patience,
             IsToBeCarriedOut = order.IsToBeCarriedOut,
             Once = order.Once,
+            Life = order.Life,
             Call = order.Call,
         };
         if (why == "") OnCommand(command, effects);
@@ -270,6 +272,6 @@ internal sealed class OperatorCommands(ManagerView view)
         public bool IsKept { get; set; }
 
         /// <summary>The life of the node that is to leave; 0 before it was a member.</summary>
-        public ulong Life { get; set; }
+        public ulong Life { get; set; } = command.Life;
     }
 }

@@ -25,6 +25,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>See <see cref="OrderGiven"/>.</summary>
     public string Once { get; init; } = "";
 
+    /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
+    public ulong Life { get; init; }
+
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }
 

@@ -13,6 +13,9 @@ namespace Ocf.Resources;
 /// Chosen by the program: a second order with the same text changes nothing, and is answered as the first. Empty
 /// for none, and for an order to leave.
 /// </param>
+/// <param name="Life">
+/// Of an order to leave, which needs it: the incarnation of the member that is meant. No other life of the node leaves.
+/// </param>
 [Wire(7, 11), Since(2)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
@@ -20,7 +23,8 @@ public sealed partial record OrderGiven(
     [Max(WireBounds.Id)] string Subject,
     TimeSpan Patience,
     bool IsToBeCarriedOut,
-    [Max(OperatorState.MaxOnce)] string Once = "") : ClientRequest
+    [Max(OperatorState.MaxOnce)] string Once = "",
+    ulong Life = 0) : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 

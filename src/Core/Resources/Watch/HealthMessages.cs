@@ -37,17 +37,25 @@ public enum HealthOutcome
 /// <param name="Token">The <c>OCF_TOKEN</c> of the instance that is meant; zero for the instance that runs.</param>
 /// <param name="Reason">One line for the status.</param>
 /// <param name="Evidence">Of a failure: what helps to find its cause.</param>
+/// <param name="Instance">
+/// From an earlier answer: the report is ignored unless that instance runs, so a repetition spares the next instance.
+/// Zero only asks for the number. Absent: the token alone says which instance is meant.
+/// </param>
 [Wire(6, 16), Since(2)]
 public sealed partial record ReportHealth(
     [Max(WireBounds.Id)] string Resource,
     ulong Token,
     ResourceHealth Health,
     [Max(TraceEntry.MaxBytes)] string Reason,
-    [Max(TraceEntry.MaxBytes)] string Evidence) : ClientRequest
+    [Max(TraceEntry.MaxBytes)] string Evidence,
+    ulong? Instance = null) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
 /// <summary>The answer to a <see cref="ReportHealth"/>.</summary>
+/// <param name="Instance">
+/// Names the instance that ran when the report came, until this node restarts; zero if none ran.
+/// </param>
 [Wire(6, 17), Since(2)]
-public sealed partial record HealthNoted(HealthOutcome Outcome) : ClientAnswer;
+public sealed partial record HealthNoted(HealthOutcome Outcome, ulong Instance = 0) : ClientAnswer;

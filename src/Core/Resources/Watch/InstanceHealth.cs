@@ -16,6 +16,9 @@ internal sealed class InstanceHealth(Resource resource)
     private long _grace;
     private int _silentLooks;
 
+    /// <summary>See <see cref="HealthNoted.Instance"/>; null before the first report.</summary>
+    public ulong? Number { get; set; }
+
     public bool IsInGrace => _grace != 0;
 
     /// <summary>A failure that waits for the end of the agent's call.</summary>

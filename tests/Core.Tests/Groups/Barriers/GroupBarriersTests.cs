@@ -102,7 +102,7 @@ public sealed class GroupBarriersTests
         EnterForASecond(parties[1], BarrierTimeout.Fence);
         Enter(parties[2]);
         Assert.Equal([Joined, Fence, Joined], Outcomes(parties));
-        if (isFenced) parties[1].Ask(new FenceNode(NameOf(2), "test", false, TimeSpan.FromMinutes(1)));
+        if (isFenced) parties[1].Ask(new FenceNode(NameOf(2), "test", false, TimeSpan.FromMinutes(1), Life: 1));
         _cluster.RunSeconds(isFenced ? 10 : 121);
         Assert.Equal([outcome, outcome], Outcomes(parties[..2]));
         Assert.Equal(isFenced, !_cluster.Nodes[2].IsOn);

@@ -61,8 +61,38 @@ public sealed class TransactionalStoreTests
         Assert.Equal(BranchState.Refused, Prepare("1", [], [new StoreWrite("a", "1")]).State);
     }
 
-    private void Commit(string branch, StoreRead[] reads, StoreWrite[] writes) => Assert.Equal(
-        BranchState.Done, Ask<BranchTold>(new PrepareBranch(branch, reads, writes, IsAlone: true)).State);
+    /// <summary>Without the key the first branch would be refused as a conflict, and the second one written.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void X12_A_repeated_commit_is_done_once(bool isCrashed)
+    {
+        Commit("1", [new StoreRead("a", 0)], [new StoreWrite("a", "1")], once: "first");
+        Commit("2", [], [new StoreWrite("a", "2")], once: "second");
+        Commit("3", [], [new StoreWrite("a", "3")]);
+        if (isCrashed) Restart();
+        Commit("1", [new StoreRead("a", 0)], [new StoreWrite("a", "1")], once: "first");
+        Commit("2", [], [new StoreWrite("a", "2")], once: "second");
+        Assert.Equal("3", Read("a").Value);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_the_oldest_key_is_forgotten(bool isCrashed)
+    {
+        for (var i = 0; i <= StoreLimits.Keys; i++)
+            _cluster.Nodes[0].Raise(new PrepareBranch("b", [], [new StoreWrite("a", "1")], IsAlone: true, $"{i}"));
+        _cluster.RunSeconds(60);
+        if (isCrashed) Restart();
+        Commit("b", [], [new StoreWrite("a", "2")], once: "1");
+        Assert.Equal("1", Read("a").Value);
+        Commit("b", [], [new StoreWrite("a", "2")], once: "0");
+        Assert.Equal("2", Read("a").Value);
+    }
+
+    private void Commit(string branch, StoreRead[] reads, StoreWrite[] writes, string once = "") => Assert.Equal(
+        BranchState.Done, Ask<BranchTold>(new PrepareBranch(branch, reads, writes, IsAlone: true, once)).State);
 
     private BranchTold Prepare(string branch, StoreRead[] reads, StoreWrite[] writes) =>
         Ask<BranchTold>(new PrepareBranch(branch, reads, writes, IsAlone: false));

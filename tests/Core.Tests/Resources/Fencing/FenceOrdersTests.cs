@@ -71,6 +71,47 @@ public sealed class FenceOrdersTests
         Assert.Equal(HistoryOf(cluster.Nodes[1]), HistoryOf(cluster.Nodes[2]));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void X12_A_repeated_order_is_carried_out_once_and_spares_the_next_life(bool isOff)
+    {
+        var cluster = Cluster();
+        if (isOff)
+        {
+            foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.Failed;
+            cluster.Nodes[2].PowerOff();
+            cluster.RunSeconds(5);
+        }
+
+        foreach (var asked in cluster.Nodes.Take(2))
+        {
+            Order(asked, "n2", isOff);
+            cluster.RunSeconds(5);
+            Assert.Equal(FenceOutcome.Confirmed, AnswerOf(asked).Outcome);
+        }
+
+        Assert.Single(HistoryOf(cluster.Nodes[0]), entry => entry.Contains("jane"));
+        cluster.Nodes[2].Boot();
+        cluster.RunSeconds(5);
+        Order(cluster.Nodes[1], "n2", isOff);
+        cluster.RunSeconds(5);
+        Assert.Equal(new NodeFenced(FenceOutcome.Failed, "n2 has started again"), AnswerOf(cluster.Nodes[1]));
+        Assert.True(cluster.Nodes[2].IsOn);
+    }
+
+    [Theory]
+    [InlineData(null, "name the life of n2: it is 1", 1UL)]
+    [InlineData(2UL, "no life 2 of n2 is known here", null)]
+    public void An_order_that_names_no_known_life_does_nothing(ulong? life, string why, ulong? told)
+    {
+        var cluster = Cluster();
+        Order(cluster.Nodes[1], "n2", isOff: false, life);
+        cluster.RunSeconds(5);
+        Assert.Equal(new NodeFenced(FenceOutcome.Failed, why, told), AnswerOf(cluster.Nodes[1]));
+        Assert.True(cluster.Nodes[2].IsOn);
+    }
+
     private static MiniCluster Cluster()
     {
         var cluster = new MiniCluster(3).BootAll();
@@ -78,8 +119,11 @@ public sealed class FenceOrdersTests
         return cluster;
     }
 
-    private static void Order(MiniNode node, string target, bool isOff) =>
-        node.Raise(new FenceNode(target, "jane", isOff, Patience) { Call = new ClientCall(1, 1) });
+    private static void Order(MiniNode node, string target, bool isOff, ulong? life = 1)
+    {
+        node.Answers.Clear();
+        node.Raise(new FenceNode(target, "jane", isOff, Patience, life) { Call = new ClientCall(1, 1) });
+    }
 
     private static NodeFenced AnswerOf(MiniNode node) =>
         node.Answers.Select(each => each.Answer).OfType<NodeFenced>().Single();

@@ -52,14 +52,32 @@ public sealed class ProgramOrderTests
         Assert.Equal(NodeSet.Empty, cluster.Nodes[1].Stack?.Of<IManager>().Standby);
     }
 
-    [Fact]
-    public void An_order_to_leave_takes_no_key()
+    [Theory]
+    [InlineData("a", 1)]
+    [InlineData("", 0)]
+    public void An_order_to_leave_names_a_life_and_no_key(string once, ulong life)
     {
         var cluster = Formed();
-        Give(cluster, 0, OperatorAction.Leave, "n1", "", once: "a");
+        Give(cluster, 0, OperatorAction.Leave, "n1", "", once, life);
+        var why = "'leave' takes no key, but the life of the node: its incarnation as a member";
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Refused, why), Assert.Single(cluster.Nodes[0].Answers).Answer);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)] // The node itself.
+    public void X12_A_repeated_order_to_leave_spares_the_next_life(int asked)
+    {
+        var cluster = Formed();
+        Give(cluster, asked, OperatorAction.Leave, "n1", "", life: 1);
+        Assert.Equal(new OrderAnswered(OperatorOutcome.Done, ""), cluster.Nodes[asked].Answers[^1].Answer);
+        cluster.Nodes[1].Crash();
+        cluster.Nodes[1].Boot();
+        cluster.RunSeconds(5);
+        Give(cluster, asked, OperatorAction.Leave, "n1", "", life: 1);
         Assert.Equal(
-            new OrderAnswered(OperatorOutcome.Refused, "'leave' takes no key: to repeat it is another order"),
-            Assert.Single(cluster.Nodes[0].Answers).Answer);
+            new OrderAnswered(OperatorOutcome.Refused, "that node has started again"),
+            cluster.Nodes[asked].Answers[^1].Answer);
     }
 
     private static MiniCluster Formed()
@@ -70,10 +88,11 @@ public sealed class ProgramOrderTests
     }
 
     private static void Give(
-        MiniCluster cluster, int node, OperatorAction action, string target, string subject, string once = "")
+        MiniCluster cluster, int node, OperatorAction action, string target, string subject, string once = "",
+        ulong life = 0)
     {
         var order = new OrderGiven(action, target, subject, TimeSpan.FromSeconds(5), IsToBeCarriedOut: true, once);
-        cluster.Nodes[node].Raise(order with { Call = Call });
+        cluster.Nodes[node].Raise(order with { Call = Call, Life = life });
         cluster.RunSeconds(7);
     }
 }

@@ -104,6 +104,28 @@ public sealed class HealthReportTests
         Assert.Equal(1, cluster.Failures);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void X12_A_repeated_failure_spares_the_next_instance(bool isNodeRestarted)
+    {
+        var cluster = new WatchedCluster(Reports);
+        var report = new ReportHealth("r0", 0, ResourceHealth.Failed, "", "", Instance: 0);
+        report = report with { Instance = cluster.Ask<HealthNoted>(report).Instance };
+        Assert.Equal(0, cluster.Failures);
+        Assert.Equal(HealthOutcome.Accepted, cluster.Ask<HealthNoted>(report).Outcome);
+        cluster.Run(1);
+        if (isNodeRestarted)
+        {
+            cluster.Home.Crash();
+            cluster.Home.Boot();
+        }
+
+        var noted = cluster.Run(6).Ask<HealthNoted>(report);
+        Assert.Equal((HealthOutcome.NotRunning, true), (noted.Outcome, noted.Instance > report.Instance));
+        Assert.Equal(2, cluster.Run(1).Calls(AgentAction.Start).Length);
+    }
+
     [Fact]
     public void RW10_The_evidence_of_the_first_failure_outlasts_later_ones_until_a_cleanup()
     {

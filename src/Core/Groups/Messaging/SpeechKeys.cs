@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The keys of the last requests to say something that this life of a node has taken (X12).</summary>
+/// <remarks>
+/// Groups write nothing and work in every partition, so no other life or node can know whether a message was heard.
+/// A request with a key therefore names the life that keeps the key.
+/// </remarks>
+internal sealed class SpeechKeys(string node)
+{
+    private const int Max = 1000;
+
+    private readonly SortedDictionary<string, Speech> _speeches = new(StringComparer.Ordinal);
+    private readonly Queue<string> _inOrder = new();
+
+    /// <returns>Null if the request is answered here, and nothing is to be said.</returns>
+    public Speech? Admit(SayInGroup say, ulong life, Effects effects)
+    {
+        var speech = new Speech(say.Call, say.Messages.Count, say.NeedsQuorum);
+        if (say.Once == "") return speech;
+        if (say.Node != node || say.Life != life)
+        {
+            speech.End(say.Node == "" || say.Life == 0 ? GroupOutcome.Invalid : GroupOutcome.Unknown, effects);
+            return null;
+        }
+
+        var key = $"{say.Group.Length} {say.Group}{say.Once}";
+        if (!_speeches.TryGetValue(key, out var first))
+        {
+            if (_inOrder.Count == Max) _speeches.Remove(_inOrder.Dequeue());
+            _inOrder.Enqueue(key);
+        }
+        else if (first.Outcome is null)
+        {
+            // Only the newest call waits, so repetitions need no room.
+            effects.Answer(first.Call, new SaidInGroup(GroupOutcome.Unknown));
+            first.Call = say.Call;
+            return null;
+        }
+        else if (first.Outcome is GroupOutcome.Done or GroupOutcome.Unknown)
+        {
+            speech.End(first.Outcome.Value, effects);
+            return null;
+        }
+
+        // A refused request has said nothing, so its repetition is tried anew.
+        _speeches[key] = speech;
+        Invariant.That(_speeches.Count == _inOrder.Count);
+        return speech;
+    }
+}

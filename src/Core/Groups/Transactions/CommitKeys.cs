@@ -1,0 +1,36 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>The keys of the last branches that a store has committed at once. They outlast a crash (X12).</summary>
+internal sealed class CommitKeys
+{
+    private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
+    private readonly Queue<string> _inOrder = new();
+    private ulong _last;
+
+    public bool Contains(string once) => _keys.Contains(once);
+
+    public void Restore(IEnumerable<CommitKeyRecord> records)
+    {
+        foreach (var record in records.OrderBy(record => record.Number)) Keep(record);
+    }
+
+    /// <summary>A commit that is carried out again after a crash may have written its key already.</summary>
+    public void Add(string once, Effects effects)
+    {
+        if (once == "" || Contains(once)) return;
+        var record = new CommitKeyRecord(_last + 1, once);
+        effects.Write(record);
+        Keep(record);
+    }
+
+    private void Keep(CommitKeyRecord record)
+    {
+        Invariant.That(record.Number > _last);
+        _last = record.Number;
+        if (_inOrder.Count == StoreLimits.Keys) _keys.Remove(_inOrder.Dequeue());
+        _inOrder.Enqueue(record.Once);
+        _keys.Add(record.Once);
+    }
+}
