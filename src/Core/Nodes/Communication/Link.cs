@@ -7,8 +7,11 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Node communication (paper 4.2.2): exactly once and in order between two lives, over a network that loses, doubles
 /// and reorders. A stream ends when either node starts again or contact is lost; the layers above begin anew with the
-/// view that follows, so nothing is ever delivered across a gap.
+/// view that follows.
 /// </summary>
+/// <remarks>
+/// The next stream can begin before that view. A component that must not act across the gap numbers its messages.
+/// </remarks>
 public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : IComponent, IDescribed
 {
     /// <summary>Messages kept for one peer; beyond that the peer counts as stuck.</summary>
