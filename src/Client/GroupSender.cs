@@ -36,7 +36,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
             while (content.Length > GroupItem.MaxContent)
             {
                 var part = new Payload(content[..GroupItem.MaxContent]);
-                await AddAsync(whole with { Content = part, Done = null }).ConfigureAwait(false);
+                await AddAsync(whole with { Content = part, IsPart = true }).ConfigureAwait(false);
                 content = content[GroupItem.MaxContent..];
             }
 
@@ -79,8 +79,8 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         if (!_open.TryRemove(call, out var items)) return;
         _mayAsk.Release();
         foreach (var item in items)
-            if (outcome == GroupOutcome.Done) item.Done?.TrySetResult();
-            else item.Done?.TrySetException(FaultOf(outcome));
+            if (outcome != GroupOutcome.Done) item.Done.TrySetException(FaultOf(outcome));
+            else if (!item.IsPart) item.Done.TrySetResult();
     }
 
     /// <summary>No more answers will come.</summary>
@@ -90,8 +90,8 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         _waiting.Writer.TryComplete(fault);
         foreach (var items in _open.Values)
         foreach (var item in items)
-            item.Done?.TrySetException(fault);
-        while (_waiting.Reader.TryRead(out var item)) item.Done?.TrySetException(fault);
+            item.Done.TrySetException(fault);
+        while (_waiting.Reader.TryRead(out var item)) item.Done.TrySetException(fault);
     }
 
     private async ValueTask AddAsync(Item item)
@@ -109,12 +109,11 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     private ClientRequest RequestOf(Item[] items)
     {
         var last = items[^1];
-        var isPart = last.Done is null;
         return last.Kind == GroupItemKind.Said
             ? new SayInGroup(
-                group, place, [.. items.Select(item => item.Content)], last.How.HasFlag(GroupSend.Safe), isPart,
+                group, place, [.. items.Select(item => item.Content)], last.How.HasFlag(GroupSend.Safe), last.IsPart,
                 last.How.HasFlag(GroupSend.WithQuorum))
-            : new ActInGroup(group, place, last.Kind, last.To, last.Content, isPart, last.About);
+            : new ActInGroup(group, place, last.Kind, last.To, last.Content, last.IsPart, last.About);
     }
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome switch
@@ -135,14 +134,15 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         {
             items.Add(item);
             bytes += item.Content.Bytes.Length;
-            if (item.Done is null || item.Kind != GroupItemKind.Said) break;
+            if (item.IsPart || item.Kind != GroupItemKind.Said) break;
             if (_waiting.Reader.TryPeek(out var next) && (next.Kind, next.How) != (item.Kind, item.How)) break;
         }
 
         return [.. items];
     }
 
-    /// <summary>What is said, or a part of it. It is not done if more of the same message follows.</summary>
+    /// <summary>What is said, or a part of it. A message fails with any part, and is done with the last.</summary>
     private sealed record Item(
-        Payload Content, TaskCompletionSource? Done, GroupItemKind Kind, ProgramCall To, GroupSend How, ulong About);
+        Payload Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How, ulong About,
+        bool IsPart = false);
 }

@@ -16,9 +16,7 @@ public sealed class GroupTransitionTests
     public async Task Only_the_messages_between_a_transition_and_the_next_view_are_transitional()
     {
         using var folder = new TemporaryFolder();
-        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        listener.Bind(new UnixDomainSocketEndPoint(folder.At("node.sock")));
-        listener.Listen();
+        using var listener = Listen(folder);
         await using var group = await new Cluster(folder.At("node.sock")).JoinAsync("g");
         using var node = await listener.AcceptAsync();
         var (own, lost) = (new ProgramCall(new NodeId(0), 1, 1), new ProgramCall(new NodeId(1), 1, 1));
@@ -37,5 +35,36 @@ public sealed class GroupTransitionTests
         Assert.Equal((7UL, "a"), (transition.View, Assert.Single(transition.Together).Node));
 
         GroupSaid SaidIn(ulong view) => new([new MessageTold(own, default, false, false, 1, view, true, 0)]);
+    }
+
+    /// <summary>GQ5, GS5: the view changes between two parts, and nobody hears the message.</summary>
+    [Fact]
+    public async Task A_long_message_is_not_done_if_a_part_of_it_was_dropped()
+    {
+        using var folder = new TemporaryFolder();
+        using var listener = Listen(folder);
+        await using var group = await new Cluster(folder.At("node.sock")).JoinAsync("g");
+        using var node = new NetworkStream(await listener.AcceptAsync(), ownsSocket: true);
+        var sending = group.SendAsync(new byte[GroupItem.MaxContent + 1], GroupSend.WithQuorum);
+        var header = new byte[ClientFrames.HeaderLength];
+        for (var call = 1UL; call <= 3; call++)
+        {
+            await node.ReadExactlyAsync(header);
+            await node.ReadExactlyAsync(new byte[ClientFrames.LengthOf(header, ClientFrames.MaxTold) ?? 0]);
+            if (call == 1) continue;
+            var said = new SaidInGroup(call == 2 ? GroupOutcome.Unknown : GroupOutcome.Done);
+            await node.WriteAsync(
+                ClientFrames.Encode(new ClientTold(call, ClientStatus.Answered, "", default, IsLast: true, said)));
+        }
+
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => sending);
+    }
+
+    private static Socket Listen(TemporaryFolder folder)
+    {
+        var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(new UnixDomainSocketEndPoint(folder.At("node.sock")));
+        listener.Listen();
+        return listener;
     }
 }

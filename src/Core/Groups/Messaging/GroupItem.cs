@@ -53,6 +53,9 @@ public enum GroupItemKind
 
     /// <summary>Partitions meet, and a node has sent again all that an earlier view may have put in order.</summary>
     Flushed,
+
+    /// <summary>A long message will never be whole. No program hears its other parts.</summary>
+    Abandoned,
 }
 
 /// <summary>One thing that happens in a group.</summary>

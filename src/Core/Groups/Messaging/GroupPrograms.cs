@@ -127,8 +127,7 @@ internal sealed class GroupPrograms
         if (together == view.Nodes) return;
         // Members that were not asked may let a program in.
         foreach (var seat in _seats.All)
-            if (seat.IsWaiting)
-                _own.Add(seat.Joins(GroupItemKind.Joined));
+            if (seat.IsWaiting) _own.Add(seat.Joins(GroupItemKind.Joined));
     }
 
     /// <summary>An item is in the common order.</summary>
@@ -262,7 +261,7 @@ internal sealed class GroupPrograms
             _ => (item.From, GoneReason.Left),
         };
         _states.OnSpoken(item.Group, gone);
-        if (!_table.Remove(item.Group, gone)) return;
+        if (item.Kind == GroupItemKind.Abandoned || !_table.Remove(item.Group, gone)) return;
         TellGone(item.Group, [new MemberGone(gone, reason)], effects);
         if (_seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
     }
@@ -284,14 +283,15 @@ internal sealed class GroupPrograms
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
         seat.TellHeard(effects);
-        _hearing.Remove(seat);
+        if (seat.IsWithinMessage) _own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, 0, default));
         effects.Answer(seat.Call, new SaidInGroup(why));
         _seats.Remove(seat);
     }
 
     private GroupOutcome? WhyNot(SayInGroup say, GroupSeat? seat)
     {
-        if (say.Group == "" || say.Messages.Count == 0 || (say.IsPart && seat is null)) return GroupOutcome.Invalid;
+        var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the end of a long message.
+        if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
         if (_own.IsFull) return GroupOutcome.Busy;
         var isMember = seat is { IsMember: true, IsWaiting: false };
         if (_table.RulesOf(say.Group) is { IsClosed: true } && !isMember) return GroupOutcome.NoMember;

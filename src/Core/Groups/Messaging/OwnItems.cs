@@ -81,6 +81,7 @@ internal sealed class OwnItems(NodeId self)
         foreach (var own in _given.Concat(_new).Concat(_held))
             if (own.Speech is { NeedsQuorum: true } speech && --speech.Left == 0)
                 speech.End(GroupOutcome.Unknown, effects);
+        foreach (var queue in new[] { _given, _new, _held }) AbandonParts(queue);
         Sort([_given, _new], own => own.Speech is { NeedsQuorum: true } ? null : _new);
         Sort([_held], own => own.Speech is { NeedsQuorum: true } ? null : _held);
         _givenBytes = 0;
@@ -119,6 +120,22 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(IsOwn(item.From));
         _bytes += item.Content.Bytes.Length;
         queue.Enqueue(new Item(item with { Number = ++_last }, speech));
+    }
+
+    /// <summary>A part that needs quorum leaves a mark, or programs would join the parts around the gap.</summary>
+    private void AbandonParts(Queue<Item> queue)
+    {
+        for (var left = queue.Count; left > 0; left--)
+        {
+            var own = queue.Dequeue();
+            if (own is { Speech.NeedsQuorum: true, Content: ({ IsPart: true } or { IsRest: true }) and var part })
+            {
+                _bytes -= part.Content.Bytes.Length;
+                own = new Item(new(Abandoned, part.Group, part.From, part.Number, default), null, own.WasGiven);
+            }
+
+            queue.Enqueue(own);
+        }
     }
 
     /// <summary>Moves the items of some queues, in their order, each to the queue that is chosen or to none.</summary>
