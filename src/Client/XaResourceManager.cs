@@ -98,8 +98,8 @@ public sealed class XaResourceManager(ITransactionStore store)
         var ending = isCommit
             ? store.CommitAsync(NameOf(xid), cancellation)
             : store.RollbackAsync(NameOf(xid), cancellation);
-        if (await ending.ConfigureAwait(false)) return XaCode.Ok;
-        return isCommit ? XaCode.HeuristicRollback : XaCode.HeuristicCommit;
+        // A store that contradicts does not say whether it has done so as a whole.
+        return await ending.ConfigureAwait(false) ? XaCode.Ok : XaCode.HeuristicHazard;
     }
 
     /// <summary>The answer to a call that the state of the branch does not allow.</summary>

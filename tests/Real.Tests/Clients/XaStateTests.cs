@@ -68,6 +68,17 @@ public sealed class XaStateTests : IDisposable
         Assert.Equal(XaCode.InvalidArgument, await connection.StartAsync(xid, XaStart.New, default));
     }
 
+    /// <summary>A store says only that it has contradicted, and may have done a part as it was told.</summary>
+    [Theory]
+    [InlineData("commit")]
+    [InlineData("rollback")]
+    public async Task A_mixed_outcome_is_not_reported_as_a_uniform_one(string call)
+    {
+        var xid = new Xid(Xid.OcfFormat, "a", "1");
+        var mixed = new ScriptedResource(call, XaCode.HeuristicMixed) { Found = [xid] };
+        Assert.Equal(XaCode.HeuristicHazard, await CallAsync(new XaResourceManager(mixed.As("m")).Open(), call, xid));
+    }
+
     /// <summary>TX7: the cluster's own recovery leaves the branch to its transaction manager.</summary>
     [Fact]
     public async Task A_prepared_branch_outlives_its_program_and_its_node()
