@@ -14,6 +14,7 @@ public sealed class Hold : IAsyncDisposable
     private readonly CancellationTokenSource _lost = new();
     private readonly Task _watching;
     private Task _renewing = Task.CompletedTask;
+    private Func<Task>? _giveBack;
 
     private Hold(Connection connection, ulong token)
     {
@@ -36,6 +37,12 @@ public sealed class Hold : IAsyncDisposable
     /// <summary>Gives it back.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (_giveBack is not null && !_lost.IsCancellationRequested)
+        {
+            await _lost.CancelAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await _giveBack().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
         _connection.Dispose();
         await _watching.ConfigureAwait(false);
         await _renewing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -43,9 +50,10 @@ public sealed class Hold : IAsyncDisposable
     }
 
     /// <param name="renewing">Ends when the hold is lost.</param>
-    internal Hold With(Task renewing)
+    /// <param name="giveBack">Removes what the end of the connection would leave in the state.</param>
+    internal Hold With(Task renewing, Func<Task> giveBack)
     {
-        _renewing = renewing;
+        (_renewing, _giveBack) = (renewing, giveBack);
         return this;
     }
 

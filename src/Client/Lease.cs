@@ -34,7 +34,7 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
             {
                 // The lead may be old news when it arrives, so it counts only from its first renewal.
                 isLeased = await TryRenewAsync(hold, cancellation).ConfigureAwait(false);
-                if (isLeased) return hold.With(KeepAsync(hold));
+                if (isLeased) return hold.With(KeepAsync(hold), () => GiveBackAsync(hold));
             }
             finally
             {
@@ -83,6 +83,14 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
             await Task.Delay(length / 4, hold.Lost).ConfigureAwait(false);
             await TryRenewAsync(hold, hold.Lost).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Without this each name of an election would keep an entry for ever.</summary>
+    private async Task GiveBackAsync(Hold hold)
+    {
+        using var limit = new CancellationTokenSource(length);
+        await TryChangeAsync(new() { [_lead] = hold.Token }, new() { [_lead] = null, [_renewal] = null }, limit.Token)
+            .ConfigureAwait(false);
     }
 
     private async Task<bool> TryRenewAsync(Hold hold, CancellationToken cancellation)

@@ -65,12 +65,13 @@ public sealed class LeaseTests : IDisposable
     }
 
     [Fact]
-    public async Task The_command_names_its_lease_and_a_wrong_one_is_refused()
+    public async Task The_command_leaves_no_entry_of_its_lease_and_a_wrong_lease_is_refused()
     {
+        await Cluster.State.SetAsync("leases/e", ""); // A leader without a lease would leave this entry.
         using var ran = await OcfProgram.RunAsync(
             90, "election", "run", "e", "--lease", "600", "--socket", _local.Socket, "--", "true");
         Assert.Equal("", ran.Error);
-        Assert.NotNull(await Cluster.State.GetAsync("leases/e"));
+        Assert.Empty(await Cluster.State.ListAsync());
         await Assert.ThrowsAsync<RequestRefusedException>(() => Cluster.LeadAsync("e", TimeSpan.Zero));
     }
 }
