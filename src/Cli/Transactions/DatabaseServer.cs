@@ -98,5 +98,16 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     {
         _server.Dispose();
         _source.Dispose();
+        RemoveSharedMemory();
+    }
+
+    /// <summary>A killed PostgreSQL leaves a segment in the kernel. Line 7 of its lock file has key and id.</summary>
+    private void RemoveSharedMemory()
+    {
+        var lockFile = $"{folder}/postmaster.pid";
+        var line = File.Exists(lockFile) ? File.ReadLines(lockFile).ElementAtOrDefault(6) : null;
+        if (line?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not [_, var id]) return;
+        using var removal = Process.Start("/bin/sh", ["-c", "ipcrm -m \"$0\" 2> /dev/null", id]);
+        removal.WaitForExit();
     }
 }

@@ -55,6 +55,26 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         Assert.Empty(await Transactions.ListAsync());
     }
 
+    /// <summary>The kernel would keep the segment until the machine starts again, and has room for 4,096.</summary>
+    [Fact]
+    public async Task A_server_that_is_disposed_leaves_no_shared_memory()
+    {
+        using var folder = new TemporaryFolder();
+        File.SetUnixFileMode(folder.Path, File.GetUnixFileMode(folder.Path) | UnixFileMode.OtherExecute);
+        string[] segment;
+        using (var server = DatabaseServer.PostgreSql(folder.At("data")))
+        {
+            await server.CreateAsync(default);
+            segment = WordsOf(File.ReadLines(folder.At("data/postmaster.pid")).ElementAt(6));
+            Assert.Contains(Segments(), each => each[1] == segment[1]);
+        }
+
+        Assert.DoesNotContain(Segments(), each => each[1] == segment[1]);
+
+        static IEnumerable<string[]> Segments() => File.ReadAllLines("/proc/sysvipc/shm").Select(WordsOf);
+        static string[] WordsOf(string line) => line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
+
     /// <summary>MariaDB forgets what was prepared if the same connection is used again.</summary>
     [Fact]
     public async Task What_is_prepared_survives_the_pool_of_its_connection()
