@@ -41,6 +41,8 @@ public sealed class TransactionStatusTests : IDisposable
 
     private async Task<Dictionary<string, long>> StatusAsync()
     {
+        // The monitor answers before its last change is in the state. A later write waits for that change.
+        await Cluster.State.SetAsync("later", "");
         using var status = await OcfProgram.RunAsync(90, "status", "-o", "json", "--socket", _local.Socket);
         using var json = JsonDocument.Parse(status.Output);
         var section = json.RootElement.GetProperty("components").GetProperty("transactions");
