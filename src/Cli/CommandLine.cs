@@ -74,7 +74,7 @@ internal static class CommandLine
     {
         var parsed = Tree(terminal, args.FirstOrDefault()).Parse(args);
         var asked = parsed.Action is HelpAction or VersionAction;
-        if (!asked && (parsed.Errors.Count > 0 || EmptyOne(parsed.CommandResult) is not null))
+        if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))
             return Explain(parsed, terminal);
         if (parsed.GetValue(NoColor)) terminal.UseColor = false;
         try
@@ -105,6 +105,25 @@ internal static class CommandLine
         }
     }
 
+    /// <summary>What the parser lets pass.</summary>
+    private static string? WhatIsWrong(CommandResult command) =>
+        EmptyOne(command) is { } empty ? $"the value of {empty} is empty" : PassedOver(command);
+
+    /// <summary>
+    /// A command never sees what was given to the one before it: <c>fence --dry-run confirm</c> would be no dry run.
+    /// </summary>
+    private static string? PassedOver(CommandResult command)
+    {
+        if (command.Parent is not CommandResult outer) return null;
+        var given = outer.Children.Select(child => child switch
+        {
+            OptionResult { Implicit: false, Option.Recursive: false } option => option.Option.Name,
+            ArgumentResult { Tokens: [var word, ..] } => word.Value,
+            _ => null,
+        }).OfType<string>().FirstOrDefault();
+        return given is null ? PassedOver(outer) : $"'{given}' cannot stand before '{command.Command.Name}'";
+    }
+
     /// <summary>
     /// The option or argument that was given as an empty word. A shell makes that of a variable that is not set, and it
     /// names no file, node or number.
@@ -133,7 +152,7 @@ internal static class CommandLine
         }
         else if (parsed.Errors.Count == 0)
         {
-            terminal.Error.WriteLine($"ocf: the value of {EmptyOne(command)} is empty");
+            terminal.Error.WriteLine($"ocf: {WhatIsWrong(command)}");
         }
         else
         {

@@ -43,6 +43,8 @@ public sealed class CommandLineTests
     [InlineData("empty-option", "node", "run", "--config", "cluster.yaml", "--data", "")]
     [InlineData("empty-argument", "node", "standby", "")]
     [InlineData("empty-value", "status", "--socket=")]
+    [InlineData("dry-run-before-a-command", "fence", "--dry-run", "confirm", "n2")]
+    [InlineData("node-before-a-command", "fence", "n1", "confirm", "n2")]
     [InlineData("missing-file", "sim", "run", "nowhere/x.yaml")]
     [InlineData("folder-without-scenarios", "sim", "validate", "src/Core/Kernel")]
     public async Task Wrong_arguments_end_with_64_and_say_what_would_be_right(string name, params string[] args)
