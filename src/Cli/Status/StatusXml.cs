@@ -104,8 +104,9 @@ internal static partial class StatusXml
 
     private static int IdOf(StatusReport status, string node) => status.Nodes.First(each => each.Name == node).Id;
 
-    /// <summary>Agents print what they like, and XML has no control characters.</summary>
-    private static string Printable(string text) => string.Concat(text.Select(one => char.IsControl(one) ? ' ' : one));
+    /// <summary>Agents print what they like, and XML lacks control characters and two others.</summary>
+    private static string Printable(string text) =>
+        string.Concat(text.Select(one => char.IsControl(one) || one >= '\ufffe' ? ' ' : one));
 
     /// <param name="parts">Children, and attributes as pairs.</param>
     private static XElement Element(string name, params object?[] parts) => new(
