@@ -51,6 +51,9 @@ internal static class TransitionCommand
             if (source is null != parsed.GetValue(live))
                 throw new CommandFailure(
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
+            if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
+                throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
+            if (source is null) RefuseCorosync(parsed.GetValue(options.Corosync));
             var (input, cluster) = source is null
                 ? AskNode(parsed.GetValue(socket), options.Time(parsed), terminal)
                 : Read(source, parsed.GetValue(options.Corosync), options.Time(parsed), terminal);
@@ -116,6 +119,7 @@ internal static class TransitionCommand
     {
         var text = ClusterText.Read(path, terminal);
         if (ClusterSource.IsXml(text)) return (ReadCib(path, text, time, terminal), Import);
+        RefuseCorosync(corosync);
         var cluster = ClusterSource.ReadYaml(path, text, terminal);
         var date = time == 0 ? DateTimeOffset.UtcNow.ToUnixTimeSeconds() : time;
         return (Resources.ClusterDescription.Settled(cluster, date), () => SupposedCluster.Of(cluster));
@@ -126,6 +130,12 @@ internal static class TransitionCommand
             var imported = ClusterSource.Import([(path, text), .. beside], terminal);
             return new SupposedCluster(imported.Cluster, imported.Names, imported.History);
         }
+    }
+
+    private static void RefuseCorosync(string? path)
+    {
+        if (path is not null)
+            throw new CommandFailure(ExitCode.Usage, "--corosync-conf is for a CIB: this cluster has its own timing");
     }
 
     private static SchedulerInput ReadCib(string path, string text, long time, Terminal terminal)

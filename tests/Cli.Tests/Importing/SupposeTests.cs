@@ -46,6 +46,16 @@ public sealed class SupposeTests : IDisposable
         Assert.Contains("* vip: Started db3", run.Output);
     }
 
+    [Theory]
+    [InlineData("--corosync-conf is for a CIB", "--over-time", "--corosync-conf", "corosync.conf")]
+    [InlineData("--over-time has no picture", "--over-time", "-o", "dot")]
+    public async Task No_option_is_passed_over_in_silence(string why, params string[] options)
+    {
+        var run = await ProgramRun.Of(["simulate", Database, .. options]);
+        Assert.Equal(ExitCode.Usage, run.ExitCode);
+        Assert.Contains(why, run.Error);
+    }
+
     [Fact]
     public async Task Constraints_use_the_names_of_a_cib()
     {
