@@ -143,7 +143,13 @@ internal sealed class ConstraintsReader(
         if (firsts.Count == 0) return;
         foreach (var then in _subjects.Read(text, parts[1], ["start"]))
         {
-            if (firsts.Contains(then.Id)) _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
+            var group = groups.FirstOrDefault(each => each.Id == then.Id);
+            if (firsts.Exists(first => group?.Has(first) ?? first == then.Id))
+            {
+                _subjects.Misread(text, $"'{then.Id}' cannot wait for itself");
+                continue;
+            }
+
             _places.Add(text.Place);
             _orders.Add(OrderConstraint.AfterAny(firsts, then.Id, isSymmetrical));
         }
@@ -165,12 +171,12 @@ internal sealed class ConstraintsReader(
 
     private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
 
-    /// <summary>Resources that wait for each other in a circle would never start.</summary>
+    /// <summary>Resources that wait for each other in a circle would never start, also if 'or' offers a way out.</summary>
     private void RefuseCircles()
     {
         foreach (var (order, place) in _orders.Zip(_places))
         {
-            if (!IsBinding(order) || !Reaches(order.Then, order.First)) continue;
+            if (!IsBinding(order) || !order.Firsts.Any(first => Reaches(order.Then, first))) continue;
             values.Diagnostics.Error(
                 place,
                 Codes.Contradiction,
@@ -186,13 +192,12 @@ internal sealed class ConstraintsReader(
         {
             before = reached.Count;
             reached.UnionWith(
-                [.. _orders.Where(each => IsBinding(each) && reached.Contains(each.First)).Select(each => each.Then)]);
+                [.. _orders.Where(each => IsBinding(each) && reached.Overlaps(each.Firsts)).Select(each => each.Then)]);
         }
 
         return reached.Contains(to);
     }
 
     private static bool IsBinding(OrderConstraint order) =>
-        order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" }
-        && order.Sets.Count == 0;
+        order is { Kind: OrderKind.Mandatory, FirstAction: "start" or "promote", ThenAction: "start" or "promote" };
 }

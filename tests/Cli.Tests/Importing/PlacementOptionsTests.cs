@@ -50,6 +50,8 @@ public sealed class PlacementOptionsTests
     [InlineData("{location: site on n4, score: 0}", "unknown node 'n4'")]
     [InlineData("{order: east or west then site, kind: Optional}", "is Mandatory and has two steps")]
     [InlineData("{order: east or west then west}", "cannot wait for itself")]
+    [InlineData("{order: east or web then site}", "cannot wait for itself")]
+    [InlineData("{order: east or west then site}, {order: site then west}", "is part of a circle")]
     public void What_is_unsafe_or_senseless_is_refused(string constraint, string why) =>
         Assert.Contains(why, Assert.Single(Read(constraint).Diagnostics).ToString());
 
