@@ -58,7 +58,8 @@ internal static class SchedulerStatus
                 locations.Add(Location(situation, group, node, Score.MinusInfinity));
             if (situation.Unsteady.Overlaps(situation.Members))
                 foreach (var node in situation.Members - situation.Unsteady)
-                    locations.Add(Location(situation, group, node, Steady));
+                    if (group.Scores[node.Index] >= 0)
+                        locations.Add(Location(situation, group, node, Steady));
             if (WishOf(situation, plan, group) is (var place, var score))
                 locations.Add(Location(situation, group, place, score) with
                 {

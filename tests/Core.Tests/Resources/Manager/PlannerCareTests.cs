@@ -10,6 +10,16 @@ public sealed class PlannerCareTests
 {
     private static ClusterConfiguration Two => TestResources.Cluster(3, 1, 1);
 
+    [Fact]
+    public void A_sick_node_admits_no_resource_to_nodes_that_it_avoids()
+    {
+        var avoiding = TestResources.Cluster(
+            3, ClusterProperties.Default, each => each, group => group with { Scores = [0, -10, -10] }, 1);
+        var table = new PlannerTable(avoiding, "R", ".", ".");
+        table.Situation = table.Situation with { Unsteady = Set(0) };
+        Assert.Empty(table.Actions());
+    }
+
     /// <summary>RM7.</summary>
     [Fact]
     public void What_is_unmanaged_is_neither_started_nor_stopped()
