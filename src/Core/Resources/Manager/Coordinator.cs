@@ -250,7 +250,7 @@ internal sealed class Coordinator
         PromotionScores = _said.Scores.All,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All,
-        AreTicketsKnown = _said.Tickets.AreKnown,
+        AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },
         Date = Dates.Date,
         Locks = Locks.All,
     };

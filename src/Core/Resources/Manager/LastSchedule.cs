@@ -38,6 +38,7 @@ internal sealed class LastSchedule
         facts.Add(plan.NotKnownOff.IsEmpty ? 0UL : 1);
         facts.Add(situation.MayMigrate ? 1UL : 0);
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
+        facts.Add(situation.LacksAttributes ? 1UL : 0);
         facts.Add((ulong)situation.Date);
         foreach (var group in situation.Configuration.Groups)
         {

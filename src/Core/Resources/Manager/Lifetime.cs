@@ -6,10 +6,11 @@ namespace Ocf.Resources;
 /// <param name="Banned">The node of a ban; null for the move of the group.</param>
 /// <param name="Until">In seconds since 1970. A date means the same to every later coordinator.</param>
 [Wire]
-public readonly partial record struct Lifetime([Max(WireBounds.Id)] string Group, NodeId? Banned, long Until)
+public readonly partial record struct Lifetime(
+    [Max(WireBounds.Id)] string Group, NodeId? Banned, [Max(Lifetime.LastDate)] long Until)
 {
-    /// <summary>The protocol level since which members keep lifetimes.</summary>
-    internal const int Level = 2;
+    /// <summary>The last second of the year 9999, after which no status could show the date.</summary>
+    internal const long LastDate = 253_402_300_799;
 
     /// <summary>A later order about the same thing has its own lifetime, or none.</summary>
     internal bool IsReplacedBy(OperatorAction action, NodeId node, string group) => Group == group && action switch

@@ -42,7 +42,7 @@ public sealed partial record OperatorRequest(
     [Max(WireBounds.Id)] string Subject,
     [Since(2)] long After = 0,
     [Since(2), Max(OperatorState.MaxOnce)] string Once = "",
-    [Since(2)] long Until = 0) : Message
+    [Since(2), Max(Lifetime.LastDate)] long Until = 0) : Message
 {
     public override Channel Channel => Channel.Repeated;
 }

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// every member holds what it decided, and is answered once: when the cluster has settled on that, or when its time is
 /// over.
 /// </summary>
-internal sealed class OperatorCommands(ManagerView view)
+internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decisions)
 {
     private readonly List<WaitingCommand> _waiting = [];
     private NodeSet _knownOff;
@@ -44,15 +44,15 @@ internal sealed class OperatorCommands(ManagerView view)
 
     private void OnCommand(OperatorCommand command, Effects effects)
     {
-        if (!IsKnown(command.Action, command.Node, SubjectOf(command)))
+        var subject = SubjectOf(command);
+        var why = !IsKnown(command.Action, command.Node, subject) ? "there is no such node, resource or group"
+            : !decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until)
+            ? "too many orders are in force; take moves and bans back with 'ocf resource clear'"
+            : _waiting.Count == OperatorCommand.MaxWaiting
+            ? $"{OperatorCommand.MaxWaiting} commands wait on this node already"
+            : "";
+        if (why != "")
         {
-            Answer(command, OperatorOutcome.Refused, "there is no such node, resource or group", effects);
-            return;
-        }
-
-        if (_waiting.Count == OperatorCommand.MaxWaiting)
-        {
-            var why = $"{OperatorCommand.MaxWaiting} commands wait on this node already";
             Answer(command, OperatorOutcome.Refused, why, effects);
             return;
         }
@@ -189,8 +189,8 @@ internal sealed class OperatorCommands(ManagerView view)
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
         else if (waiting.IsKept || !view.IsQuorate) return;
-        else if (waiting.Command.Until != 0 && view.Current is { Level: < Lifetime.Level })
-            GiveUp(waiting, "a member runs an earlier release, which knows no lifetime; give none", effects);
+        else if (view.Current?.Level < waiting.Command.Level)
+            GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
         else if (waiting.Command.Once == "" || view.Current is { Level: >= OperatorState.KeysLevel })
             Send(view.Coordinator, waiting, effects);
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);

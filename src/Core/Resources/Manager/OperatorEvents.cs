@@ -31,6 +31,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }
 
+    /// <summary>The protocol level since which members can hear and keep the order.</summary>
+    internal int Level => Action > OperatorAction.Unmove || Until != 0 ? 2 : 1;
+
     /// <summary>
     /// The program that gave it, and is answered; null where an <see cref="OperatorAnswer"/> is raised instead.
     /// </summary>

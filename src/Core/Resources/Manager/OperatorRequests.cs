@@ -45,6 +45,9 @@ internal sealed class OperatorRequests(
         var isNew = request.Id > _takenUpTo[from.Index];
         var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
         var isToBeDone = isNew && first is null && !decisions.HasTaken(request.Once);
+        // The sender found room for it, but other orders came first.
+        if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
+            return false;
         if (isNew) _takenUpTo[from.Index] = request.Id;
         if (isToBeDone)
         {

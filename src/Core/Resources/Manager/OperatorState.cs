@@ -41,6 +41,9 @@ public sealed partial record OperatorState(
     private const int MaxTaken = 100;
     private const int MaxOverrides = 10_000;
 
+    /// <summary>The state travels in one datagram, which also needs room for the keys and the envelope.</summary>
+    private const int MaxBytes = WireWriter.MaxLength - 10_000;
+
     public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, [], []);
 
     public bool IsNewerThan(OperatorState other) =>
@@ -75,6 +78,16 @@ public sealed partial record OperatorState(
         if (until != 0 && OperatorActionKind.Of(action).HasLifetime)
             lifetimes = lifetimes.Append(new Lifetime(group, action == OperatorAction.Ban ? node : null, until));
         return change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
+    }
+
+    /// <summary>False if the order would make the state too long to be sent.</summary>
+    internal bool HasRoomFor(OperatorAction action, NodeId node, string group, long until)
+    {
+        var kind = OperatorActionKind.Of(action);
+        if (kind.Change is null || kind.Subject == OperatorSubject.Node || action == OperatorAction.Unmove) return true;
+        var writer = new WireWriter();
+        new OperatorRecord(After(Epoch, action, node, group, "", until) with { Taken = [] }).Encode(writer);
+        return writer.Length <= MaxBytes;
     }
 
     /// <summary>The same state with the next number of that view, and with the key of a command.</summary>

@@ -58,7 +58,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _configuration = configuration;
         _view = new ManagerView(configuration, self);
         _decisions = new OperatorDecisions(_view);
-        _commands = new OperatorCommands(_view);
+        _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
         _picture = new ClusterPicture(_view, _coordinator);
         _status = new StatusCalls(_view, _picture, this);

@@ -122,8 +122,8 @@ internal static class SchedulerStatus
         var place = group.CloneOptions is null ? PlaceOf(situation, group) : null;
         // What would have to wait for a lost node before it can start elsewhere is not stopped for a better place.
         // Nor does anything move before this node knows what is said of the others.
-        if (place is { } here && !(plan.NotKnownOff.IsEmpty && situation.AreTicketsKnown))
-            return (here, Score.Infinity);
+        var isInformed = situation.AreTicketsKnown || situation.LacksAttributes;
+        if (place is { } here && !(plan.NotKnownOff.IsEmpty && isInformed)) return (here, Score.Infinity);
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
         // Between its stop and its start a group keeps the place that was chosen for it.

@@ -82,6 +82,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>False until this node has caught up with what operators have said of tickets.</summary>
     public bool AreTicketsKnown { get; init; } = true;
 
+    /// <summary>True at protocol level 1, where nothing can be said of nodes, so no move waits for that.</summary>
+    public bool LacksAttributes { get; init; }
+
     /// <summary>In seconds since 1970, as far as rules ask for it; else zero.</summary>
     public long Date { get; init; }
 

@@ -1,4 +1,6 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Plugins;
 using Ocf.Resources;
 using static Ocf.Tests.TestViews;
 
@@ -41,6 +43,42 @@ public sealed class LifetimeTests
         _cluster.Run(1).World.BootAll();
         Assert.Equal(Set(2), _cluster.Run(10).Agents.ActiveOn(0));
         Assert.Equal(Set(0), _cluster.Run(5).Agents.ActiveOn(0));
+    }
+
+    /// <summary>Every member would keep such a date, and fail at it in each of its lives.</summary>
+    [Theory]
+    [InlineData(long.MinValue, false)]
+    [InlineData(long.MaxValue, false)]
+    [InlineData(1_800_000_000, true)]
+    public void Only_a_date_is_read_as_the_end(long until, bool isRead)
+    {
+        var writer = new WireWriter();
+        Codec.Encode(new OperatorRequest(default, 1, OperatorAction.Ban, default, "g0"), writer);
+        writer.UInt(8 << 3);
+        writer.UInt(unchecked((ulong)until));
+        Assert.Equal(isRead, Composition.Codec.DecodeMessage(writer.Written) is not null);
+    }
+
+    /// <summary>A node fails at a message that is too long, and each view begins with this one.</summary>
+    [Fact]
+    public void The_decisions_never_outgrow_a_datagram()
+    {
+        var cluster = new ResourceCluster(TestResources.Cluster(
+            3, Ocf.Configuration.ClusterProperties.Default, each => each,
+            group => group with { Id = group.Id.PadRight(63, 'x'), Started = false }, [.. Enumerable.Repeat(1, 210)]));
+        cluster.World.BootAll().RunSeconds(4);
+        for (var i = 0; i < 3 * 210; i++)
+        {
+            var ban = new OperatorCommand(OperatorAction.Ban, new NodeId((byte)(i % 3)), i / 3) { Until = 1L << 31 };
+            cluster[i % 3].Raise(ban with { IsToBeCarriedOut = false });
+            if (i % 180 == 0) cluster.Run(1);
+        }
+
+        var writer = new WireWriter();
+        Codec.Encode(new OperatorStateChosen(default, cluster.Run(2).Coordinator().Decisions), writer);
+        Assert.InRange(writer.Length, 45_000, WireWriter.MaxLength - 5_000);
+        cluster[1].Raise(new OperatorCommand(OperatorAction.Ban, new NodeId(1), 209) { Until = 1L << 31 });
+        Assert.Contains("'ocf resource clear'", cluster[1].Raised.OfType<OperatorAnswer>().Last().Why);
     }
 
     private void Give(OperatorAction action, int node, long until) =>
