@@ -74,7 +74,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         string[] toStop =
         [
             .. from @group in difference.ToStop(reloadable)
-               where @group.Members.Any(member => active.Contains(member.Id))
+               // What only waits could start on the node that ceases to look, before the change is in force.
+               where @group.Members.Any(member => active.Contains(member.Id)) || difference.EndsProbesOf(@group)
                select @group.Id,
         ];
         return (toStop, [.. reloadable.Where(active.Contains)]);

@@ -28,13 +28,14 @@ internal sealed class ConfigurationDifference(ClusterConfiguration now, ClusterC
     public IReadOnlyList<ResourceGroup> ToStop(IReadOnlyList<string> reloadable) =>
         [.. now.Groups.Where(group => group.Members.Any(member => !IsKept(member, group, reloadable)))];
 
+    /// <summary>A node that no longer looks for the group would overlook it, and another node would start it.</summary>
+    public bool EndsProbesOf(ResourceGroup group) => next.FindGroup(group.Id) is >= 0 and var index
+        && (next.UnprobedBy(next.Groups[index]) - now.UnprobedBy(group)).Overlaps(now.AllNodes);
+
     private bool IsKept(Resource resource, ResourceGroup group, IReadOnlyList<string> reloadable)
     {
         var index = next.FindGroup(group.Id);
-        // A node that no longer looks for the resource would overlook it there, and another one would start it.
-        if (index < 0 || (next.UnprobedBy(next.Groups[index]) - now.UnprobedBy(group)).Overlaps(now.AllNodes))
-            return false;
-        return next.Groups[index].Members.Any(other =>
+        return index >= 0 && !EndsProbesOf(group) && next.Groups[index].Members.Any(other =>
             other.Id == resource.Id && other.Agent == resource.Agent && other.Process.User == resource.Process.User
             && (reloadable.Contains(resource.Id) || AreSame(other, resource)));
     }

@@ -63,6 +63,18 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("Started bob");
     }
 
+    /// <summary>S1: web could start on bob before the change is in force, and no node would find it there.</summary>
+    [Fact]
+    public async Task What_only_waits_is_also_held_while_a_node_ceases_to_look_for_it()
+    {
+        await StartAsync("alice bob");
+        await RunAsync("resource", "ban", "web", "alice");
+        await RunAsync("resource", "ban", "web", "bob");
+        Assert.Contains(
+            "stops while it changes: web\n",
+            await RunAsync("constraint", "add", "location web on bob score=-INFINITY resource-discovery=never"));
+    }
+
     [Fact]
     public async Task A_dry_run_says_what_would_follow_and_changes_nothing()
     {
