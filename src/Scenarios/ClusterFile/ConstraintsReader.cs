@@ -171,7 +171,7 @@ internal sealed class ConstraintsReader(
 
     private bool IsOneSet(string[] one, string[] other) => one.SequenceEqual(other) && sets.Contain(one[^1]);
 
-    /// <summary>Resources that wait for each other in a circle would never start, also if 'or' offers a way out.</summary>
+    /// <summary>Resources that wait for each other in a circle would never start, not even with an 'or'.</summary>
     private void RefuseCircles()
     {
         foreach (var (order, place) in _orders.Zip(_places))

@@ -83,7 +83,7 @@ public sealed class StatusTests
         var odd = Troubled with
         {
             Coordinator = "",
-            Failures = [new FailureLine("db", "bob", "stop timed out: \u001b[0m", 1, 3), new("vip", "bob", "\uffff", 1)],
+            Failures = [new("db", "bob", "stop timed out: \u001b[0m", 1, 3), new("vip", "bob", "\uffff", 1)],
             Fencing = [new FencingLine("bob", "alice", "pdu", "unknown", "no answer")],
             Warnings = ["use --force -"],
         };

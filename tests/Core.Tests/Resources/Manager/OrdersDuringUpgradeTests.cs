@@ -3,7 +3,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>CF5. While a node holds the protocol level back, no order is confirmed that the members cannot keep.</summary>
+/// <summary>CF5. At protocol level 1 no order is confirmed that the members cannot keep.</summary>
 public sealed class OrdersDuringUpgradeTests
 {
     private readonly ResourceCluster _cluster = new(TestResources.Cluster(3, 1));
