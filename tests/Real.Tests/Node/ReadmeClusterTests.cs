@@ -30,7 +30,7 @@ public sealed partial class ReadmeClusterTests : IDisposable
         for node in alice bob carol; do echo "$node: $("$ocf" status --socket "/run/ocf/$node.sock" | grep vip)"; done
         "$ocf" resource move vip bob
         "$ocf" why vip bob
-        "$ocf" status | grep vip
+        "$ocf" status | grep 'vip.*Started'
         ip -n bob address show dev eth0 | grep -o 10.0.0.100
         """;
 
