@@ -132,7 +132,9 @@ primary() { sql "select setting from pg_settings where name = 'cluster_name'"; }
 
 follows() { [ "$(sql "select state from pg_stat_replication where application_name = '$1'")" = streaming ]; }
 
-# A standby that had more than the new primary cannot follow it, and needs a fresh copy too.
+is_forgotten() { ! follows "$1"; }
+
+# A standby that had more than the new primary cannot follow it, and needs a fresh copy too. Its agent has banned it.
 renew_others() {
     for name in n1 n2 n3; do
         if [ "$name" = "$1" ] || [ "$name" = "$2" ] || follows "$name"; then continue; fi
@@ -140,16 +142,18 @@ renew_others() {
         if follows "$name"; then continue; fi
         say "$name cannot follow"
         power_off "$name"
+        until_done 150 is_forgotten "$name"
+        "$program" resource unmove db --no-wait --socket "$folder/$1/socket"
         power_on "$name"
     done
 }
 
 # The primary has two standbys, and the cluster knows that one of them has all data. A machine that was renewed may have
-# started before the cluster had fenced it, and was cut off again then.
+# started before the cluster had fenced it, and was cut off again then. A machine that fetches its copy streams too.
 is_whole() {
     for name in n1 n2 n3; do [ -e "$folder/$name/power" ] || power_on "$name"; done
-    [ "$(sql "select count(*) from pg_stat_replication where state = 'streaming'")" = 2 ] &&
-        grep -qsx 100 "$folder/$1/data/agents/attributes/reboot/"*/master-db
+    for name in n1 n2 n3; do [ "$name" = "$1" ] || follows "$name" || return 1; done
+    grep -qsx 100 "$folder/$1/data/agents/attributes/reboot/"*/master-db
 }
 
 has_other_primary() { now=$(primary) && [ -n "$now" ] && [ "$now" != "$1" ]; }
