@@ -169,7 +169,8 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         Invariant.That(view.Contains(_self));
         _post.Clear();
         _search.Begin(view.Id);
-        var legacy = _term?.Legacy ?? [];
+        // A node that leaves counts as off before its process ends, so the others may have granted locks without it.
+        var legacy = _programs.IsLeaving ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _configuration.Timing.Join);
         _wishes.Begin(view, now, effects);

@@ -11,14 +11,15 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
 {
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
-    private bool _isLeaving;
+    /// <summary>This node has begun to leave the cluster.</summary>
+    public bool IsLeaving { get; private set; }
 
     public void OnRequest(LockRequest request, Instant now, Effects effects)
     {
         // Each handler returns the last answer to the request, or null if the request goes on.
         var told = request switch
         {
-            TakeLock or OpenLockspace when _isLeaving => LockTold.Of(LockOutcome.Unavailable),
+            TakeLock or OpenLockspace when IsLeaving => LockTold.Of(LockOutcome.Unavailable),
             TakeLock take => Take(take, now, effects),
             OpenLockspace open => Open(open, now, effects),
             ConvertLock convert => Convert(convert, now, effects),
@@ -48,14 +49,14 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
     /// <summary>This node is about to leave: its programs have no locks any more, and will get none.</summary>
     public void Leave(Effects effects)
     {
-        _isLeaving = true;
+        IsLeaving = true;
         foreach (var own in locks.All.ToArray()) wishes.Drop(own, isClean: false, effects);
         Invariant.That(locks.Count == 0);
     }
 
     private LockTold? Take(TakeLock take, Instant now, Effects effects)
     {
-        Invariant.That(!_isLeaving);
+        Invariant.That(!IsLeaving);
         if (take.BinaryName != default)
         {
             if (take.Name != "") return LockTold.Of(LockOutcome.Invalid, "a lock has a name or a binary name");
