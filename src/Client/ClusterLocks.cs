@@ -59,7 +59,7 @@ public sealed class ClusterLocks : LockScope
             if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: LocksListed told })
                 throw new NodeUnavailableException("the node ended before it answered");
             all.AddRange(told.Locks.Select(LockEntry.Of));
-            if (!told.IsMore) return new LockList(all, told.AwaitedNodes);
+            if (!told.IsMore) return new LockList(all, told.AwaitedNodes, told.IsTooEarly);
             after = told.Locks[^1].Key;
         }
     }

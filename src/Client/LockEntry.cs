@@ -74,4 +74,6 @@ public sealed record LockEntry(
 /// <summary>The locks of a cluster.</summary>
 /// <param name="Entries">In the order of their names.</param>
 /// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
-public sealed record LockList(IReadOnlyList<LockEntry> Entries, IReadOnlyList<string> AwaitedNodes);
+/// <param name="IsTooEarly">No lock is granted before all nodes have been members at once, with this release.</param>
+public sealed record LockList(
+    IReadOnlyList<LockEntry> Entries, IReadOnlyList<string> AwaitedNodes, bool IsTooEarly = false);

@@ -18,7 +18,7 @@ public sealed class LockHold : IAsyncDisposable
     private volatile LockTold _told = Nothing;
 
     internal LockHold(LockLine line, string name, LockOptions options) =>
-        (Line, Name, _options) = (line, name, options);
+        (Line, Name, _options, OnBlocking) = (line, name, options, options.OnBlocking);
 
     /// <summary>The name of the lock.</summary>
     public string Name { get; }
@@ -57,6 +57,11 @@ public sealed class LockHold : IAsyncDisposable
 
     /// <summary>The lock had a weaker mode during its last conversion: what the program has read may be old.</summary>
     public bool WasDemoted => _told.WasDemoted;
+
+    /// <summary>
+    /// See <see cref="LockOptions.OnBlocking"/>. A program sets another callback, or none, before it converts the lock.
+    /// </summary>
+    public Action<LockHold, LockMode>? OnBlocking { get; set; }
 
     internal LockLine Line { get; }
 
@@ -118,6 +123,15 @@ public sealed class LockHold : IAsyncDisposable
         LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
     }
 
+    /// <summary>Leaves a value, and releases the lock. The next holder reads that value.</summary>
+    /// <exception cref="RequestRefusedException">The program does not write alone, or has child locks.</exception>
+    /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
+    public async Task ReleaseAsync(ReadOnlyMemory<byte> value)
+    {
+        await LeaveValueAsync(Mode, value.Span).ConfigureAwait(false);
+        await ReleaseAsync().ConfigureAwait(false);
+    }
+
     /// <summary>
     /// Releases the lock and its children. Persistent children become orphans instead, and keep this lock with them.
     /// </summary>
@@ -161,7 +175,7 @@ public sealed class LockHold : IAsyncDisposable
                 break;
             case LockTold { Outcome: LockOutcome.Wanted } wanted:
                 _ = _wanted.CancelAsync();
-                if (_options.OnBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
+                if (OnBlocking is { } notify) _ = Task.Run(() => notify(this, wanted.Mode));
                 if (_options.OnWaiter is { } tell) _ = Task.Run(() => tell(this, wanted.Mode, wanted.Signal));
                 break;
             default:

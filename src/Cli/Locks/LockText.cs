@@ -31,6 +31,7 @@ internal static class LockText
     /// <summary>Why a request waits.</summary>
     public static string Why(LockEntry entry, LockList list)
     {
+        if (list.IsTooEarly) return "no lock is granted until all nodes have been members at once, with this release";
         if (list.AwaitedNodes.Count > 0)
             return $"no lock is granted until {string.Join(" and ", list.AwaitedNodes)} "
                 + $"{(list.AwaitedNodes.Count == 1 ? "is" : "are")} known to be off";

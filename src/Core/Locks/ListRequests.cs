@@ -41,11 +41,16 @@ public enum LockSelection
 /// <summary>Locks by name. Those of one name stand in one answer, as many as one has room for.</summary>
 /// <param name="IsMore">There may be names after the last one.</param>
 /// <param name="AwaitedNodes">No lock is granted before these nodes are known to be off.</param>
+/// <param name="IsTooEarly">
+/// No lock is granted before all nodes have been members at once, with a release that has locks. The list names only
+/// what the programs on this node want.
+/// </param>
 [Wire(13, 20), Since(2)]
 public sealed partial record LocksListed(
     [Max(LocksListed.MaxLocks)] IReadOnlyList<LockSeen> Locks,
     bool IsMore,
-    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> AwaitedNodes) : ClientAnswer
+    [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> AwaitedNodes,
+    bool IsTooEarly = false) : ClientAnswer
 {
     public const int MaxLocks = 800;
 }

@@ -31,6 +31,20 @@ internal sealed class LockLists
         foreach (var question in _open.Values.Take(Window)) question.Ask(view, effects);
     }
 
+    /// <summary>The other members may have no lock manager, so this node answers alone.</summary>
+    public void AnswerTooEarly(LockReport report, Instant now, Effects effects)
+    {
+        Invariant.That(_view is null);
+        foreach (var question in _open.Values)
+        {
+            var locks = report.Select(question.In(ViewId.None), now);
+            var isMore = locks.Count == ListLocks.MaxLocks;
+            effects.Answer(question.Asked.Call, new LocksListed(locks, isMore, [], IsTooEarly: true));
+        }
+
+        _open.Clear();
+    }
+
     public void End(ClientCall call)
     {
         foreach (var (number, question) in _open)
@@ -76,8 +90,10 @@ internal sealed class LockLists
         {
             _found.Clear();
             (_missing, _upTo) = (view.Nodes, null);
-            effects.Send(view.Nodes, new LockListWanted(view.Id, number, asked.After, asked.Filter ?? new()));
+            effects.Send(view.Nodes, In(view.Id));
         }
+
+        public LockListWanted In(ViewId view) => new(view, number, asked.After, asked.Filter ?? new());
 
         /// <returns>True if all members have answered.</returns>
         public bool Add(NodeId from, IReadOnlyList<LockSeen> locks)

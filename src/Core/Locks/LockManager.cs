@@ -33,6 +33,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
     private LockTerm? _term;
     private bool _isQuorate;
+    private bool _isTooEarly;
     private FencingChanged? _fencing;
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
@@ -136,11 +137,15 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 _fencing = changed;
                 break;
             case QuorumDecided { View.Level: >= Level } decided:
-                _isQuorate = decided.Quorate;
+                (_isQuorate, _isTooEarly) = (decided.Quorate, false);
                 if (decided.View.Id != _term?.View.Id) Begin(input.Now, decided.View, effects);
+                break;
+            case QuorumDecided:
+                _isTooEarly = true;
                 break;
         }
 
+        if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
         while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
         {

@@ -126,7 +126,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
     private LockTold Cancel(CancelLock cancel, Effects effects)
     {
         if (locks.TakenBy(cancel, cancel.Lock) is not { } own) return LockTold.Of(LockOutcome.NotFound);
-        wishes.Withdraw(own, LockOutcome.Cancelled, effects);
+        wishes.Withdraw(own, cancel.IsDeadlock ? LockOutcome.Deadlock : LockOutcome.Cancelled, effects);
         Invariant.That(own.Wish is null or { Withdrawn: not null } or { IsBinding: true });
         return LockTold.Of(LockOutcome.Done);
     }

@@ -68,8 +68,11 @@ public sealed partial record ConvertLock(
 /// decided before. A lock that waits for nothing stays as it is.
 /// </summary>
 /// <param name="Lock">The number of the call that took the lock.</param>
+/// <param name="IsDeadlock">
+/// The request is told of a deadlock instead: the program has found one that includes waits outside the cluster.
+/// </param>
 [Wire(13, 22), Since(2)]
-public sealed partial record CancelLock(ulong Lock) : LockRequest;
+public sealed partial record CancelLock(ulong Lock, bool IsDeadlock = false) : LockRequest;
 
 /// <summary>A program releases a lock, or closes a lockspace, and says what becomes of the locks below it.</summary>
 /// <param name="Lock">The number of the call that took or opened it.</param>

@@ -195,6 +195,16 @@ public sealed class LockFlagTests
         a to EX try -> a EX
         """);
 
+    /// <summary>LK10.</summary>
+    [Fact]
+    public void A_program_can_end_a_deadlock_that_it_has_found() => LockScript.Check("""
+        a take PR -> a PR
+        b take PR -> b PR
+        b to EX -> a blocks EX
+        b cancel deadlock -> b Done, b Deadlock
+        a to EX try -> a Busy
+        """);
+
     /// <summary>LK12.</summary>
     [Fact]
     public void A_grant_that_is_under_way_wins_against_the_cancellation() => LockScript.Check("""

@@ -194,6 +194,30 @@ public sealed class LockManagerTests
         Assert.Equal("b", users[2].Answers<LocksListed>(one).Single().Locks.Single().Key);
     }
 
+    /// <summary>LK17. The absent node may have a release without locks, so the cluster stays at level 1.</summary>
+    [Fact]
+    public void A_cluster_whose_nodes_have_never_all_met_says_why_it_grants_nothing()
+    {
+        var cluster = new MiniCluster(3);
+        foreach (var node in cluster.Nodes[..2]) node.Boot();
+        var user = new LockUser(cluster, 0);
+        var wanted = user.Take("a");
+        var beforeAnyView = user.Ask(call => new ListLocks("", null) { Call = call });
+        cluster.RunSeconds(5);
+        var later = user.Ask(call => new ListLocks("", null) { Call = call });
+        cluster.RunSeconds(1);
+        Assert.All([beforeAnyView, later], call => Assert.True(
+            user.Answers<LocksListed>(call) is [{ IsTooEarly: true, Locks: [{ Wanted: LockMode.Exclusive }] }]));
+        Assert.Contains("until all nodes are members at once", Assert.Single(Warnings()));
+
+        cluster.Nodes[2].Boot();
+        cluster.RunSeconds(10);
+        Assert.Equal(LockOutcome.Granted, user.OutcomeOf(wanted));
+        Assert.Empty(Warnings());
+
+        IEnumerable<string> Warnings() => cluster.Nodes[0].Stack!.StatusOf("membership")!.Warnings;
+    }
+
     [Fact]
     public void A_node_that_leaves_tells_its_programs_that_their_locks_are_lost()
     {

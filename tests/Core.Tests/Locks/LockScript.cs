@@ -84,7 +84,7 @@ internal sealed class LockScript
                 Signal = ulong.Parse(Get("signal") ?? "0"),
             },
             "to" => new ConvertLock(own, mode, patience, LockUser.ValueOf(Get("value")), flags),
-            "cancel" => new CancelLock(own),
+            "cancel" => new CancelLock(own, words.Contains("deadlock")),
             "release" => new ReleaseLock(own, Enum.Parse<ReleaseScope>(words[2])),
             "open" => new OpenLockspace(name, rules, words.Contains("new"), false, text),
             "join" => new OpenLockspace(name, null, false, words.Contains("administrator"), text),

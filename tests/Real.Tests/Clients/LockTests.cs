@@ -177,6 +177,18 @@ public sealed class LockTests : IDisposable
         Assert.Equal(LockMode.ProtectedRead, reader.Mode);
     }
 
+    /// <summary>LK2, LK13.</summary>
+    [Fact]
+    public async Task A_holder_gets_another_callback_with_a_conversion_and_releases_with_a_value()
+    {
+        await using var writer = await Locks.AcquireAsync("a", LockMode.Null, new() { OnBlocking = (_, _) => { } });
+        writer.OnBlocking = (hold, _) => hold.ReleaseAsync("flushed"u8.ToArray());
+        await writer.ConvertAsync(LockMode.Exclusive);
+        await using var reader = await Locks.TryAcquireAsync("a", LockMode.ProtectedRead, TimeSpan.FromSeconds(60));
+        Assert.Equal("flushed", reader?.Value);
+        await Assert.ThrowsAsync<RequestRefusedException>(() => reader!.ReleaseAsync("mine"u8.ToArray()));
+    }
+
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)
     {
         var start = new ProcessStartInfo(

@@ -38,6 +38,19 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return heard;
     }
 
+    /// <summary>The other ends of the bad links of a node, whichever end has noticed the losses.</summary>
+    /// <param name="peers">The nodes whose links count.</param>
+    /// <param name="witnesses">Those of the peers whose own word counts.</param>
+    public NodeSet BadLinksOf(NodeId node, NodeSet peers, NodeSet witnesses)
+    {
+        Invariant.That(peers.Contains(witnesses));
+        var ends = Said[node.Index].Doubts & peers;
+        foreach (var peer in witnesses)
+            if (Said[peer.Index].Doubts.Contains(node))
+                ends += peer;
+        return ends - node;
+    }
+
     private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> said)
     {
         var reachable = NodeSet.Of(self);

@@ -260,14 +260,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         var bad = NodeSet.Empty;
         foreach (var node in picture.Reachable | members)
         {
-            var inDoubt = picture.Said[node.Index].Doubts & members - node;
+            var inDoubt = picture.BadLinksOf(node, members, members & picture.Reachable);
             var unheard = NodeSet.Empty;
             foreach (var member in members & picture.Reachable - node)
-            {
-                if (picture.Said[member.Index].Doubts.Contains(node)) inDoubt += member;
-                if (!picture.Said[member.Index].Hears.Contains(node)) unheard += member;
-            }
-
+                if (!picture.Said[member.Index].Hears.Contains(node))
+                    unheard += member;
             if (inDoubt.Count > 1) _lossy += node;
             // Silence alone may be short, but a member that loses many heartbeats proves that the others lost them too.
             if (!inDoubt.IsEmpty && 2 * (inDoubt | unheard).Count >= members.Count) bad += node;

@@ -13,7 +13,7 @@ namespace Ocf.Nodes;
 /// Agreement is by the epoch: a node accepts once in an epoch and a founder proposes once in it, both remembered
 /// through a crash, so two different member lists never carry one id whatever is lost, late or doubled.
 /// </remarks>
-public sealed class Membership : IMembership, IDescribed
+public sealed class Membership : IMembership, IDescribed, IReported
 {
     public static ComponentKind Kind { get; } = new("membership", "agreed-views", 3)
     {
@@ -45,6 +45,15 @@ public sealed class Membership : IMembership, IDescribed
     public MembershipPhase Phase => _state.Phase;
 
     public View? View => _state.View;
+
+    public IEnumerable<string> Warnings =>
+        View is { } view && view.Level < _state.Speaks.Newest && view.Nodes != _state.Configured
+            ?
+            [
+                $"stays at protocol level {view.Level} until all nodes are members at once, because an absent node may "
+                + "have an earlier release; locks, groups and the replicated state need level 2",
+            ]
+            : [];
 
     public void Step(in Input input, Effects effects)
     {

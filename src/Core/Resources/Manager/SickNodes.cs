@@ -53,10 +53,7 @@ internal sealed class SickNodes(NodeSet all, TimeSpan handover)
         var (heard, bad) = (contacts.Hears + contacts.Self, NodeSet.Empty);
         foreach (var node in heard)
         {
-            var doubted = contacts.Said[node.Index].Doubts & heard - node;
-            foreach (var peer in heard - node)
-                if (contacts.Said[peer.Index].Doubts.Contains(node))
-                    doubted += peer;
+            var doubted = contacts.BadLinksOf(node, heard, heard);
             if (doubted.Count > 1 && 2 * doubted.Count >= heard.Count) bad += node;
         }
 
