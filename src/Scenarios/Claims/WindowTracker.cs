@@ -66,7 +66,7 @@ internal sealed class WindowTracker : ClaimTracker
     {
         if (!_fromReached && Claim.Window.From is { Step: < 0 } from && now >= from.Time) _fromReached = true;
         if (!_untilReached && Claim.Window.Until is { Step: < 0 } until && now >= until.Time) _untilReached = true;
-        if (!IsOpen) return;
+        if (!IsOpen || _seenAt is not null) return;
         if (!_wasOpen) _openedAt = now;
         _wasOpen = true;
         _lastAt = now;
@@ -81,7 +81,7 @@ internal sealed class WindowTracker : ClaimTracker
             case ClaimKind.Never when holds == true:
                 Fail(now, FailureKind.Safety, $"true: {Claim.That.Explain(facts)}");
                 break;
-            case ClaimKind.Sometimes when holds == true && _seenAt is null:
+            case ClaimKind.Sometimes when holds == true:
                 _seenAt = now;
                 _seen = Claim.That.Explain(facts);
                 break;
