@@ -10,6 +10,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IHostObserver
 {
     private StoredRecords _disk = new();
+    private ulong _leastLife = 1;
     private NodeHost? _host;
     private long _strikeAfter = long.MaxValue;
     private Action? _strike;
@@ -69,7 +70,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],
-            machine: Machine);
+            _leastLife, Machine);
     }
 
     /// <summary>Ends the node once, right after that effect and before the next.</summary>
@@ -90,6 +91,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     public void ReplaceDisk(params IEnumerable<StoreChange> changes)
     {
         _disk = new StoredRecords();
+        _leastLife = 1 + (ulong)((IClock)this).Date; // As on a real node: else the others take it for its first life.
         foreach (var change in changes) _disk.Apply(change);
     }
 

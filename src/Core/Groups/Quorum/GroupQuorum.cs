@@ -14,7 +14,10 @@ public sealed class GroupQuorum : IComponent
     /// <summary>Groups with dynamic voting that a node remembers. More never have quorum.</summary>
     private const int MaxRemembered = 10_000;
 
+    private const int Level = 2;
+
     private readonly NodeId _self;
+    private readonly ForgottenGroups _forgotten;
     private readonly ClusterConfiguration _configuration;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, GroupVote> _votes = new(StringComparer.Ordinal);
@@ -24,15 +27,18 @@ public sealed class GroupQuorum : IComponent
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
-    private GroupQuorum(NodeId self, ClusterConfiguration configuration) =>
+    private GroupQuorum(NodeId self, ClusterConfiguration configuration)
+    {
         (_self, _configuration) = (self, configuration);
+        _forgotten = new ForgottenGroups(self, configuration.AllNodes);
+    }
 
     public static ComponentKind Kind { get; } = new("group-quorum", "rules", 19)
     {
         Create = node => new GroupQuorum(node.Self, node.Configuration),
-        Messages = [PrimaryKnown.Wire, PrimaryTried.Wire],
-        Records = [PrimaryRecord.Wire],
-        Hears = [typeof(GroupNodesChanged), typeof(QuorumDecided)],
+        Messages = [PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire],
+        Records = [PrimaryRecord.Wire, UnheardRecord.Wire],
+        Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided)],
         Raises = [typeof(GroupQuorumDecided)],
         Tells = [typeof(GroupPrimaryFormed)],
     };
@@ -54,7 +60,17 @@ public sealed class GroupQuorum : IComponent
             case PrimaryTried tried:
                 OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
                 break;
+            case ViewInstalled { View: { Level: >= Level } view }:
+                _forgotten.OnViewInstalled(view, effects);
+                break;
+            case GroupNamesWanted wanted:
+                effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
+                break;
+            case GroupNamesTold told:
+                OnNamesTold(input.From, told, effects);
+                break;
             case Started started:
+                _forgotten.Restore(started.Records.OfType<UnheardRecord>().SingleOrDefault());
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
                     _votes.Add(record.Group, new GroupVote(_self, record));
@@ -63,16 +79,19 @@ public sealed class GroupQuorum : IComponent
 
                 break;
         }
+
+        Invariant.That(_quorate.Count <= _groups.Count);
     }
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
     {
+        Invariant.That(changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None);
         if (changed.Nodes.Nodes.IsEmpty)
         {
             _groups.Remove(changed.Group);
             _quorate.Remove(changed.Group);
             // An attempt that is under way must not succeed any more.
-            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, effects);
+            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgotten.MayBeAny, effects);
             return;
         }
 
@@ -93,21 +112,36 @@ public sealed class GroupQuorum : IComponent
                 break;
             case GroupQuorumRule.LastView:
                 if (!goesOn) Decide(changed.Group, false, effects);
-                var voters = VotersOf(changed.Rules);
-                OnFormed(changed.Group, VoteOf(changed.Group)?.Begin(changed.Nodes, voters, effects), effects);
+                var (vote, voters) = (VoteOf(changed.Group), VotersOf(changed.Rules));
+                OnFormed(changed.Group, vote?.Begin(changed.Nodes, voters, _forgotten.MayBeAny, effects), effects);
                 break;
         }
+    }
+
+    private IEnumerable<string> NamesFor(NodeId node, GroupNamesWanted wanted) => _votes
+        .Where(each => string.CompareOrdinal(each.Key, wanted.After) > 0)
+        .Where(each => each.Value.MayConcern(node, wanted.View.Packed))
+        .Select(each => each.Key).Take(GroupNamesTold.MaxNames);
+
+    private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
+    {
+        foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
+        if (!_forgotten.OnTold(from, told, effects)) return;
+        Invariant.That(!_forgotten.MayBeAny);
+        foreach (var vote in _votes.Values) vote.Tell(isForgetful: false, effects);
     }
 
     private void OnFormed(string group, GroupPrimary? formed, Effects effects)
     {
         if (formed is not { } primary) return;
+        Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0);
         effects.Raise(new GroupPrimaryFormed(group, primary));
         Decide(group, true, effects);
     }
 
     private bool HasMajority(GroupNodesChanged group)
     {
+        Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
         var voters = VotersOf(group.Rules);
         var (has, all) = (0, 0);
         foreach (var node in voters & _configuration.AllNodes)
@@ -124,6 +158,7 @@ public sealed class GroupQuorum : IComponent
 
     private void Decide(string group, bool isOwn, Effects effects)
     {
+        Invariant.That(_groups.ContainsKey(group));
         var needsCluster = _groups[group].Rules is { NeedsCluster: true } or { Quorum: GroupQuorumRule.Cluster };
         var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
         var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;

@@ -1,17 +1,20 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
 /// <summary>A node tells the others what it knows of the primaries of a group.</summary>
 /// <param name="Last">The last one of which it knows that it was formed.</param>
 /// <param name="Tried">Those after it that were perhaps formed.</param>
+/// <param name="MayHaveForgotten">The node has lost a disk, on which there may have been more.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
     [Max(GroupItem.MaxName)] string Group,
     NodeId From,
     GroupNodes Nodes,
     GroupPrimary Last,
-    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried) : Message
+    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    bool MayHaveForgotten = false) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -25,12 +28,37 @@ public sealed partial record PrimaryTried([Max(GroupItem.MaxName)] string Group,
 
 /// <summary>What a node knows of the primaries of a group.</summary>
 /// <param name="Number">Tells the groups of this node from each other.</param>
+/// <param name="IsForgotten">The group is older than the disk of this node.</param>
 [Wire(19, 32), Since(2)]
 public sealed partial record PrimaryRecord(
     ulong Number,
     [Max(GroupItem.MaxName)] string Group,
     GroupPrimary Last,
-    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried) : Record
+    [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    bool IsForgotten = false) : Record
 {
     public override ulong Key => Number;
 }
+
+/// <summary>A node on an empty disk asks for the groups in whose primaries it may have been.</summary>
+/// <param name="After">Only those whose names come after that one.</param>
+[Wire(19, 2), Since(2)]
+public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupItem.MaxName)] string After) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
+[Wire(19, 3), Since(2)]
+public sealed partial record GroupNamesTold(
+    [Max(GroupNamesTold.MaxNames, GroupItem.MaxName)] IReadOnlyList<string> Names) : Message
+{
+    public const int MaxNames = 128;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>This node has joined a cluster with an empty disk.</summary>
+/// <param name="Nodes">The nodes that have yet to name their groups.</param>
+[Wire(19, 33), Since(2)]
+public sealed partial record UnheardRecord(NodeSet Nodes) : Record;

@@ -19,28 +19,48 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
 
     /// <summary>Other nodes have members now. Those of this node may not act until a new primary is formed.</summary>
     /// <param name="voters">Before its first primary the group needs most of them.</param>
+    /// <param name="isForgetful">See <see cref="ForgottenGroups.MayBeAny"/>.</param>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Begin(GroupNodes now, NodeSet voters, Effects effects)
+    public GroupPrimary? Begin(GroupNodes now, NodeSet voters, bool isForgetful, Effects effects)
     {
         Invariant.That(now.IsAfter(_now));
         (_now, _attempt) = (now, null);
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
-        if (!now.Nodes.Contains(self)) return null;
-        effects.Send(now.Nodes, new PrimaryKnown(known.Group, self, now, known.Last, known.Tried));
+        Tell(isForgetful, effects);
         return GoOn(effects);
+    }
+
+    /// <summary>Tells the nodes with members what this node knows, unless it has tried a primary with them.</summary>
+    public void Tell(bool isForgetful, Effects effects)
+    {
+        if (_attempt is not null || !_now.Nodes.Contains(self)) return;
+        var (_, group, last, tried, isForgotten) = known;
+        effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, isForgetful || isForgotten));
+    }
+
+    /// <summary>Whether a primary may have been formed, or may yet be with that node in an earlier view.</summary>
+    public bool MayConcern(NodeId node, ulong view) =>
+        known.Last.Number > 0 || known.Tried.Count > 0 || _now.View < view && _now.Nodes.Contains(node);
+
+    /// <summary>Another node knows the group from before the disk of this one.</summary>
+    public void MarkForgotten(Effects effects)
+    {
+        if (!known.IsForgotten) effects.Write(known = known with { IsForgotten = true });
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Hear(NodeId from, PrimaryKnown said, Effects effects)
     {
+        Invariant.That(said.From == from && said.Group == known.Group);
         // One that is ahead waits here until this node has come to the same place.
-        if (!_known.TryGetValue(from, out var last) || said.Nodes.IsAfter(last.Nodes)) _known[from] = said;
+        if (!_known.TryGetValue(from, out var last) || !last.Nodes.IsAfter(said.Nodes)) _known[from] = said;
         return GoOn(effects);
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
     public GroupPrimary? Hear(NodeId from, PrimaryTried tried, Effects effects)
     {
+        Invariant.That(tried.Nodes.Nodes.Contains(from) && tried.Group == known.Group);
         if (tried.Nodes.IsAfter(_tried.GetValueOrDefault(from))) _tried[from] = tried.Nodes;
         return GoOn(effects);
     }
@@ -52,6 +72,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
         foreach (var node in _now.Nodes)
             if (_tried.GetValueOrDefault(node) != _now)
                 return null;
+        Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
         // After a crash it counts as an attempt, which is as safe.
         known = known with { Last = attempt, Tried = [] };
         return attempt;
@@ -59,6 +80,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
 
     private void Try(Effects effects)
     {
+        Invariant.That(_attempt is null && _now.Nodes.Contains(self));
         var said = new List<PrimaryKnown>();
         var nodes = _now.Nodes;
         foreach (var node in nodes)
@@ -76,6 +98,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
         var newest = said.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
         _attempt = new GroupPrimary(newest + 1, nodes);
         known = known with { Last = last, Tried = [.. open, _attempt.Value] };
+        Invariant.That(newest >= known.Last.Number && known.Tried.Count <= MaxTried);
         effects.Write(known);
         effects.Send(nodes, new PrimaryTried(known.Group, _now));
     }
@@ -86,13 +109,17 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
 
     /// <summary>
     /// The nodes that count. Every node of a primary has written it down, so one that does not know it has lost its
-    /// disk, and may have forgotten others too.
+    /// disk, and may have forgotten others too. Before the first primary there is nothing to know, so such a node says
+    /// so itself. It counts only if no voter is missing that could know more.
     /// </summary>
     private static NodeSet Knowing(GroupPrimary primary, List<PrimaryKnown> said)
     {
         var nodes = NodeSet.Empty;
+        var isVoterMissing = !said[0].Nodes.Nodes.Contains(primary.Nodes);
         foreach (var each in said)
-            if (each.Last.Number >= primary.Number || each.Tried.Any(tried => tried.Number >= primary.Number))
+            if (primary.Number == 0
+                    ? !(each.MayHaveForgotten && isVoterMissing)
+                    : each.Last.Number >= primary.Number || each.Tried.Any(tried => tried.Number >= primary.Number))
                 nodes += each.From;
         return nodes;
     }

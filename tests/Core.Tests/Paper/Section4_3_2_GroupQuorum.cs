@@ -1,10 +1,11 @@
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Tests.Groups;
 
-namespace Ocf.Tests.Groups;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.3.2: whether the members of a group may act for it.</summary>
-public sealed class GroupQuorumTests
+public sealed class Section4_3_2_GroupQuorum
 {
     /// <summary>GQ1 and GQ2: as the cluster, or by the votes of the nodes that have members.</summary>
     [Theory]
@@ -65,13 +66,46 @@ public sealed class GroupQuorumTests
             1, "g", PrimaryOf(last), tried == "" ? [] : [PrimaryOf(tried)]);
         var votes = now.Nodes.ToArray().Select(node => new GroupVote(node, record)).ToArray();
         var effects = new Effects();
-        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), effects);
+        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), isForgetful: false, effects);
         foreach (var node in now.Nodes)
         foreach (var vote in votes)
             vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried), effects);
         GroupPrimary? formed = null;
         foreach (var node in now.Nodes) formed = votes[0].Hear(node, new PrimaryTried("g", now), effects);
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
+    }
+
+    /// <summary>GQ4: the second node goes on with the first primary, of which the third one has never heard.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_node_on_an_empty_disk_helps_to_form_no_second_first_primary(bool hasMetAll)
+    {
+        var cluster = Formed(3);
+        var (first, second, third) = (cluster.Nodes[0], cluster.Nodes[1], cluster.Nodes[2]);
+        Join(first, cluster, GroupQuorumRule.LastView);
+        Assert.Equal("no yes", Told(second, Join(second, cluster, GroupQuorumRule.LastView)));
+        if (!hasMetAll) cluster.Isolate(1);
+        BeginOnEmptyDisk(first, cluster);
+        cluster.Isolate(1);
+        cluster.RunSeconds(5);
+        Join(first, cluster, GroupQuorumRule.LastView);
+        Assert.Equal("no", Told(third, Join(third, cluster, GroupQuorumRule.LastView)));
+    }
+
+    [Fact]
+    public void A_node_on_an_empty_disk_counts_for_a_new_group_once_it_has_met_all_nodes()
+    {
+        var cluster = Formed(3);
+        var (first, third) = (cluster.Nodes[0], cluster.Nodes[2]);
+        cluster.Isolate(1);
+        BeginOnEmptyDisk(first, cluster);
+        Join(first, cluster, GroupQuorumRule.LastView);
+        var member = Join(third, cluster, GroupQuorumRule.LastView);
+        Assert.Equal("no", Told(third, member));
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.Equal("no yes", Told(third, member));
     }
 
     /// <summary>GQ1, GQ3: the only voter of the group is cut off from the quorum of the cluster.</summary>
@@ -125,6 +159,14 @@ public sealed class GroupQuorumTests
             new TestProgram(Formed(3), 0).Ask(new JoinGroup("g", "", true, new(false, false, rule), Sets: sets)).Told);
 
     private static GroupPrimary PrimaryOf(string text) => new((ulong)(text[0] - '0'), SetOf(text[2..]));
+
+    private static void BeginOnEmptyDisk(MiniNode node, MiniCluster cluster)
+    {
+        node.Crash();
+        node.ReplaceDisk();
+        node.Boot();
+        cluster.RunSeconds(10);
+    }
 
     private static NodeSet SetOf(string letters) =>
         letters.Aggregate(NodeSet.Empty, (set, letter) => set + new NodeId((byte)(letter - 'a')));

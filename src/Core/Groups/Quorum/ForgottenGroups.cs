@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// A node on an empty disk may have been in the first primary of a group, and must not help nodes that never heard of
+/// that primary to form a second first one (paper 4.3.2). So it asks each other node once for the names of its groups.
+/// Until all have answered, any group may be a forgotten one.
+/// </summary>
+internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
+{
+    private NodeSet _unheard;
+    private bool _isNoted;
+    private ViewId _view;
+
+    public bool MayBeAny => !_unheard.IsEmpty;
+
+    public void Restore(UnheardRecord? record) =>
+        (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
+
+    /// <summary>A question that is lost with a contact is asked again in the view that follows.</summary>
+    public void OnViewInstalled(View view, Effects effects)
+    {
+        Invariant.That(view.Contains(self) && !_unheard.Contains(self));
+        _view = view.Id;
+        if (!_isNoted && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes)
+        {
+            (_unheard, _isNoted) = (configured - self, true);
+            effects.Write(new UnheardRecord(_unheard));
+        }
+
+        if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, ""));
+    }
+
+    /// <summary>The groups of the answer have been marked.</summary>
+    /// <returns>True if it was the last answer that was missing.</returns>
+    public bool OnTold(NodeId from, GroupNamesTold told, Effects effects)
+    {
+        Invariant.That(_isNoted && from != self);
+        if (!_unheard.Contains(from)) return false;
+        if (told.Names.Count == GroupNamesTold.MaxNames)
+        {
+            effects.Send(from, new GroupNamesWanted(_view, told.Names[^1]));
+            return false;
+        }
+
+        _unheard -= from;
+        effects.Write(new UnheardRecord(_unheard));
+        return _unheard.IsEmpty;
+    }
+}
