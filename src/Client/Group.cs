@@ -57,8 +57,11 @@ public sealed class Group : IAsyncDisposable
     /// <exception cref="OutcomeUnknownException">
     /// It was to be sent with quorum, and the members changed before it had its place.
     /// </exception>
-    public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
-        _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
+    public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, SayInGroup.MaxLength);
+        return _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
+    }
 
     /// <summary>Says several buffers as one message. They are copied once, and can be used again at once.</summary>
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed)

@@ -24,12 +24,19 @@ internal sealed class GroupReader(bool skipsOwn)
     {
         GroupChanged changed => [Change(changed)],
         GroupSaid said => said.Messages.Select(Hear).OfType<GroupEvent>(),
+        MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
         GroupStateTold told => TakeState(told),
         GroupQuorumTold told => [new GroupQuorumChanged(told.IsQuorate)],
         _ => [],
     };
+
+    private GroupEvent[] Forget(ProgramCall sender)
+    {
+        _parts.Remove(sender);
+        return [];
+    }
 
     private GroupTransition End(GroupViewEnds ends)
     {
@@ -41,10 +48,8 @@ internal sealed class GroupReader(bool skipsOwn)
     {
         var gone = new List<GoneMember>();
         foreach (var (id, reason) in changed.Gone)
-        {
-            _parts.Remove(id);
-            if (_members.Remove(id, out var member)) gone.Add(new GoneMember(member, (GoneBecause)reason));
-        }
+            if (_members.Remove(id, out var member))
+                gone.Add(new GoneMember(member, (GoneBecause)reason));
 
         var joined = new List<GroupMember>();
         foreach (var each in changed.Joined)

@@ -120,6 +120,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     {
         GroupOutcome.Unknown => new OutcomeUnknownException("the members have changed, and some may have heard it"),
         GroupOutcome.Busy => new RequestRefusedException("the node has too much under way; try again"),
+        GroupOutcome.TimedOut => new RequestRefusedException("the program has paused within a long message; try again"),
         GroupOutcome.NoQuorum => new RequestRefusedException("the group has no quorum here"),
         GroupOutcome.NoMember => new RequestRefusedException("only members may do that in this group"),
         _ => new RequestRefusedException("the program is not a member yet, or not any more"),

@@ -70,7 +70,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             return true;
         }
 
-        foreach (var part in (ulong[])[heard.From.Node.Index, heard.From.Number, (ulong)heard.Content])
+        foreach (var part in (ulong[])[heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)])
             _digest = unchecked((_digest ^ part) * Prime);
         if (heard.IsLoss) _line = _digest;
         return heard.From == default || judge(heard with { Line = _line }, _digest);

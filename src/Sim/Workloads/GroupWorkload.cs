@@ -7,7 +7,8 @@ namespace Ocf.Sim;
 /// <summary>
 /// Programs on the nodes that join groups, speak there for a while, and leave or die. MODEL: each is on a node whose
 /// daemon runs, and ends with it. It counts its own messages as it hears them: each must come back once, in order. It
-/// also keeps the state of its group (<see cref="GroupReplica"/>), and now and then sends another member away.
+/// also keeps the state of its group (<see cref="GroupReplica"/>), and now and then sends another member away. Some
+/// messages are long ones, whose parts are a pause apart.
 /// </summary>
 internal sealed class GroupWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
 {
@@ -32,6 +33,8 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
         private int _heard;
         private readonly List<ProgramCall> _others = [];
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
+        private readonly LongMessageJudge _long = new(workload.World.BlameAnswer);
+        private int _parts;
         private ProgramCall? _self;
         private GroupViewEnds? _ends;
         private bool _isOver;
@@ -61,17 +64,32 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
 
             if (_others.Count > 0 && dice.Below(20) == 0)
                 Act(GroupItemKind.Expelled, _others[(int)dice.Below(_others.Count)], default);
-            var messages = new Payload[1 + dice.Below(3)];
-            for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_said));
-            var say = new SayInGroup(_group, _call.Number, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
+            var say = _parts % LongMessageJudge.Parts > 0 || dice.Below(6) == 0 ? NextPart() : NextMessages();
             // The second call of the same program: nothing waits for its answer.
             node.Schedule(0, NodeInput.Command, 0, say with { Call = _call with { Number = _call.Number + 1 } });
             workload.Work(this, dice);
         }
 
+        private SayInGroup NextMessages()
+        {
+            var messages = new Payload[1 + dice.Below(3)];
+            for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_said));
+            return new SayInGroup(_group, _call.Number, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
+        }
+
+        /// <summary>Long messages have negative numbers, since a new view may drop those that need quorum.</summary>
+        private SayInGroup NextPart()
+        {
+            var (message, place) = Math.DivRem(_parts++, LongMessageJudge.Parts);
+            return new SayInGroup(
+                _group, _call.Number, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: false,
+                IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
+        }
+
         public void Told(ClientAnswer answer, bool isLast)
         {
             var world = workload.World;
+            answer = _long.Hear(answer);
             if (answer is GroupChanged changed)
             {
                 foreach (var joined in changed.Joined)
@@ -100,8 +118,8 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             }
             else if (answer is GroupSaid said)
             {
-                foreach (var message in said.Messages)
-                    if (message.From == _self && BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
+                foreach (var message in said.Messages.Where(each => each.From == _self && !each.IsRest))
+                    if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
                         world.BlameAnswer("a program does not hear what it has said itself, once and in order");
             }
 

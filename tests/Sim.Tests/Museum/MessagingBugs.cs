@@ -24,6 +24,8 @@ internal static class MessagingBugs
             Planting.Does<Answered>("messaging", told => told.Answer is GroupViewEnds ends
                 ? told with { Answer = ends with { Together = NodeSet.FirstNodes(5) } }
                 : told)),
+        Bug("an-abandoned-message-is-kept", "Programs are not told that a long message will never be whole.",
+            Planting.Does<Answered>("messaging", told => told.Answer is MessageAbandoned ? null : told)),
         Bug("a-state-that-comes-late-is-applied-twice", "A new member keeps what it heard before the state was taken.",
             Planting.Does<Answered>("messaging", told =>
                 told.Answer is GroupStateTold { Step: GroupStateStep.Begins } ? null : told)),

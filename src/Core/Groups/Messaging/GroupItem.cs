@@ -56,6 +56,9 @@ public enum GroupItemKind
 
     /// <summary>A long message will never be whole. No program hears its other parts.</summary>
     Abandoned,
+
+    /// <summary>A long message has begun: its node tells those that did not know it.</summary>
+    Unfinished,
 }
 
 /// <summary>One thing that happens in a group.</summary>

@@ -52,6 +52,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             ItemsAgain.Wire, OrderEnded.Wire, OrderBegins.Wire, JoinGroup.Wire, GroupChanged.Wire, GroupSaid.Wire,
             SayInGroup.Wire, SaidInGroup.Wire, ListGroups.Wire, GroupsTold.Wire, ActInGroup.Wire, GroupAsked.Wire,
             GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire, AskGroupService.Wire, GroupServiceTold.Wire,
+            MessageAbandoned.Wire,
         ],
         Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
         Raises = [typeof(GroupNodesChanged)],
@@ -97,8 +98,12 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case SayInGroup say:
-                if (_keys.Admit(say, _own.Life, effects) is { } speech) _programs.Say(say, speech, effects);
+                if (_keys.Admit(say, _own.Life, effects) is { } speech) _programs.Speakers.Say(say, speech, effects);
                 SendSoon(effects);
+                break;
+            case RestDue due:
+                _programs.Speakers.OnRestDue(due, effects);
+                if (_own.HasNew) SendSoon(effects);
                 break;
             case ActInGroup act:
                 _programs.Act(act, effects);
@@ -141,6 +146,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void OnViewInstalled(View view, Effects effects)
     {
+        Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
         (_view, _sequencer) = (null, null);
         _change = new OrderChange(_self, _configuration, view, _stream);
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
@@ -150,6 +156,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void OnChange(in Input input, Effects effects)
     {
         if (_change is null) return;
+        Invariant.That(_view is null && _sequencer is null);
         var view = _change.View.Id;
         switch (input.Event)
         {
@@ -186,6 +193,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         _programs.EndView(change.Together);
         Deliver(isEnding: true, effects);
         var (last, together) = (_stream, change.Together);
+        Invariant.That(together.Contains(_self));
         (_view, _change, _stream) = (change.View, null, new ItemStream(OrderId.Of(change.View)));
         (_turn, _unconfirmed) = (0, 0);
         if (_view.Coordinator == _self) _sequencer = new Sequencer(_view);
@@ -196,6 +204,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void OnOrdered(ItemsOrdered ordered, Effects effects)
     {
+        Invariant.That(ordered.View == _stream.Id.View);
         if (!_stream.TryTake(ordered.First, ordered.Items)) return;
         _stream.OnStable(ordered.Stable);
         Deliver(isEnding: false, effects);
@@ -228,6 +237,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void Send(Effects effects)
     {
         if (_view is null) return;
+        Invariant.That((_sequencer is not null) == (_view.Coordinator == _self));
         foreach (var items in Messages(_own.Give()))
         {
             effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, items));

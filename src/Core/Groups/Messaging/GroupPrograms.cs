@@ -14,6 +14,7 @@ internal sealed class GroupPrograms
     private readonly GroupTable _table;
     private readonly OwnItems _own;
     private readonly SeatList _seats = new();
+    private readonly LongMessages _long;
     private readonly StateTransfers _states;
     private readonly QuorumRules _quorum;
     private readonly Introductions _introductions;
@@ -30,14 +31,19 @@ internal sealed class GroupPrograms
     {
         (_configuration, _table, _own) = (configuration, table, own);
         _quorum = new QuorumRules(table);
-        _states = new StateTransfers(table, _seats, own);
-        _introductions = new Introductions(table, own);
+        _long = new LongMessages(_seats);
+        _states = new StateTransfers(table, _seats, own, _long);
+        _introductions = new Introductions(table, own, _long);
+        Speakers = new GroupSpeakers(table, _seats, own, _quorum);
     }
+
+    public GroupSpeakers Speakers { get; }
 
     public int Count => _seats.Count;
 
     public void Join(JoinGroup asked, Effects effects)
     {
+        Invariant.That(_seats.Find(asked.Call) is null);
         if (GroupRequestRules.Resolve(asked, _configuration) is not { } join)
         {
             effects.Answer(asked.Call, new SaidInGroup(GroupOutcome.Invalid));
@@ -48,32 +54,6 @@ internal sealed class GroupPrograms
         _seats.Add(seat);
         if (join.IsMember) _own.Add(seat.Joins(GroupItemKind.Joined));
         else seat.TellAll(_view, _table.MembersOf(join.Group), effects);
-    }
-
-    public void Say(SayInGroup say, Speech speech, Effects effects)
-    {
-        var seat = _seats.Find(say.Group, say.Member, say.Call);
-        var refusal = seat is { IsWithinMessage: true } ? null : seat?.Refusal ?? WhyNot(say, seat);
-        if (say.Once != "" && (say.IsPart || seat is { IsWithinMessage: true })) refusal = GroupOutcome.Invalid;
-        if (seat is not null) seat.Refusal = say.IsPart ? refusal : null;
-        if (refusal is { } outcome)
-        {
-            speech.End(outcome, effects);
-            return;
-        }
-
-        var from = seat?.Id ?? _own.NextCall();
-        for (var i = 0; i < say.Messages.Count; i++)
-        {
-            var isPart = say.IsPart && i == say.Messages.Count - 1;
-            var isRest = i == 0 && seat is { IsWithinMessage: true };
-            _own.Add(
-                new GroupItem(
-                    GroupItemKind.Said, say.Group, from, 0, say.Messages[i], say.IsSafe, isPart, IsRest: isRest),
-                speech);
-        }
-
-        if (seat is not null) seat.IsWithinMessage = say.IsPart;
     }
 
     /// <summary>A member does something else than speak.</summary>
@@ -116,11 +96,14 @@ internal sealed class GroupPrograms
     /// <summary>A new view begins. Members on nodes that are not in it, or come from elsewhere, are gone.</summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
+        Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) TellEnds(group, effects);
         (_view, _nodes, _ends) = (view.Id.Packed, view.Nodes, null);
         _introductions.Begin(view.Nodes, together, effects);
-        _states.Keep(together);
+        foreach (var (group, from) in _long.Unfinished.ToArray())
+            if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
+                _states.Ask(group);
         foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
         _quorum.Begin(_view, effects);
@@ -134,6 +117,7 @@ internal sealed class GroupPrograms
     /// <returns>False if it is not for the programs on this node.</returns>
     public bool Deliver(GroupItem item, ulong place, Effects effects)
     {
+        Invariant.That(place > 0 && _nodes.Contains(item.From.Node));
         _own.Settle(item, effects);
         if (!_introductions.Take(item)) return false;
         TellEnds(item.Group, effects);
@@ -146,6 +130,7 @@ internal sealed class GroupPrograms
     private void TellEnds(string group, Effects effects)
     {
         if (_ends is null) return;
+        Invariant.That(_ends.View == _view);
         foreach (var seat in _seats.Of(group)) seat.TellEnds(_ends, effects);
     }
 
@@ -155,12 +140,10 @@ internal sealed class GroupPrograms
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
-                if ((item.IsPart || item.IsRest) && !_states.OnPart(item)) break;
-                var message = new MessageTold(
-                    item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About);
-                foreach (var seat in _seats.Of(item.Group))
-                    if ((item.Kind == GroupItemKind.Said || seat.Id == item.To) && seat.Hear(message))
-                        _hearing.Add(seat);
+                OnSaid(item);
+                break;
+            case GroupItemKind.Unfinished:
+                _long.OnUnfinished(item);
                 break;
             case GroupItemKind.Joined or GroupItemKind.Admitted or GroupItemKind.Present:
                 OnJoined(item, effects);
@@ -201,9 +184,23 @@ internal sealed class GroupPrograms
         _hearing.Clear();
     }
 
+    private void OnSaid(GroupItem item)
+    {
+        Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
+        var isTold = !(item.IsPart || item.IsRest) || _long.OnPart(item);
+        if (item is { IsRest: true, IsPart: false }) _states.Ask(item.Group);
+        if (!isTold) return;
+        var message = new MessageTold(
+            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About);
+        foreach (var seat in _seats.Of(item.Group))
+            if ((item.Kind == GroupItemKind.Said || seat.Id == item.To) && seat.Hear(message))
+                _hearing.Add(seat);
+    }
+
     private void OnJoined(GroupItem item, Effects effects)
     {
         var mine = _seats.Find(item.Group, item.From);
+        Invariant.That(mine is null || mine.IsMember);
         if (item.Kind != GroupItemKind.Present && _table.RulesOf(item.Group) is { } rules)
         {
             if (item.Rules != default && item.Rules != rules)
@@ -214,7 +211,7 @@ internal sealed class GroupPrograms
 
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
-                if (mine is not null) mine.IsWaiting = true;
+                if (mine is { IsIn: false }) mine.IsWaiting = true;
                 foreach (var seat in _seats.Of(item.Group)) seat.TellAsked(item, effects);
                 return;
             }
@@ -227,8 +224,9 @@ internal sealed class GroupPrograms
             return;
         }
 
+        // Within a long message it cannot begin a state: it will not hear the message, and members that wait will.
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
-            && _table.KeeperOf(item.Group) is null;
+            && _table.KeeperOf(item.Group) is null && !_long.Unfinished.Any(each => each.Group == item.Group);
         var state = isFirst ? MemberState.Kept : item.State;
         var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About);
         if (!_table.Add(item.Group, item.From, member)) return;
@@ -248,6 +246,7 @@ internal sealed class GroupPrograms
     private void OnAnswered(GroupItem item, Effects effects)
     {
         if (_seats.Find(item.Group, item.To) is not { IsWaiting: true } seat) return;
+        Invariant.That(seat is { IsMember: true, IsIn: false });
         if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
         else _own.Add(seat.Joins(GroupItemKind.Admitted));
     }
@@ -260,7 +259,7 @@ internal sealed class GroupPrograms
             GroupItemKind.Died => (item.From, GoneReason.Died),
             _ => (item.From, GoneReason.Left),
         };
-        _states.OnSpoken(item.Group, gone);
+        if (_long.Abandon(item.Group, gone, effects)) _states.Ask(item.Group);
         if (item.Kind == GroupItemKind.Abandoned || !_table.Remove(item.Group, gone)) return;
         TellGone(item.Group, [new MemberGone(gone, reason)], effects);
         if (_seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
@@ -268,6 +267,7 @@ internal sealed class GroupPrograms
 
     private void TellGone(string group, MemberGone[] gone, Effects effects)
     {
+        Invariant.That(gone.Length > 0 && !_table.MembersOf(group).ContainsKey(gone[0].Id));
         foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
         foreach (var seat in _seats.Of(group))
             seat.Tell(new GroupChanged(_view, [], part), effects);
@@ -282,19 +282,10 @@ internal sealed class GroupPrograms
     /// <summary>The program is not, or no longer, in the group.</summary>
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
+        Invariant.That(why != GroupOutcome.Done && seat.IsMember);
         seat.TellHeard(effects);
-        if (seat.IsWithinMessage) _own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, 0, default));
+        Speakers.Abandon(seat, null);
         effects.Answer(seat.Call, new SaidInGroup(why));
         _seats.Remove(seat);
-    }
-
-    private GroupOutcome? WhyNot(SayInGroup say, GroupSeat? seat)
-    {
-        var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the end of a long message.
-        if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
-        if (_own.IsFull) return GroupOutcome.Busy;
-        var isMember = seat is { IsMember: true, IsWaiting: false };
-        if (_table.RulesOf(say.Group) is { IsClosed: true } && !isMember) return GroupOutcome.NoMember;
-        return say.NeedsQuorum && _quorum.IsQuorate(say.Group) == false ? GroupOutcome.NoQuorum : null;
     }
 }

@@ -127,6 +127,10 @@ public readonly partial record struct MessageTold(
     ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
     bool IsSafe, ulong About);
 
+/// <summary>The long message that this program has begun will never be whole. Its parts can be forgotten.</summary>
+[Wire(11, 30), Since(2)]
+public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
+
 /// <summary>A program says something in a group. It is answered once this node has it in the common order.</summary>
 /// <param name="Member">The number of the open call by which this program joined or hears the group, or zero.</param>
 /// <param name="IsSafe">No program hears it before all nodes of the view have it.</param>
@@ -153,6 +157,9 @@ public sealed partial record SayInGroup(
     ulong Life = 0) : ClientRequest
 {
     public const int MaxMessages = 512;
+
+    /// <summary>The most bytes of all parts of a message.</summary>
+    public const int MaxLength = 16 << 20;
 
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -188,7 +195,7 @@ public enum GroupOutcome
     /// <summary>Nothing was said: too much is under way. The program can try again.</summary>
     Busy,
 
-    /// <summary>Nothing was done: a name is empty or unknown, a text too long, or there is nothing to say.</summary>
+    /// <summary>Nothing was done: a name is empty or unknown, a text or message too long, or nothing to say.</summary>
     Invalid,
 
     /// <summary>Only members may do that.</summary>
@@ -214,6 +221,9 @@ public enum GroupOutcome
 
     /// <summary>The program cannot join: the cluster has as many groups with dynamic voting as it can have.</summary>
     Full,
+
+    /// <summary>No program hears the long message: its sender has paused for five seconds or more.</summary>
+    TimedOut,
 }
 
 /// <summary>Which groups are there?</summary>

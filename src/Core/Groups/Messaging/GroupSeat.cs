@@ -31,13 +31,19 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public bool IsWaiting { get; set; }
 
     /// <summary>More is to come of the last message that it has sent.</summary>
-    public bool IsWithinMessage { get; set; }
+    public bool IsWithinMessage => Unfinished is not null;
 
-    /// <summary>Why the beginning of its message was not said; the rest is not said either.</summary>
+    /// <summary>Of that message: the request with its last part so far, and the bytes of all parts.</summary>
+    public (Speech Last, int Bytes)? Unfinished { get; set; }
+
+    /// <summary>A <see cref="RestDue"/> is set.</summary>
+    public bool IsWatched { get; set; }
+
+    /// <summary>Why the beginning of its message was not said, or was abandoned. The rest is not said.</summary>
     public GroupOutcome? Refusal { get; set; }
 
     /// <summary>The programs that were within a message when it joined: it does not hear those messages.</summary>
-    public List<ProgramCall> Missed { get; } = [];
+    public SortedSet<ProgramCall> Missed { get; } = [];
 
     /// <summary>The member that was asked for the state; null: none, and default: there was no such member.</summary>
     public ProgramCall? Asked { get; set; }
@@ -52,6 +58,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     {
         // Before its own place in the order a member hears nothing: its first news is the list of members.
         if (!IsIn) return false;
+        Invariant.That(message.View >= _endedView);
         _heard.Add(message);
         return _heard.Count == 1;
     }
@@ -59,6 +66,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>Tells the program what it has heard in this moment, in as few answers as can hold it.</summary>
     public void TellHeard(Effects effects)
     {
+        Invariant.That(IsIn || _heard.Count == 0);
         var (first, bytes) = (0, 0);
         for (var i = 0; i < _heard.Count; i++)
         {
@@ -88,6 +96,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void TellEnds(GroupViewEnds ends, Effects effects)
     {
         if (!IsIn || _endedView == ends.View) return;
+        Invariant.That(ends.View > _endedView && ends.Together.Contains(id.Node));
         _endedView = ends.View;
         Tell(ends, effects);
     }
@@ -95,6 +104,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>A program wants to join.</summary>
     public void TellAsked(GroupItem item, Effects effects)
     {
+        Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
         if (IsMember) Tell(new GroupAsked(Told(item.From, item.Content, false)), effects);
     }
 

@@ -11,7 +11,7 @@ namespace Ocf.Groups;
 /// names its members, so that all later items mean the same on all nodes. The rounds follow from the common order, so
 /// nodes that go to the next view together go on in the same round.
 /// </remarks>
-internal sealed class Introductions(GroupTable table, OwnItems own)
+internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages messages)
 {
     private NodeSet _side;
     private NodeSet _unflushed;
@@ -20,6 +20,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own)
     /// <summary>A new view begins. The table has only members on nodes that come to it together.</summary>
     public void Begin(NodeSet nodes, NodeSet together, Effects effects)
     {
+        Invariant.That(nodes.Contains(together) && !together.IsEmpty);
         own.TakeBack(effects);
         if (together == nodes)
         {
@@ -47,7 +48,8 @@ internal sealed class Introductions(GroupTable table, OwnItems own)
                 GoOn(_unflushed, _unannounced - from);
                 return false;
             default:
-                Invariant.That((item.Kind == GroupItemKind.Present) == (_unflushed.IsEmpty && !_unannounced.IsEmpty));
+                var isIntroduction = item.Kind is GroupItemKind.Present or GroupItemKind.Unfinished;
+                Invariant.That(isIntroduction == (_unflushed.IsEmpty && !_unannounced.IsEmpty));
                 return _unflushed.IsEmpty || _side.Contains(from);
         }
     }
@@ -62,6 +64,10 @@ internal sealed class Introductions(GroupTable table, OwnItems own)
 
     private void Announce()
     {
+        Invariant.That(!_unannounced.IsEmpty);
+        foreach (var (group, id) in messages.Unfinished)
+            if (own.IsOwn(id))
+                own.AddAhead(new GroupItem(GroupItemKind.Unfinished, group, id, 0, default));
         foreach (var group in table.Names)
         foreach (var (id, member) in table.MembersOf(group))
             if (own.IsOwn(id))

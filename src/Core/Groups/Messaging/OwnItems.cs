@@ -85,6 +85,7 @@ internal sealed class OwnItems(NodeId self)
         Sort([_given, _new], own => own.Speech is { NeedsQuorum: true } ? null : _new);
         Sort([_held], own => own.Speech is { NeedsQuorum: true } ? null : _held);
         _givenBytes = 0;
+        Invariant.That(_given.Count == 0);
     }
 
     /// <summary>Partitions meet: only what was given before goes on. An earlier introduction is void.</summary>
@@ -92,13 +93,14 @@ internal sealed class OwnItems(NodeId self)
     {
         Invariant.That(_given.Count == 0);
         _isHolding = true;
-        Sort([_new, _held], own => own.Content.Kind is Flushed or Present or Announced ? null
+        Sort([_new, _held], own => own.Content.Kind is Flushed or Unfinished or Present or Announced ? null
             : own.WasGiven ? _new : _held);
     }
 
     /// <summary>The partitions know each other.</summary>
     public void Release()
     {
+        Invariant.That(_isHolding || _held.Count == 0);
         _isHolding = false;
         while (_held.TryDequeue(out var own)) _new.Enqueue(own);
     }
@@ -113,10 +115,12 @@ internal sealed class OwnItems(NodeId self)
         _givenBytes -= next.Content.CountBytes();
         if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
             speech.End(GroupOutcome.Done, effects);
+        Invariant.That(_bytes >= 0 && _givenBytes >= 0);
     }
 
     private void Add(Queue<Item> queue, GroupItem item, Speech? speech)
     {
+        Invariant.That(queue != _given && item.Number == 0);
         Invariant.That(IsOwn(item.From));
         _bytes += item.Content.Bytes.Length;
         queue.Enqueue(new Item(item with { Number = ++_last }, speech));
@@ -146,6 +150,7 @@ internal sealed class OwnItems(NodeId self)
         foreach (var own in items)
             if (choose(own) is { } queue) queue.Enqueue(own);
             else _bytes -= own.Content.Content.Bytes.Length;
+        Invariant.That(_bytes >= 0 && (Count > 0 || _bytes == 0));
     }
 
     /// <param name="WasGiven">Some sequencer may have put it in order.</param>

@@ -25,6 +25,7 @@ internal sealed class QuorumRules(GroupTable table)
     /// <summary>A new view: everything is told again.</summary>
     public void Begin(ulong view, Effects effects)
     {
+        Invariant.That(view > 0);
         string[] known = [.. _nodes.Keys.Union(table.Names)];
         _nodes.Clear();
         foreach (var group in known) Look(group, view, 0, effects);
@@ -37,6 +38,7 @@ internal sealed class QuorumRules(GroupTable table)
         if (rules is { Quorum: GroupQuorumRule.None }) return;
         var nodes = NodeSet.Empty;
         foreach (var member in table.MembersOf(group).Keys) nodes += member.Node;
+        Invariant.That((rules is null) == nodes.IsEmpty);
         if (_nodes.TryGetValue(group, out var before) ? before == nodes : nodes.IsEmpty && place > 0) return;
         if (nodes.IsEmpty) _quorate.Remove(group);
         if (nodes.IsEmpty) _nodes.Remove(group);

@@ -29,6 +29,7 @@ internal sealed class SeatList
         if (!_groups.TryGetValue(seat.Group, out var seats)) _groups.Add(seat.Group, seats = []);
         seats.Add(seat);
         _calls.Add((seat.Call.Session, seat.Call.Number), seat);
+        Invariant.That(_calls.Count >= _groups.Count);
     }
 
     public void Remove(GroupSeat seat)

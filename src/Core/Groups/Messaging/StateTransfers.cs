@@ -11,49 +11,12 @@ namespace Ocf.Groups;
 /// A long message has several places. If a program joins in the middle of one, it asks only after the end of that
 /// message, so that the state holds what it has not heard.
 /// </remarks>
-internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems own)
+internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems own, LongMessages messages)
 {
-    // The programs that are within a message.
-    private readonly List<(string Group, ProgramCall From)> _within = [];
-
-    // Those of them of whose message this node lacks a part, because it was said in another partition.
-    private readonly List<(string Group, ProgramCall From)> _torn = [];
-
-    /// <returns>False if the part must not be told: a program would join it to a beginning with a gap.</returns>
-    public bool OnPart(GroupItem item)
-    {
-        var speaker = (item.Group, item.From);
-        if (!_within.Contains(speaker))
-        {
-            _within.Add(speaker);
-            if (item.IsRest) _torn.Add(speaker);
-        }
-
-        var isWhole = !_torn.Contains(speaker);
-        if (!item.IsPart) OnSpoken(item.Group, item.From);
-        return isWhole;
-    }
-
-    /// <summary>A program has ended its message, or itself.</summary>
-    public void OnSpoken(string group, ProgramCall from)
-    {
-        if (!_within.Remove((group, from))) return;
-        _torn.Remove((group, from));
-        foreach (var seat in seats.Of(group)) seat.Missed.Remove(from);
-        Ask(group);
-    }
-
-    /// <summary>A new view begins. The programs on other nodes than these are gone.</summary>
-    public void Keep(NodeSet nodes)
-    {
-        foreach (var (group, from) in _within.ToArray())
-            if (!nodes.Contains(from.Node))
-                OnSpoken(group, from);
-    }
-
     public void OnJoined(GroupSeat seat)
     {
-        foreach (var (group, from) in _within)
+        Invariant.That(seat is { IsIn: true, IsMember: true, Asked: null });
+        foreach (var (group, from) in messages.Unfinished)
             if (group == seat.Group)
                 seat.Missed.Add(from);
         Ask(seat.Group);
@@ -66,9 +29,10 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         foreach (var seat in seats.Of(group))
         {
             if (!members.TryGetValue(seat.Id, out var member) || member.State != MemberState.Wanted) continue;
-            if (seat.Missed.Count > 0) continue;
+            if (seat.Missed.Count > 0 || messages.IsDivided(group)) continue;
             if (seat.Asked is { } asked && (asked == default || members.ContainsKey(asked))) continue;
             var keeper = table.KeeperOf(group) ?? default;
+            Invariant.That(keeper != seat.Id);
             seat.Asked = keeper;
             var kind = keeper == default ? GroupItemKind.StateLost : GroupItemKind.StateWanted;
             own.Add(new GroupItem(kind, group, seat.Id, 0, default, To: keeper));
@@ -77,11 +41,12 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
 
     public void OnWanted(GroupItem item, Effects effects)
     {
+        Invariant.That(item.Kind == GroupItemKind.StateWanted && item.To != item.From);
         var members = table.MembersOf(item.Group);
         // Around a partition several requests can be under way, and an earlier one may have been answered.
         if (members.GetValueOrDefault(item.From)?.State != MemberState.Wanted) return;
         var joiner = seats.Find(item.Group, item.From);
-        if (!members.ContainsKey(item.To))
+        if (!members.ContainsKey(item.To) || messages.IsDivided(item.Group))
         {
             AskAgain(joiner, item.To);
             return;
@@ -95,6 +60,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
 
     public void OnGiven(GroupItem item, Effects effects)
     {
+        Invariant.That(item is { Kind: GroupItemKind.StateGiven, About: > 0 });
         var members = table.MembersOf(item.Group);
         // A member that was sent away has given what the others may have given up.
         if (!members.TryGetValue(item.To, out var member) || !members.ContainsKey(item.From)) return;
@@ -107,6 +73,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
 
     public void OnLost(GroupItem item, Effects effects)
     {
+        Invariant.That(item.Kind == GroupItemKind.StateLost && item.To == default);
         var joiner = seats.Find(item.Group, item.From);
         if (table.KeeperOf(item.Group) is not null)
         {
@@ -125,6 +92,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
     private void AskAgain(GroupSeat? joiner, ProgramCall asked)
     {
         if (joiner is null || joiner.Asked != asked) return;
+        Invariant.That(joiner.IsMember);
         joiner.Asked = null;
         Ask(joiner.Group);
     }

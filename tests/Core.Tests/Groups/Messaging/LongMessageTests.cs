@@ -55,6 +55,66 @@ public sealed class LongMessageTests
         Assert.Contains(GroupStateStep.Begins, Steps(Node, Join(Node, "new", _cluster, keepsState: true)));
     }
 
+    [Fact]
+    public void A_new_member_does_not_wait_for_the_end_from_a_program_that_hangs()
+    {
+        var joiner = Join(Node, "new", _cluster, keepsState: true);
+        Assert.DoesNotContain(GroupStateStep.Begins, Steps(Node, joiner));
+        _cluster.RunSeconds(10);
+        Assert.Contains(GroupStateStep.Begins, Steps(Node, joiner));
+        Assert.Single(Node.Told<ClientAnswer>(_hearer).OfType<MessageAbandoned>());
+        Assert.Equal(GroupOutcome.TimedOut, _sender.Ask(Part("end", isPart: false)).Last<SaidInGroup>().Outcome);
+        _sender.Ask(Part("next", isPart: false));
+        Assert.Equal(["+a", "+b", "begin", "+new", "next"], Heard(Node, _hearer));
+    }
+
+    [Fact]
+    public void A_program_that_goes_on_may_take_long()
+    {
+        for (var i = 0; i < 10; i++)
+        {
+            _cluster.RunSeconds(3);
+            Assert.Equal(GroupOutcome.Done, _sender.Ask(Part("more", isPart: true)).Last<SaidInGroup>().Outcome);
+        }
+    }
+
+    [Fact]
+    public void A_message_above_the_limit_is_abandoned()
+    {
+        var part = Part(new string('x', GroupItem.MaxContent), isPart: true);
+        for (var i = 1; i < SayInGroup.MaxLength / GroupItem.MaxContent; i++) _sender.Ask(part);
+        Assert.Equal(GroupOutcome.Done, _sender.Last<SaidInGroup>().Outcome);
+        Assert.Equal(GroupOutcome.Invalid, _sender.Ask(part).Last<SaidInGroup>().Outcome);
+        Assert.Equal(GroupOutcome.Invalid, _sender.Ask(Part("end", isPart: false)).Last<SaidInGroup>().Outcome);
+        Assert.Single(Node.Told<ClientAnswer>(_hearer).OfType<MessageAbandoned>());
+    }
+
+    /// <summary>The member that gives the state will hear the message, and the new member will not.</summary>
+    [Fact]
+    public void A_new_member_waits_for_the_end_of_a_message_that_began_in_another_partition()
+    {
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(2);
+        _sender.Ask(Part("middle", isPart: true));
+        _cluster.Heal();
+        _cluster.RunSeconds(3);
+        var joiner = Join(_cluster.Nodes[2], "new", _cluster, keepsState: true);
+        Assert.DoesNotContain(GroupStateStep.Begins, Steps(_cluster.Nodes[2], joiner));
+        Assert.Equal(GroupOutcome.Done, _sender.Ask(Part("end", isPart: false)).Last<SaidInGroup>().Outcome);
+        Assert.Contains(GroupStateStep.Begins, Steps(_cluster.Nodes[2], joiner));
+    }
+
+    /// <summary>The members that get this state would hear the message, and the first one would not.</summary>
+    [Fact]
+    public void A_new_member_begins_no_state_within_a_message()
+    {
+        Node.Raise(new CallEnded(_hearer));
+        var joiner = Join(Node, "new", _cluster, keepsState: true);
+        Assert.Equal([GroupStateStep.Coming], Steps(Node, joiner));
+        _sender.Ask(Part("end", isPart: false));
+        Assert.Equal([GroupStateStep.Coming, GroupStateStep.Lost], Steps(Node, joiner));
+    }
+
     private static SayInGroup Part(string text, bool isPart) =>
         new("g", 1, [new Payload(Encoding.UTF8.GetBytes(text))], IsSafe: false, isPart, NeedsQuorum: true);
 

@@ -24,7 +24,7 @@ public sealed class StateTransfersTests
             StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true), TestConfiguration.Of(2, new()));
         seat.TellAll(1, table.MembersOf("g"), new Effects());
         seats.Add(seat);
-        _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node));
+        _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));
     }
 
     private string Steps => string.Join(' ', Enumerable.Range(0, _told.Count).Select(index =>

@@ -1,0 +1,77 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Makes items of what the programs on this node say (paper 4.3.3). A long message has a limit in length and in time,
+/// because all hearers keep its parts, and new members wait for its end.
+/// </summary>
+internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems own, QuorumRules quorum)
+{
+    /// <summary>A program is taken to hang if it has all its answers and is silent for so long.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    public void Say(SayInGroup say, Speech speech, Effects effects)
+    {
+        Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
+        var seat = seats.Find(say.Group, say.Member, say.Call);
+        if (WhyNot(say, seat) is { } refusal)
+        {
+            if (seat is not null) Abandon(seat, say.IsPart ? refusal : null);
+            speech.End(refusal, effects);
+            return;
+        }
+
+        var from = seat?.Id ?? own.NextCall();
+        for (var i = 0; i < say.Messages.Count; i++)
+        {
+            var (content, isRest) = (say.Messages[i], seat is { IsWithinMessage: true });
+            var isPart = say.IsPart && i == say.Messages.Count - 1;
+            own.Add(new(GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest), speech);
+            seat?.Unfinished = isPart ? (speech, (seat.Unfinished?.Bytes ?? 0) + content.Bytes.Length) : null;
+        }
+
+        Invariant.That(say.IsPart == seat is { IsWithinMessage: true });
+        if (seat is not { IsWithinMessage: true, IsWatched: false }) return;
+        seat.IsWatched = true;
+        effects.After(Patience, new RestDue(seat.Call, null));
+    }
+
+    public void OnRestDue(RestDue due, Effects effects)
+    {
+        if (seats.Find(due.Seat) is not { } seat) return;
+        Invariant.That(seat.IsWatched);
+        ClientCall? answered = seat.Unfinished?.Last is { Outcome: not null } last ? last.Call : null;
+        if (answered is not null && answered == due.Answered) Abandon(seat, GroupOutcome.TimedOut);
+        seat.IsWatched = seat.IsWithinMessage;
+        if (seat.IsWatched) effects.After(Patience, due with { Answered = answered });
+    }
+
+    /// <summary>Ends the long message of a program, if there is one, so that no program hears it.</summary>
+    /// <param name="refusal">The answer to its further parts; null if none will come.</param>
+    public void Abandon(GroupSeat seat, GroupOutcome? refusal)
+    {
+        Invariant.That(refusal != GroupOutcome.Done);
+        if (seat.IsWithinMessage) own.Add(new GroupItem(GroupItemKind.Abandoned, seat.Group, seat.Id, 0, default));
+        (seat.Unfinished, seat.Refusal) = (null, refusal);
+    }
+
+    private GroupOutcome? WhyNot(SayInGroup say, GroupSeat? seat)
+    {
+        Invariant.That(seat is not { IsWithinMessage: true, Refusal: not null });
+        if (seat?.Refusal is { } refusal) return refusal;
+        var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the end of a long message.
+        if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
+        if (say.Once != "" && (say.IsPart || seat is { IsWithinMessage: true })) return GroupOutcome.Invalid;
+        if (seat?.Unfinished?.Bytes is { } said)
+            return said + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
+        if (own.IsFull) return GroupOutcome.Busy;
+        var isMember = seat is { IsMember: true, IsWaiting: false };
+        if (table.RulesOf(say.Group) is { IsClosed: true } && !isMember) return GroupOutcome.NoMember;
+        return say.NeedsQuorum && quorum.IsQuorate(say.Group) == false ? GroupOutcome.NoQuorum : null;
+    }
+}
+
+/// <summary>Time to see whether a program goes on with its long message.</summary>
+/// <param name="Answered">The request with its last part, if that was answered when the alarm was set.</param>
+internal sealed record RestDue(ClientCall Seat, ClientCall? Answered) : Alarm;

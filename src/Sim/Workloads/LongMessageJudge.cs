@@ -1,0 +1,40 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Puts long messages together as a program does, and judges that each is heard whole or not at all (promise S5). Each
+/// part holds the number of its message and its own place in it.
+/// </summary>
+/// <param name="blame">Is told what is wrong.</param>
+internal sealed class LongMessageJudge(Action<string> blame)
+{
+    public const int Parts = 3;
+
+    private readonly SortedDictionary<ProgramCall, (int Message, int Next)> _begun = [];
+
+    public static Payload PartOf(int message, int place) =>
+        new((byte[])[.. BitConverter.GetBytes(message), (byte)place]);
+
+    /// <summary>The answer with whole messages only. The last part stands for a long one.</summary>
+    public ClientAnswer Hear(ClientAnswer answer)
+    {
+        if (answer is MessageAbandoned abandoned) _begun.Remove(abandoned.From);
+        if (answer is GroupChanged changed && changed.Gone.Any(gone => _begun.ContainsKey(gone.Id)))
+            blame("a program keeps the parts of a message whose sender is gone");
+        return answer is GroupSaid said ? new GroupSaid([.. said.Messages.Where(IsWhole)]) : answer;
+    }
+
+    private bool IsWhole(MessageTold told)
+    {
+        var isKnown = _begun.Remove(told.From, out var begun);
+        if (isKnown && !told.IsRest) blame("a long message has neither ended nor been abandoned");
+        if (!told.IsPart && !told.IsRest) return true;
+        if (told.IsRest && !isKnown) return false;
+        var (message, place) = (BitConverter.ToInt32(told.Content.Bytes.Span), told.Content.Bytes.Span[^1]);
+        if ((isKnown ? begun : (message, 0)) != (message, place)) blame("a program hears a long message with a gap");
+        if (told.IsPart) _begun.Add(told.From, (message, place + 1));
+        return !told.IsPart;
+    }
+}
