@@ -5,15 +5,12 @@ namespace Ocf.Tests;
 /// <summary>A component asserts what it takes for granted and what it leaves behind.</summary>
 public sealed class AssertionTests
 {
-    /// <summary>
-    /// What only reads or describes has little to assert, so the others have more. The bound only ever rises.
-    /// </summary>
-    private const double LeastForEachMethod = 1.0;
-
+    /// <summary>What only reads or describes has little to assert, so the others have more. Bounds only rise.</summary>
     [Theory]
-    [InlineData("Nodes", "Resources")]
-    [InlineData("Locks")]
-    public void Components_have_as_many_assertions_as_methods(params string[] folders)
+    [InlineData(1.0, "Nodes", "Resources")]
+    [InlineData(1.0, "Locks")]
+    [InlineData(0.85, "Groups", "Events")]
+    public void Components_have_about_as_many_assertions_as_methods(double least, params string[] folders)
     {
         var components = SourceTree.Core.Where(
             source => folders.Any(folder => source.Path.StartsWith($"src/Core/{folder}/")));
@@ -22,7 +19,7 @@ public sealed class AssertionTests
         var assertions = nodes.OfType<InvocationExpressionSyntax>()
             .Count(call => call.Expression.ToString() == "Invariant.That");
         Assert.True(
-            assertions >= LeastForEachMethod * methods,
+            assertions >= least * methods,
             $"{assertions} assertions for {methods} methods with a body; assert what the new ones take for granted");
     }
 }

@@ -87,6 +87,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         }
 
         if (_isLeaving) _readers?.Dismiss(effects);
+        Invariant.That(!_isLeaving || Programs == 0);
         if (_readers is not null && _led is not null) Coordinate(_led, effects);
     }
 
@@ -117,6 +118,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
 
     private void OnRequest(ClientRequest request, Effects effects)
     {
+        Invariant.That(request is PublishEvent or UseTopic or ReadEvents);
         switch (request)
         {
             case not null when Objection(request) is { } why:
@@ -142,6 +144,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     /// <summary>What one node does for all: it announces its view, and watches the retentions.</summary>
     private void Coordinate(View view, Effects effects)
     {
+        Invariant.That(view.Coordinator == self);
         if (view.Id != _announced && Readers.IsOpen(Topics.Membership))
         {
             _announced = view.Id;
@@ -158,6 +161,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
 
     private void OnRetentionDue(Effects effects)
     {
+        Invariant.That(_readers is not null && _due < long.MaxValue);
         _due = long.MaxValue;
         if (_led is null) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))

@@ -22,12 +22,14 @@ internal sealed class TopicLog
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
         (_state, _key, _last, _isRemoved) = (state, key, head.Last, head.IsRemoved);
         _kept = [.. head.Kept];
+        Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
     }
 
     private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
 
     public StateResult Publish(string text, EventHeader header)
     {
+        Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
         if (bytes > _state.Room) return new StateResult(StateOutcome.Full, 0);
         // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
@@ -40,6 +42,7 @@ internal sealed class TopicLog
 
         _kept[header.Priority]++;
         _state.Put(StateTopic.KeyOf(_key, ++_last), text, (header with { Node = _state.Caller.Node }).Pack());
+        Invariant.That(_kept.Sum() <= Topics.MaxEvents);
         return Save(_last);
     }
 
@@ -48,6 +51,7 @@ internal sealed class TopicLog
         var (cursor, number) = (_key + Topics.Cursor + call.Cursor, call.Number ?? _last);
         if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
         ulong? read = _state.Find(cursor) is { } known ? ulong.Parse(known.Value, CultureInfo.InvariantCulture) : null;
+        Invariant.That(read is null || read <= _last);
         switch (call.Act)
         {
             case TopicAct.Open when call.Cursor != "" && read is null && _state.Room < Overhead:
@@ -73,6 +77,7 @@ internal sealed class TopicLog
             case TopicAct.Remove:
                 foreach (var entry in Events.ToArray()) Drop(entry);
                 foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
+                Invariant.That(_kept.Sum() == 0);
                 _isRemoved = true;
                 break;
         }
@@ -91,6 +96,7 @@ internal sealed class TopicLog
 
     private StateResult Save(ulong number)
     {
+        Invariant.That(number <= _last);
         // A user who may only read must not be able to fill the state with empty topics.
         var isNeeded = _last > 0 || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
         var head = new TopicHead(_last, _kept, _isRemoved).Pack();

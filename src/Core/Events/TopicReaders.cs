@@ -28,6 +28,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
     {
         var key = Topics.KeyOf(read.Topic);
         var told = _topics.GetValueOrDefault(key)?.Next(read);
+        Invariant.That(told is null || told.Last >= read.After);
         if (told is { Lost: > 0 } or { Events.Count: > 0 }) effects.Answer(read.Call, told);
         else _waiting.Add((key, read with { After = told?.Last ?? read.After }));
     }
@@ -54,6 +55,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);
         foreach (var (_, read) in woken) Read(read, effects);
+        Invariant.That(!_waiting.Exists(HasNews));
     }
 
     private bool HasNews((string Key, ReadEvents Read) waiting) =>

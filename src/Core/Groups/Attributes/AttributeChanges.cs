@@ -25,6 +25,7 @@ internal sealed class AttributeChanges
             _changes.Add(set.Name.Key, change = new AttributeChange(set.Name));
         change.Value = set.Value;
         change.HasNewer = change.IsUnderWay;
+        Invariant.That(Count <= MaxChanges);
         return change;
     }
 
@@ -49,6 +50,7 @@ internal sealed class AttributeChanges
     public AttributeChange? TakeDelayed(string key)
     {
         if (Find(key) is not { IsDelayed: true } change) return null;
+        Invariant.That(!change.IsUnderWay);
         change.IsDelayed = false;
         return change;
     }
@@ -61,12 +63,14 @@ internal sealed class AttributeChanges
         {
             Owner = change.Name.Owner,
         }).ToArray();
+        Invariant.That(!delayed.Any(change => change.IsUnderWay));
         foreach (var change in delayed) change.IsDelayed = false;
         return delayed;
     }
 
     public void AnswerAll(StateOutcome outcome, Effects effects)
     {
+        Invariant.That(outcome != StateOutcome.Done);
         foreach (var change in _changes.Values) Answer(change, outcome, effects);
     }
 
@@ -80,6 +84,7 @@ internal sealed class AttributeChanges
 
     private static void Answer(AttributeChange change, StateOutcome outcome, Effects effects)
     {
+        Invariant.That(outcome != StateOutcome.Done || change is { IsUnderWay: false, HasNewer: false });
         foreach (var call in change.Waiting) effects.Answer(call, new AttributeSet(outcome));
         change.Waiting.Clear();
     }

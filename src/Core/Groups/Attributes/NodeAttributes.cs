@@ -119,6 +119,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         }
 
         if (!change.IsUnderWay) Give(change, effects);
+        Invariant.That(change is { IsUnderWay: true, IsDelayed: false });
     }
 
     private void Give(AttributeChange change, Effects effects)
@@ -136,6 +137,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
+        Invariant.That(changed.IsWhole || _isBootTold);
         if (changed.IsWhole) _known.Clear();
         var values = new List<AttributeValue>();
         var boot = default(string);

@@ -24,6 +24,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     {
         var rules = data.Unpack<BarrierRules>();
         if (Members.Count == 0) Head = new BarrierHead(rules, State.Revision, 1, rules.Count, rules.Nodes);
+        Invariant.That(Head.Generation > 0);
         if (rules != Head.Rules)
         {
             Refuse(RefusalReason.OtherRules, "the barrier exists with other parties, or another rule for lost ones");
@@ -41,6 +42,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     protected override void OnAct(Party member, Payload data)
     {
+        Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
         var arrival = data.Unpack<BarrierArrival>();
         if (member.Data.Arrival is not null)
         {
@@ -75,6 +77,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     protected override void OnGone(IReadOnlyList<Party> gone, bool hasDied)
     {
+        Invariant.That(gone.All(party => !party.IsOpen));
         foreach (var party in gone) Remove(party);
         var lost = NodesOf(gone) - Head.Condemned;
         if (!hasDied || lost.IsEmpty) return;
@@ -90,6 +93,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     protected override void Settle()
     {
+        Invariant.That(Head.Condemned.IsEmpty == (Head.Accuser == 0));
         if (!Head.Condemned.IsEmpty)
         {
             if (!Waiting.Any(party => party.Id == Head.Accuser)) Break(BarrierOutcome.TimedOut, Head.Condemned);
@@ -132,6 +136,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     private void Release(Party[] parties)
     {
+        Invariant.That(Head.Begun > 0 && Head.Condemned.IsEmpty);
         Invariant.That(parties.Length > 0);
         BarrierParty[] all =
         [
@@ -144,6 +149,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     private void Condemn(Party accuser, NodeSet stragglers)
     {
+        Invariant.That(Head.Condemned.IsEmpty && Head.Rules.Parties != BarrierParties.Count);
         Invariant.That(!stragglers.IsEmpty);
         // One party that comes too early must not switch off the rest of the cluster.
         var areFew = stragglers.Count == 1 || stragglers.Count < (NodesOf(Waiting) - stragglers).Count;
@@ -160,6 +166,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     private void OnFenced(Party accuser)
     {
+        Invariant.That(!Head.Condemned.IsEmpty && !Head.Condemned.Contains(accuser.Call.Node));
         foreach (var party in Members.FindAll(each => Head.Condemned.Contains(each.Call.Node)))
             Remove(party, new ProgramRefused(RefusalReason.Lost, "this node was fenced as a straggler"));
         Head = Head with { Nodes = Head.Nodes - Head.Condemned, Condemned = NodeSet.Empty, Accuser = 0 };
@@ -169,6 +176,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     private void Break(BarrierOutcome why, NodeSet nodes)
     {
+        Invariant.That(why is BarrierOutcome.TimedOut or BarrierOutcome.PartyLost);
         foreach (var party in Members.ToArray()) Remove(party, Told(why, party, nodes));
     }
 
@@ -182,6 +190,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
 
     private BarrierTold Told(BarrierOutcome outcome, Party party, NodeSet nodes = default)
     {
+        Invariant.That(outcome != BarrierOutcome.Fence || nodes == Head.Condemned);
         var names = new List<string>();
         foreach (var node in nodes) names.Add(State.NameOf(node));
         return new BarrierTold(outcome, Head.Created, Head.Generation, party.Id, [], names);

@@ -26,6 +26,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     /// <param name="isFull">The cluster has no room for another session.</param>
     public void Take(SessionCall call, bool isFull)
     {
+        Invariant.That((call.Step == SessionStep.Open) == (call.Session == 0));
         var opened = state.Caller with { Number = call.Session };
         if (call.Step != SessionStep.Open)
         {
@@ -51,6 +52,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     public void Lose(IEnumerable<StateEntry> entries)
     {
         Session<TMember>[] lost = [.. entries.Select(Read)];
+        Invariant.That(lost.Length > 0 && !Members.Exists(member => lost.Any(each => each.Id == member.Id)));
         Members.AddRange(lost);
         Members.Sort((left, right) => left.Id.CompareTo(right.Id));
         foreach (var member in lost)
@@ -85,6 +87,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
 
     protected Session<TMember> Add(TMember data)
     {
+        Invariant.That(Members.Count < SessionLimits.Programs && Members.TrueForAll(each => each.Id < state.Revision));
         Members.Add(new Session<TMember>(state.Revision, state.Caller, data));
         return Members[^1];
     }
@@ -108,6 +111,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     /// <param name="delay">Null stops the timer.</param>
     protected void SetTimer(Session<TMember> member, TimeSpan? delay, NodeSet untilOff = default)
     {
+        Invariant.That(delay is not null || untilOff.IsEmpty);
         member.Timer = delay is null ? 0 : state.Revision;
         state.Notices.Add(new SessionTimer(member.Call, member.Timer, delay ?? default, untilOff));
     }
@@ -116,6 +120,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     {
         var (call, timer, packed) = entry.Data.Unpack<SessionEntry>();
         var (data, isOpen) = (packed.Unpack<TMember>(), entry.Holder is not null);
+        Invariant.That(!isOpen || entry.Holder == call);
         return new Session<TMember>(StateTopic.NumberOf(entry.Key), call, data)
         {
             IsOpen = isOpen,
@@ -126,6 +131,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
 
     private void Take(Session<TMember> member, SessionCall call)
     {
+        Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
         switch (call.Step)
         {
             case SessionStep.Act:

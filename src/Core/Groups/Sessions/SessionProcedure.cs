@@ -12,6 +12,7 @@ internal sealed class SessionProcedure<THead, TMember>(
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {
+        Invariant.That(Owns(call.Key) && state.Caller.Life > 0);
         var asked = call.Data.Unpack<SessionCall>();
         // A name that exists stays usable, or its state value could never be cleared to make room.
         var isFull = asked.Step == SessionStep.Open && state.Below(prefix).Count() >=
@@ -22,6 +23,7 @@ internal sealed class SessionProcedure<THead, TMember>(
 
     internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
+        Invariant.That(state.Caller == default);
         foreach (var entries in lost.GroupBy(entry => entry.Key[..entry.Key.IndexOf(StateTopic.Separator)]))
             load(state, entries.Key).Lose(entries);
     }

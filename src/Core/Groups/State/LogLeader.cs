@@ -104,6 +104,7 @@ internal sealed class LogLeader
     /// </summary>
     public void OnNewestWanted(NodeId from, ulong number, Effects effects)
     {
+        Invariant.That(_view.Contains(from) && number > 0);
         _questions.Enqueue(new Question(from, number, ++_round));
         Answer(effects);
         GiveAll(effects);
@@ -154,6 +155,7 @@ internal sealed class LogLeader
         for (; position > Agreed && position >= _opening; position--)
         {
             if (!_rule.IsAgreed(Where(follower => follower.Kept >= position), _view)) continue;
+            Invariant.That(_log[position].At.Term == _view.Id.Packed);
             for (var each = Agreed + 1; each <= position; each++)
                 if (_log[each].Caller is not null || _log[each].Command.Actions.Count > 0)
                     _news = each;
@@ -207,6 +209,7 @@ internal sealed class LogLeader
             return;
         }
 
+        Invariant.That(follower.Next <= _log.Last.Position + 1);
         // A member that only lags gets the entries: after a snapshot its programs would not know what they have missed.
         var hasStayed = _view.BornOf(node) < _view.Id.Epoch || follower.Kept > 0;
         if (follower.Next <= (hasStayed ? _log.Oldest : _log.Snapshot.At.Position))

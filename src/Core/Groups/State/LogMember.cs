@@ -60,6 +60,7 @@ internal sealed class LogMember(
         machine.Restore(log.Snapshot);
         _agreed = machine.At.Position;
         IsBehind = records.OfType<BehindRecord>().SingleOrDefault()?.IsBehind ?? false;
+        Invariant.That(machine.At == log.Snapshot.At);
     }
 
     /// <summary>
@@ -79,6 +80,7 @@ internal sealed class LogMember(
         var view = decided is { Quorate: true, View.Level: >= Level } ? decided.View : null;
         if (view is not null && view.Id == View?.Id) return;
         _agreed = Agreed;
+        Invariant.That(view is null || view.Contains(self));
         (View, Leader, Leading, _hasHeardLeader) = (view, null, null, false);
         _intake.Forget();
         Array.Clear(_reports);
@@ -100,6 +102,7 @@ internal sealed class LogMember(
 
     public void OnReportDue(ReportDue due, Effects effects)
     {
+        Invariant.That(due.Attempt is > 0 and <= MaxBackoff);
         if (due.View == View?.Id && Leader is null) Report(due.Attempt, effects);
     }
 
@@ -157,6 +160,7 @@ internal sealed class LogMember(
         }
 
         if (snapshot is null) return false;
+        Invariant.That(from == Leader && Leading is null);
         var isNew = snapshot.At.Position > machine.At.Position;
         if (isNew)
         {
@@ -165,6 +169,7 @@ internal sealed class LogMember(
             _agreed = Math.Max(_agreed, machine.At.Position);
         }
 
+        Invariant.That(snapshot.At.Position <= log.Last.Position);
         effects.Send(from, new EntriesKept(View.Id, snapshot.At.Position, 0));
         return isNew;
     }
@@ -207,6 +212,7 @@ internal sealed class LogMember(
 
     private void Follow(View view, NodeId leader, Effects effects)
     {
+        Invariant.That(Leading is null && view.Contains(leader));
         Leader = leader;
         if (leader != self)
         {

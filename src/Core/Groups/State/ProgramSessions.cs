@@ -33,6 +33,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         }
 
         var number = requests.Give(command, null, effects);
+        Invariant.That(session is null || session.Number < number);
         _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
     }
 
@@ -41,6 +42,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     {
         if (_calls.Count == 0 || Find(ended.Call) is not { } call) return;
         _calls.Remove(call.Number);
+        Invariant.That(call.IsSession || _calls.ContainsKey(call.Session));
         var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
         Give(call, step, call.Number, effects);
         if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the program has left"), effects);
@@ -76,6 +78,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
                     if (answer.IsLast) _calls.Remove(number);
                     break;
                 case SessionTimer timer:
+                    Invariant.That(call.IsSession);
                     (call.Timer, call.UntilOff) = (timer.Revision, timer.UntilOff);
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
                     LookForOff(call, effects);
@@ -88,6 +91,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public void OnDue(SessionDue due, Effects effects)
     {
+        Invariant.That(due.Revision > 0);
         if (!IsStale(due)) Give(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 
@@ -95,6 +99,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public void OnKnownOff(NodeSet off, Effects effects)
     {
+        Invariant.That(!off.Contains(self));
         _off = off;
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values) LookForOff(call, effects);
@@ -107,6 +112,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     private void LookForOff(OpenCall session, Effects effects)
     {
         if (session.UntilOff.IsEmpty) return;
+        Invariant.That(session is { IsSession: true, Timer: > 0 });
         session.UntilOff -= _off;
         if (session.UntilOff.IsEmpty) Give(session, SessionStep.NodesOff, session.Timer, effects);
     }

@@ -103,6 +103,8 @@ internal sealed class ReplicatedLog
 
             Append(entry, effects);
         }
+
+        Invariant.That(Last.Position >= agreed);
     }
 
     /// <summary>
@@ -133,6 +135,7 @@ internal sealed class ReplicatedLog
 
     private void KeepFolded(int count)
     {
+        Invariant.That(count > 0 && count <= _entries.Count);
         _folded.AddRange(_entries.Take(count));
         var first = _folded.Count;
         for (var bytes = 0; first > 0 && bytes < MaxFolded;) bytes += _folded[--first].Command.CountBytes();

@@ -227,6 +227,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
+        Invariant.That(_machine.At.Position <= _log.Last.Position);
         if (!_isCurrent && _member.View is { } current && _machine.At.Term == current.Id.Packed)
         {
             _isCurrent = true;

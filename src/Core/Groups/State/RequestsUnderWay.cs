@@ -70,6 +70,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         }
 
         var number = Give(command, call, effects);
+        Invariant.That(patience >= TimeSpan.Zero && _commands.Count <= MaxCommands);
         if (call is not null) effects.After(patience, new PatienceOver(number));
     }
 
@@ -189,6 +190,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     private void AskNewest(Effects effects)
     {
         if (_isAsking || _reads.Count == 0 || Leader is not var (view, node, here)) return;
+        Invariant.That(here is null || node == self);
         _isAsking = _reads.Values.Any(read => read.From is null);
         if (!_isAsking) return;
         if (here is not null) here.OnNewestWanted(self, _last, effects);

@@ -22,6 +22,7 @@ internal sealed class SnapshotIntake
     /// <returns>The snapshot, if it is complete already.</returns>
     public StateSnapshot? OnOffered(NodeId from, SnapshotOffered offered, Effects effects)
     {
+        Invariant.That(offered.Head.At.Position > 0);
         Forget();
         _head = offered.Head;
         return GoOn(from, offered.View, offered.Head, effects);
@@ -31,6 +32,7 @@ internal sealed class SnapshotIntake
     public StateSnapshot? OnPiece(NodeId from, PieceGiven given, Effects effects)
     {
         if (_head is not { } head || given.At != head.At || given.Index != _pieces.Count) return null;
+        Invariant.That(_pieces.Count < head.Pieces);
         _pieces.Add(given.Piece);
         return GoOn(from, given.View, head, effects);
     }

@@ -39,6 +39,7 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
 
     public StateResult Call(StateAction call, ProgramCall caller)
     {
+        Invariant.That(call.IsCall && Revision > 0);
         Caller = caller;
         return machine.OwnerOf(call.Key)?.Call(this, call) ?? new StateResult(StateOutcome.Invalid, Revision);
     }

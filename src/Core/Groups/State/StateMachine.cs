@@ -95,6 +95,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term);
         At = entry.At;
         _changes.Clear();
+        Invariant.That(entry.Caller is not { } next || next.CompareTo(_callers[next.Node.Index]) != 0);
         if (entry.Caller is { } caller) _callers[caller.Node.Index] = caller;
         var (command, once) = (entry.Command, entry.Command.Once);
         if (once != "" && _results.TryGetValue(once, out var known)) return known;
@@ -257,6 +258,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
     {
+        Invariant.That(entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0));
         Invariant.That(entry.Changed <= At.Position);
         var known = Find(entry.Key);
         if (known is not null) Take(known);

@@ -17,6 +17,7 @@ internal static class StateNews
         // A procedure changes only its own entries, and nothing else changes those.
         if (IsMirrored(machine, first.Key))
         {
+            Invariant.That(IsMirrored(machine, changes[^1].Key));
             var (written, removed) = (new List<StateEntry>(changes.Count), new List<StateEntry>());
             for (var i = 0; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);

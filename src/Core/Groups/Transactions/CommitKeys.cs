@@ -13,6 +13,7 @@ internal sealed class CommitKeys
 
     public void Restore(IEnumerable<CommitKeyRecord> records)
     {
+        Invariant.That(_last == 0);
         foreach (var record in records.OrderBy(record => record.Number)) Keep(record);
     }
 
@@ -23,6 +24,7 @@ internal sealed class CommitKeys
         var record = new CommitKeyRecord(_last + 1, once);
         effects.Write(record);
         Keep(record);
+        Invariant.That(Contains(once) && _inOrder.Count <= StoreLimits.Keys);
     }
 
     private void Keep(CommitKeyRecord record)

@@ -41,6 +41,7 @@ internal sealed class StoreTable
         foreach (var branch in _prepared.Values.ToArray())
             if (branch.Version > 0)
                 CarryOut(branch, effects);
+        Invariant.That(_prepared.Values.All(branch => branch.Version == 0));
     }
 
     public StoreValue Read(string key) =>
@@ -67,6 +68,7 @@ internal sealed class StoreTable
     public void End(EndBranch asked, Effects effects)
     {
         if (!_prepared.TryGetValue(asked.Branch, out var branch)) return;
+        Invariant.That(branch.Version == 0);
         if (!asked.IsCommit)
         {
             Forget(branch, effects);
@@ -81,6 +83,7 @@ internal sealed class StoreTable
     /// <summary>What keeps a branch from being committed, in a clause; null if nothing does.</summary>
     private string? Objection(PrepareBranch asked)
     {
+        Invariant.That(_prepared.Count <= StoreLimits.Branches && !_prepared.ContainsKey(asked.Branch));
         if (asked.Branch == "" || asked.Writes.Any(write => write.Key == "")) return "a branch and a key have a name";
         if (asked.Writes.DistinctBy(write => write.Key).Count() < asked.Writes.Count)
             return "it writes an entry twice";
@@ -122,6 +125,7 @@ internal sealed class StoreTable
 
     private void Keep(EntryRecord entry)
     {
+        Invariant.That(entry.Version > 0);
         _entries.Add(entry.Name, entry);
         _lastSlot = Math.Max(_lastSlot, entry.Slot);
         _bytes += entry.CountBytes();
@@ -129,6 +133,7 @@ internal sealed class StoreTable
 
     private void Hold(BranchRecord branch)
     {
+        Invariant.That(!branch.Writes.Any(write => _written.Contains(write.Key)));
         _prepared.Add(branch.Branch, branch);
         _lastBranch = Math.Max(_lastBranch, branch.Slot);
         _bytes += branch.CountBytes();
@@ -146,5 +151,6 @@ internal sealed class StoreTable
             if (--_readers[key] == 0)
                 _readers.Remove(key);
         foreach (var (key, _) in branch.Writes) _written.Remove(key);
+        Invariant.That(_bytes >= 0 && (_prepared.Count > 0 || _readers.Count + _written.Count == 0));
     }
 }

@@ -34,6 +34,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     public void OnHeld(ulong revision, string domain, Effects effects)
     {
         if (Phase != TransactionPhase.Beginning) return;
+        Invariant.That(_id == "" && _branches.Count == 0);
         (Phase, _revision) = (TransactionPhase.Working, revision);
         _id = TransactionEntries.BranchPrefixOf(domain) + name;
         effects.Answer(Call, new TransactionTold(TransactionOutcome.Open, _id, []), isLast: false);
@@ -62,6 +63,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         else if (!isSound) RollBack(TransactionOutcome.RolledBack, effects);
         else if (Phase == TransactionPhase.Working) Prepare(effects);
         else Decide(effects);
+        Invariant.That(_asks is null || Phase == TransactionPhase.Deciding || _outcome == TransactionOutcome.Mixed);
     }
 
     /// <summary>The state does not hold the entry, or not in time.</summary>
@@ -98,6 +100,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <summary>Its program wanted it to be decided by now.</summary>
     public void OnDue(Effects effects)
     {
+        Invariant.That(Phase != TransactionPhase.Beginning);
         if (Phase is TransactionPhase.Working or TransactionPhase.Preparing)
         {
             RollBack(TransactionOutcome.TimedOut, effects);
@@ -127,11 +130,13 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         if (call != Call) return;
         IsLeft = true;
         if (Phase is not (TransactionPhase.Deciding or TransactionPhase.Over)) GiveUp(effects);
+        Invariant.That(Phase is TransactionPhase.Deciding or TransactionPhase.Over);
     }
 
     /// <summary>Whether these are its branches, in states that they can have by now.</summary>
     private bool CanReport(IReadOnlyList<BranchReport> branches)
     {
+        Invariant.That(_asks is null);
         var names = branches.Select(each => (each.Participant, each.Branch)).ToArray();
         var known = _branches.Select(each => (each.Participant, each.Branch)).ToArray();
         return Phase switch
@@ -153,6 +158,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     private void Prepare(Effects effects)
     {
+        Invariant.That(Phase == TransactionPhase.Working && _branches.All(each => each.State == BranchState.Worked));
         if (_branches.Count == 0)
         {
             End(TransactionOutcome.Committed, effects);
@@ -166,6 +172,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     private void Decide(Effects effects)
     {
+        Invariant.That(Phase == TransactionPhase.Preparing && _revision > 0);
         _branches = [.. _branches.Where(each => each.State != BranchState.ReadOnly)];
         if (_branches.Count == 0)
         {
@@ -173,12 +180,14 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             return;
         }
 
+        Invariant.That(_branches.All(each => each.State == BranchState.Prepared));
         Phase = TransactionPhase.Deciding;
         effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun.Text, _superior));
     }
 
     private void EndSingle(BranchState state, Effects effects)
     {
+        Invariant.That(Phase == TransactionPhase.Single && _branches.Count == 1 && _superior is null);
         if (state == BranchState.Contradicted)
         {
             GiveUp(effects);
@@ -197,6 +206,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     private void RollBack(TransactionOutcome outcome, Effects effects)
     {
+        Invariant.That(!IsCommitted && Phase != TransactionPhase.Single);
         GiveUp(effects);
         _outcome = outcome;
         _branches = [.. _branches.Where(each => each.State is not (BranchState.ReadOnly or BranchState.Refused))];
@@ -205,6 +215,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
     private void End(TransactionOutcome outcome, Effects effects)
     {
+        Invariant.That(outcome != TransactionOutcome.Committed || _branches.Count <= 1);
         GiveUp(effects);
         _outcome = outcome;
         Tell(null, effects);
@@ -213,6 +224,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <summary>Nothing can be decided any more.</summary>
     private void GiveUp(Effects effects)
     {
+        Invariant.That(Phase != TransactionPhase.Over);
         Phase = TransactionPhase.Over;
         effects.Raise(TransactionCommands.GiveUp(name));
     }
@@ -220,6 +232,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <summary>The program has carried out what was decided, or knows why it could not.</summary>
     private void Finish(IReadOnlyList<BranchReport> branches, Effects effects)
     {
+        Invariant.That(Phase == TransactionPhase.Over && _asks is not null);
         if (branches.Any(each => each.State == BranchState.Contradicted))
         {
             KeepContradiction(branches, effects);
@@ -240,6 +253,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// </summary>
     private void KeepContradiction(IReadOnlyList<BranchReport> branches, Effects effects)
     {
+        Invariant.That(Phase == TransactionPhase.Over);
         _outcome = TransactionOutcome.Mixed;
         var command = TransactionCommands.Finish(branches, begun.Text);
         effects.Raise(new ComponentCommand(command, new Contradiction(number)));
@@ -249,6 +263,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <param name="action">What the program has to do with each branch; null for nothing.</param>
     private void Tell(BranchAction? action, Effects effects)
     {
+        Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));
         if (_asks is not { } call) return;
         _asks = null;
         BranchOrder[] orders = action is { } wanted

@@ -104,6 +104,8 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 _life = started.Incarnation;
                 break;
         }
+
+        Invariant.That(_transactions.Count <= MaxTransactions);
     }
 
     public void Describe(StateText state)
@@ -127,6 +129,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private void Begin(BeginTransaction begin, Effects effects)
     {
+        Invariant.That(_life > 0);
         var isPatient = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience;
         if (!isPatient || !_isQuorate || _transactions.Count >= MaxTransactions)
         {
@@ -161,6 +164,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 break;
             case Decision decision:
                 var decided = _transactions[decision.Number];
+                Invariant.That(!decided.IsCommitted);
                 decided.OnDecided(outcome, effects);
                 if (decided.IsCommitted) _committed++;
                 ForgetIfOver(decision.Number, decided);
@@ -189,11 +193,13 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private void OnNotHeld(ulong number, Effects effects)
     {
+        Invariant.That(number <= _last);
         if (_transactions.Remove(number, out var refused)) refused.OnNotHeld(effects);
     }
 
     private void ForgetIfOver(ulong number, Transaction transaction)
     {
+        Invariant.That(_transactions[number] == transaction);
         if (transaction is { IsLeft: true, Phase: TransactionPhase.Over }) _transactions.Remove(number);
     }
 }

@@ -21,11 +21,13 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     protected override void OnJoin(Payload data)
     {
         var member = Add(data.Unpack<VoterEntry>());
+        Invariant.That(!Electorate.Contains(member));
         TellVoters(member.Data.Weight > 0 ? Members : new[] { member });
     }
 
     protected override void OnAct(VoterSession member, Payload data)
     {
+        Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
         var (proposal, ballot) = data.Unpack<VoterAct>();
         if (proposal is not null) OnProposal(proposal);
         else if (ballot is not null) OnBallot(member, ballot);
@@ -43,6 +45,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var gone = Members.FindAll(member => !member.IsOpen && !Electorate.Contains(member));
         foreach (var member in gone) Remove(member);
         if (gone.Exists(member => member.Data.Weight > 0)) TellVoters(Members);
+        Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
     }
 
     private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
@@ -65,6 +68,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         }
         else
         {
+            Invariant.That(Head.Phase == 0 && State.Revision > Head.Last);
             Head = Head with { Proposal = proposal, Number = State.Revision, Proposer = State.Caller };
             if (proposal.Limit is null) Decide(proposal, [], isApproved: true);
             else BeginPhase(proposal, []);
@@ -80,6 +84,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
             return;
         }
 
+        Invariant.That(voter.Data.Weight > 0 && voter.Id < Head.Number);
         voter.Data = voter.Data with { Vote = ballot.Vote, Message = ballot.Message };
         SetTimer(voter, null);
         // A voter that is outvoted must not decide what the others approve.
@@ -91,6 +96,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void BeginPhase(Proposal proposal, CountedVote[] before)
     {
+        Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (before.Length == 0));
         Head = Head with { Phase = Head.Phase + 1 };
         var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before);
         foreach (var voter in Electorate)
@@ -104,6 +110,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void Tally(Proposal proposal)
     {
+        Invariant.That(Head.Phase > 0 && !Electorate.Any(IsAwaited));
         var byDefault = proposal.ApprovesByDefault ? Vote.Approve : Vote.Reject;
         CountedVote[] votes =
         [
@@ -123,6 +130,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved)
     {
+        Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));
         var value = isApproved ? proposal.State ?? Head.State : Head.State;
         var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value);
         foreach (var member in Members) Tell(member.Call, decided);
