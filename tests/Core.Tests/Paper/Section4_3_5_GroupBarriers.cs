@@ -1,11 +1,12 @@
 using Ocf.Groups;
 using Ocf.Resources;
+using Ocf.Tests.Groups;
 using static Ocf.Groups.BarrierOutcome;
 
-namespace Ocf.Tests.Groups;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.3.5: programs wait for each other.</summary>
-public sealed class GroupBarriersTests
+public sealed class Section4_3_5_GroupBarriers
 {
     private readonly MiniCluster _cluster = TestProgram.Formed(3);
 

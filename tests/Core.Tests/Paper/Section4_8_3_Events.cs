@@ -2,12 +2,13 @@ using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Tests;
 using Ocf.Tests.Groups;
 
-namespace Ocf.Tests;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.8.3: programs and the cluster publish events, and programs read them.</summary>
-public sealed class EventServiceTests
+public sealed class Section4_8_3_Events
 {
     private static readonly PublishEvent News = new("t", "text", "", "test", 3, null, "", TimeSpan.FromSeconds(9));
 

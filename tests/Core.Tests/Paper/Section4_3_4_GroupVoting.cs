@@ -1,10 +1,11 @@
 using Ocf.Groups;
+using Ocf.Tests.Groups;
 using static Ocf.Groups.Vote;
 
-namespace Ocf.Tests.Groups;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.3.4: the programs of a group decide on proposals.</summary>
-public sealed class GroupVotingTests
+public sealed class Section4_3_4_GroupVoting
 {
     private static readonly Proposal Upgrade = new("upgrade", TimeSpan.FromSeconds(20), "v2");
 
@@ -12,7 +13,7 @@ public sealed class GroupVotingTests
     private readonly TestProgram[] _voters;
     private readonly TestProgram _subscriber;
 
-    public GroupVotingTests() => (_voters, _subscriber) = ([Join(0, 1), Join(1, 1), Join(2, 2)], Join(0, 0));
+    public Section4_3_4_GroupVoting() => (_voters, _subscriber) = ([Join(0, 1), Join(1, 1), Join(2, 2)], Join(0, 0));
 
     private VoteDecided Result => _subscriber.Last<VoteDecided>();
 

@@ -1,15 +1,16 @@
 using Ocf.Groups;
+using Ocf.Tests.Groups;
 
-namespace Ocf.Tests.Groups;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.3.6: "distributed transactions with two-phase commit".</summary>
-public sealed class TransactionMonitorTests
+public sealed class Section4_3_6_GroupTransactions
 {
     private readonly MiniCluster _cluster = new MiniCluster(3).BootAll();
     private readonly TestStore _orders = new("orders");
     private readonly TestStore _stock = new("stock");
 
-    public TransactionMonitorTests() => _cluster.RunSeconds(10);
+    public Section4_3_6_GroupTransactions() => _cluster.RunSeconds(10);
 
     /// <summary>TX4: nothing is committed before all have prepared, and nothing is left in the state.</summary>
     [Fact]

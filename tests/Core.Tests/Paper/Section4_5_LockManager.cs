@@ -1,15 +1,16 @@
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Resources;
+using Ocf.Tests.Locks;
 
-namespace Ocf.Tests.Locks;
+namespace Ocf.Tests.Paper;
 
 /// <summary>Paper 4.5: locks of programs on the nodes of a cluster.</summary>
-public sealed class LockManagerTests
+public sealed class Section4_5_LockManager
 {
     private readonly MiniCluster _cluster = new MiniCluster(3).BootAll();
 
-    public LockManagerTests() => _cluster.RunSeconds(5);
+    public Section4_5_LockManager() => _cluster.RunSeconds(5);
 
     /// <summary>LK5 and LK7, and a greater token for each holder.</summary>
     [Fact]
