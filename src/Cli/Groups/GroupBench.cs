@@ -11,10 +11,8 @@ internal static class GroupBench
 {
     private const int Pings = 500;
 
-    /// <summary>Bytes that have been sent and not heard: enough to keep every node at work.</summary>
+    /// <summary>Bytes that have been sent and not heard, whatever the window is.</summary>
     private const int MaxUnheard = 4 << 20;
-
-    private const int MaxUnheardMessages = 4096;
 
     public static Command Create(Terminal terminal)
     {
@@ -31,6 +29,16 @@ internal static class GroupBench
             HelpName = "SECONDS",
             DefaultValueFactory = _ => 5,
         };
+        var window = new Option<int>("--window")
+        {
+            Description = "Messages that are sent and not yet heard. More give a higher rate and longer delays",
+            HelpName = "N",
+            DefaultValueFactory = _ => 4096,
+        };
+        window.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<int>() < 1) result.AddError("--window is at least 1");
+        });
         var csv = new Option<bool>("--csv") { Description = "Print: how, messages a second, p50 and p99 in us" };
         size.Validators.Add(result =>
         {
@@ -48,7 +56,9 @@ internal static class GroupBench
                 var start = Stopwatch.GetTimestamp();
                 for (var i = 0; i < Pings; i++) await SendAsync(place, content, mayAsk, stop);
                 Report("one at a time");
-                mayAsk.Release(Math.Clamp(MaxUnheard / content.Length, 1, MaxUnheardMessages));
+                // The last of these messages gives one place of the window back.
+                if (Math.Min(MaxUnheard / content.Length, parsed.GetValue(window)) is > 1 and var unheard)
+                    mayAsk.Release(unheard - 1);
                 start = Stopwatch.GetTimestamp();
                 while (Stopwatch.GetElapsedTime(start).TotalSeconds < parsed.GetValue(seconds))
                     await SendAsync(place, content, mayAsk, stop);
@@ -70,6 +80,7 @@ internal static class GroupBench
             });
         command.Add(size);
         command.Add(seconds);
+        command.Add(window);
         command.Add(csv);
         return command;
     }

@@ -5,17 +5,22 @@ set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 root=$here/../../..
 seconds=${1:-5}
-sizes="64 1024 16384"
+# Bytes of a message, senders, and the messages that each sender has under way.
+loads="64,1,256 1024,1,128 16384,1,16 65536,1,4 64,1,4096 1024,1,1024 16384,1,128 64,3,256 1024,3,128 16384,3,16 65536,3,4"
 nodes="1 2 3"
 ocf=${OCF:-$root/ocf}
 . "$here/../network.sh"
 
 measure_ocf() {
     start_ocf
-    for size in $sizes; do
-        "$ocf" group bench "bench$size" --size "$size" --seconds "$seconds" --csv --socket "$folder/n1.sock" \
-            | sed "s/^/Ocf,$size,/"
-    done
+    for load in $loads; do (
+        IFS=, && set -- $load && unset IFS
+        for node in $(seq "$2"); do
+            "$ocf" group bench "$load" --size "$1" --window "$3" --seconds "$seconds" --csv \
+                --socket "$folder/n$node.sock" | sed "s/^/Ocf,$load,/" &
+        done
+        wait
+    ) done
     # shellcheck disable=SC2086
     kill -9 $started
     started=
@@ -43,10 +48,19 @@ measure_corosync() {
             mkdir -p /var/log/corosync /etc/corosync/uidgid.d
             cp "$1/corosync.conf" "$1/authkey" /etc/corosync/
             corosync -f > "$1/corosync-$2.log" 2>&1 &
-            [ "$2" = 1 ] || { wait; exit; }
             until [ "$(corosync-cmapctl -b runtime.members 2> /dev/null | grep -c joined)" = 3 ]; do sleep 0.2; done
-            for size in $3; do "$1/cpg-bench" $size $4 | sed "s/^/Corosync over $5,$size,/"; done
-            ' sh "$folder" "$node" "$sizes" "$seconds" "$transport" &
+            folder=$1 node=$2 seconds=$4 transport=$5
+            meet() {
+                touch "$folder/$transport-$1-$node"
+                until [ "$(ls "$folder/$transport-$1"-* | wc -l)" = 3 ]; do sleep 0.2; done
+            }
+            for load in $3; do
+                meet $load
+                IFS=, && set -- $load && unset IFS
+                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 | sed "s/^/Corosync over $transport,$load,/"
+            done
+            meet end
+            ' sh "$folder" "$node" "$loads" "$seconds" "$transport" &
         started="$started $!"
     done
     wait $!
@@ -66,13 +80,18 @@ measure_corosync() {
 # Messages that all members of a group hear in one order
 
 Made by \`tests/Cli.Tests/Groups/against-corosync.sh\`, in one sitting: three nodes on $(nproc) processors, each in a
-namespace of its own, and one program that sends as fast as it can. The delays are those until it hears its own
-messages. Ocf encrypts, and so does Corosync over \`knet\`, but not over \`udpu\`.
+namespace of its own. Each sender is on a node of its own, and has up to a window of messages under way. The delays are
+those until the slowest sender hears its own messages. Ocf encrypts, and so does Corosync over \`knet\`, but not over
+\`udpu\`.
 
-| stack | bytes | messages/s | p50 | p99 | p50 of one at a time |
-|---|---|---|---|---|---|
+| bytes | senders | window | stack | messages/s | p50 | p99 | p50 of one at a time |
+|--:|--:|--:|---|--:|--:|--:|--:|
 EOF
     awk -F, -v OFS=' | ' '
-        /one at a time/ { alone = $5 }
-        /as fast/ { print "| " $1, $2, $4, $5 " us", $6 " us", alone " us |" }' "$folder/measured"
+        function most(known, value) { return value + 0 > known + 0 ? value : known }
+        { row = $2 OFS $3 OFS $4 OFS $1 }
+        /one at a time/ { alone[row] = most(alone[row], $7) }
+        /as fast/ { rate[row] += $6; half[row] = most(half[row], $7); tail[row] = most(tail[row], $8) }
+        END { for (row in rate) print "| " row, rate[row], half[row] " us", tail[row] " us", alone[row] " us |" }
+        ' "$folder/measured" | sort -t '|' -k 2,2n -k 3,3n -k 4,4n -k 5,5r
 } > "$root/reports/groups.md"

@@ -1,4 +1,4 @@
-/* What `ocf group bench` measures, for Corosync's process groups: cc -O2 cpg-bench.c -lcpg; cpg-bench BYTES SECONDS */
+/* What `ocf group bench` measures, for Corosync: cc -O2 cpg-bench.c -lcpg; cpg-bench BYTES SECONDS WINDOW */
 #include <corosync/cpg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,7 +6,7 @@
 #include <sys/uio.h>
 #include <time.h>
 
-enum { Pings = 500, MaxUnheard = 4 << 20, MaxUnheardMessages = 4096, MaxDelays = 4 << 20 };
+enum { Pings = 500, MaxUnheard = 4 << 20, MaxDelays = 4 << 20 };
 
 static cpg_handle_t group;
 static unsigned int self;
@@ -66,8 +66,8 @@ int main(int count, char **arguments)
     int length = count > 1 ? atoi(arguments[1]) : 64, seconds = count > 2 ? atoi(arguments[2]) : 5;
     char *content = calloc(1, length);
     struct iovec part = {content, length};
-    long sent = 0, unheard = MaxUnheard / length, begin, end;
-    if (unheard > MaxUnheardMessages) unheard = MaxUnheardMessages;
+    long sent = 0, unheard = MaxUnheard / length, window = count > 3 ? atol(arguments[3]) : 4096, begin, end;
+    if (unheard > window) unheard = window;
     check(cpg_initialize(&group, &callbacks), "cpg_initialize");
     check(cpg_local_get(group, &self), "cpg_local_get");
     check(cpg_join(group, &name), "cpg_join");
