@@ -17,7 +17,8 @@ public sealed class DatabaseTests(ITestOutputHelper output) : IDisposable
     public async Task No_acknowledged_write_is_lost_with_the_primary_of_a_database()
     {
         var failovers = ScriptedLab.Failovers(UsualFailovers);
-        output.WriteLine(await ScriptedLab.RunAsync("postgres.sh", _folder, failovers));
+        output.WriteLine(
+            await ScriptedLab.RunAsync(Beside.Me("postgres.sh"), OcfProgram.Managed, _folder.Path, failovers));
         using var check = await OcfProgram.RunAsync(120, "sim", "check", _folder.At("history"));
         Assert.StartsWith("linearizable: ", check.Output);
         output.WriteLine(check.Output);

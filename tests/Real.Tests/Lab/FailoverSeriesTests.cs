@@ -2,13 +2,11 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// A file system, a database and an address fail over after faults of five kinds, on three machines made of namespaces.
-/// Needs root. <c>OCF_FAILOVERS=1000</c> makes the series so long.
+/// Needs root. <c>OCF_FAILOVERS</c> gives the length of the series.
 /// </summary>
-[Collection(typeof(AloneCollection))]
+[Long]
 public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
 {
-    private const int Kinds = 5;
-
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -16,25 +14,60 @@ public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public async Task No_two_nodes_write_at_once_and_no_acknowledged_write_is_lost()
     {
-        var failovers = ScriptedLab.Failovers(Kinds);
-        output.WriteLine(await ScriptedLab.RunAsync("failovers.sh", _folder, failovers));
-        var faults = Read("faults", words => (At: long.Parse(words[0]), Kind: words[1]));
-        var writes = Read("witness", words => (Node: words[0], Token: ulong.Parse(words[1])));
-        var counts = Read("counts", words => (At: long.Parse(words[0]), Value: long.Parse(words[1])));
-        var handovers = writes.Zip(writes.Skip(1)).Where(pair => pair.First != pair.Second).ToList();
-        Assert.DoesNotContain(handovers, pair => pair.First.Token >= pair.Second.Token);
-        Assert.InRange(handovers.Count, faults.Count(fault => fault.Kind != "failed-resource"), int.MaxValue);
-        var steps = counts.Zip(counts.Skip(1)).ToList();
-        Assert.DoesNotContain(steps, pair => pair.First.Value >= pair.Second.Value);
-        var outages =
-            from step in steps
-            group step.Second.At - step.First.At by faults.FindLastIndex(fault => fault.At < step.Second.At) into pauses
-            where pauses.Key >= 0
-            group pauses.Max() by faults[pauses.Key].Kind;
-        foreach (var kind in outages) output.WriteLine($"{kind.Key}: {ScriptedLab.Summary(kind)}");
-        output.WriteLine($"{writes.Count} writes of the witness, {handovers.Count} handovers, {counts.Count} counts");
+        var failovers = ScriptedLab.Failovers(100);
+        await ScriptedLab.RunAsync(Beside.Me("failovers.sh"), OcfProgram.Tested, _folder.Path, failovers);
+        Judge(new FailoverSeries(_folder.Path), failovers);
     }
 
-    private List<T> Read<T>(string file, Func<string[], T> parse) =>
-        [.. File.ReadLines(_folder.At(file)).Select(line => parse(line.Split(' ')))];
+    /// <summary>Needs Debian's pacemaker and corosync. Writes the report, and keeps the logs in artifacts.</summary>
+    [Fact(Explicit = true), Trait("run", "on-request")]
+    public async Task A_thousand_failovers_run_beside_those_of_Pacemaker()
+    {
+        Assert.True(File.Exists("/usr/sbin/pacemakerd"), "install the packages pacemaker and corosync");
+        var failovers = ScriptedLab.Failovers(1000);
+        var kept = Path.GetFullPath(Beside.Me("../../../artifacts/failover-series"));
+        if (Directory.Exists(kept)) Directory.Delete(kept, recursive: true);
+        Directory.CreateDirectory(kept);
+        // Each boot reads the scripts, and the tree may change within the hour.
+        foreach (var file in Directory.GetFiles(Beside.Me("."), "*.sh"))
+            File.Copy(file, Path.Combine(kept, Path.GetFileName(file)));
+        var script = Path.Combine(kept, "failovers.sh");
+        var ours = Directory.CreateDirectory(Path.Combine(kept, "ocf")).FullName;
+        var theirs = Directory.CreateDirectory(Path.Combine(kept, "pacemaker")).FullName;
+        var beside = ScriptedLab.RunAsync(script, OcfProgram.Tested, theirs, failovers, "Pacemaker");
+        var failure = await Xunit.Record.ExceptionAsync(
+            () => ScriptedLab.RunAsync(script, OcfProgram.Tested, ours, failovers));
+        await File.WriteAllTextAsync(Path.Combine(theirs, "enough"), "");
+        var theirFailure = await Xunit.Record.ExceptionAsync(() => beside);
+        using var version = new OcfProgram("/usr/sbin/pacemakerd", new DirectoryInfo("/"), "--version");
+        await version.EndAsync(60);
+        var series = new FailoverSeries(ours);
+        await File.WriteAllTextAsync(
+            Beside.Me("../../../reports/failover-series.md"),
+            FailoverSeriesReport.Page(version.Output.Split('\n')[0], series, new FailoverSeries(theirs)));
+        Assert.Null(failure ?? theirFailure);
+        Judge(series, failovers);
+    }
+
+    [Fact]
+    public void A_second_writer_and_a_lost_write_are_found()
+    {
+        File.WriteAllText(_folder.At("witness"), "n1 1\nn2 2\nn1 1\nn2 2\n");
+        File.WriteAllText(_folder.At("counts"), "0 1\n20 2\n1520 2\n1540 3\n");
+        File.WriteAllText(_folder.At("faults"), "30 power-off 0.5\n");
+        File.WriteAllText(_folder.At("boots"), "n1\nn2\nn3\nn1\nn3\n");
+        var series = new FailoverSeries(_folder.Path);
+        Assert.Equal((1, 1, 1), (series.LateWrites, series.Setbacks, series.FurtherBoots));
+        Assert.Equal([new("power-off", 1500, 0.5)], series.Rounds);
+    }
+
+    private void Judge(FailoverSeries series, int failovers)
+    {
+        foreach (var kind in series.Rounds.GroupBy(round => round.Kind, round => round.Outage))
+            output.WriteLine($"{kind.Key}: {ScriptedLab.Summary(kind)}");
+        Assert.Equal(0, series.LateWrites);
+        Assert.Equal(0, series.Setbacks);
+        Assert.Equal(failovers, series.Rounds.Count);
+        Assert.InRange(series.Handovers, series.LostMachines, int.MaxValue);
+    }
 }

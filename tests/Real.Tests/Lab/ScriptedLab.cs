@@ -11,12 +11,15 @@ internal static class ScriptedLab
         : usual;
 
     /// <returns>What the script printed.</returns>
-    public static async Task<string> RunAsync(string script, TemporaryFolder folder, int failovers)
+    public static async Task<string> RunAsync(
+        string script, string program, string folder, int failovers, params string[] more)
     {
         using var lab = new OcfProgram(
-            "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--mount", "--ipc", "--fork", "--kill-child",
-            "--mount-proc", "--propagation", "private", Beside.Me(script), OcfProgram.Managed, folder.Path,
-            $"{failovers}");
+            "/usr/bin/unshare", new DirectoryInfo("/"),
+            [
+                "--net", "--pid", "--mount", "--ipc", "--fork", "--kill-child", "--mount-proc", "--propagation",
+                "private", script, program, folder, $"{failovers}", .. more,
+            ]);
         var code = await lab.EndAsync(120 + 60 * failovers);
         Assert.True(code == 0, $"{lab}{Logs(folder)}");
         return lab.ToString();
@@ -32,10 +35,10 @@ internal static class ScriptedLab
     }
 
     /// <summary>The last lines of each node.</summary>
-    private static string Logs(TemporaryFolder folder)
+    private static string Logs(string folder)
     {
         const int last = 60;
-        var logs = new DirectoryInfo(folder.At("nodes"));
+        var logs = new DirectoryInfo(Path.Combine(folder, "nodes"));
         if (!logs.Exists) return "";
         return string.Concat(logs.EnumerateFiles().Select(file =>
             $"--- {file.Name}\n{string.Join('\n', File.ReadLines(file.FullName).TakeLast(last))}\n"));

@@ -28,8 +28,9 @@ run_node() {
 
 power_on() {
     name=$1 number=${1#n}
-    # This process is the power of the machine: the kernel ends with it all that runs there.
-    unshare --net --pid --mount --uts --ipc --fork --kill-child=SIGKILL --mount-proc --propagation private \
+    # This process is the power of the machine: the kernel ends with it all that runs there. A session has its
+    # own share of the processors.
+    setsid unshare --net --pid --mount --uts --ipc --fork --kill-child=SIGKILL --mount-proc --propagation private \
         "$0" "$program" "$folder" machine "$name" "$number" >> "$folder/nodes/$name" 2>&1 &
     power=$!
     until first=$(cat "/proc/$power/task/$power/children") && [ -n "$first" ]; do sleep 0.01; done
@@ -78,6 +79,7 @@ case \$action in
         echo "\$plug" > "$folder/orders/.\$plug" && mv "$folder/orders/.\$plug" "$folder/orders/\$plug"
         while [ -e "$folder/orders/\$plug" ]; do sleep 0.05; done
         ;;
+    metadata) echo '<resource-agent name="fence_lab"><parameters><parameter name="plug"/></parameters></resource-agent>' ;;
     status) if [ -e "$folder/\$plug/power" ]; then exit 0; else exit 2; fi ;;
 esac
 END

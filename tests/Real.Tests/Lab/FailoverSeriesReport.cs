@@ -1,0 +1,63 @@
+using System.Globalization;
+
+namespace Ocf.Tests;
+
+/// <summary>The page <c>reports/failover-series.md</c>.</summary>
+internal static class FailoverSeriesReport
+{
+    public static string Page(string rival, FailoverSeries ours, FailoverSeries theirs)
+    {
+        (string Name, FailoverSeries Series)[] stacks = [("Ocf", ours), ("Pacemaker", theirs)];
+        var load = ours.Rounds.Select(round => round.Load).Order().ElementAt(ours.Rounds.Count / 2);
+        var machine = load > Environment.ProcessorCount
+            ? "**The machine was busy**, so the times are upper bounds, and only their ratio counts."
+            : "The machine had processor time to spare.";
+        var program = OcfProgram.Tested == OcfProgram.Managed
+            ? "was not compiled ahead of time, so each new life compiles its code during its first failover"
+            : "was compiled ahead of time";
+        var safety =
+            from stack in stacks
+            let it = stack.Series
+            select Line(
+                $"| {stack.Name} | {it.Rounds.Count:N0} | {it.Took.TotalMinutes:F0} min | {it.Writes:N0} ",
+                $"| {it.LateWrites} | {it.Increments:N0} | {it.Setbacks} | {it.FurtherBoots} |");
+        var outages =
+            from kind in ours.Rounds.Select(round => round.Kind).Distinct().Append("all")
+            from stack in stacks
+            let rounds = stack.Series.Rounds.Where(round => kind == "all" || round.Kind == kind)
+            let sorted = rounds.Select(round => round.Outage / 1000.0).Order().ToList()
+            where sorted.Count > 0
+            select Line(
+                $"| {kind} | {stack.Name} | {sorted.Count:N0} ",
+                $"| {At(sorted, 0.5):F2} s | {At(sorted, 0.99):F2} s | {sorted[^1]:F2} s |");
+        return string.Create(CultureInfo.InvariantCulture, $"""
+            # Real failovers in a row
+
+            Made by `FailoverSeriesTests`, as [Fencing](../docs/FENCING.md#a-series-of-failovers) describes it.
+            Ocf and {rival} over Corosync ran at the same time, on three machines each, until Ocf was done.
+            Both have a token of one second, the same agents and the same power switch. Corosync's default token is longer.
+            Ocf watches the process of the database, and Pacemaker monitors the database each second.
+            Ocf {program}.
+
+            The host had {Environment.ProcessorCount} processors and a load average of {load:F1} (median).
+            {machine}
+
+            | stack | failovers | in | writes of the witness | after those of a later owner | acknowledged increments | losses | further fencings |
+            |---|--:|--:|--:|--:|--:|--:|--:|
+            {string.Join('\n', safety)}
+
+            An outage is the longest time in a round without an acknowledged write of the client. It includes the agents
+            of a file system, a database and an address.
+
+            | fault | stack | failovers | outage, median | p99 | maximum |
+            |---|---|--:|--:|--:|--:|
+            {string.Join('\n', outages)}
+
+            """);
+    }
+
+    private static double At(List<double> sorted, double part) => sorted[(int)Math.Ceiling(part * sorted.Count) - 1];
+
+    private static string Line(params FormattableString[] parts) =>
+        string.Concat(parts.Select(FormattableString.Invariant));
+}
