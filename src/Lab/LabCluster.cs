@@ -43,6 +43,8 @@ internal sealed class LabCluster : IDisposable
 
     public ClusterConfiguration Cluster { get; }
 
+    public LogFormat LogFormat { get; init; }
+
     public LabLoop Loop { get; } = new();
 
     /// <summary>What a scenario leaves to chance; the lab's own timing is real and is not drawn.</summary>
@@ -104,7 +106,7 @@ internal sealed class LabCluster : IDisposable
         node.StartDaemon(
             $"node run --config {_folder}/cluster.yaml --node {node.Name} " +
             $"--data {node.Disk} --socket {node.ControlSocket} " +
-            $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder}");
+            $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
         Truth.Well(node.Id);
         Tell(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
         _ = WatchAsync(node, node.Life);

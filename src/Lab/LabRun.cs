@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Real;
 using Ocf.Scenarios;
 
 namespace Ocf.Lab;
@@ -25,14 +26,17 @@ public sealed class LabRun
     private bool _hasBegun;
     private bool _isStopped;
 
-    private LabRun(Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener)
+    private LabRun(Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs)
     {
         _scenario = scenario;
         _seed = seed;
         _listener = listener;
         _judge = new ClaimJudge(scenario);
         StepDriver? steps = null;
-        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Tell);
+        _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Tell)
+        {
+            LogFormat = logs,
+        };
         _promises = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
@@ -44,9 +48,10 @@ public sealed class LabRun
 
     /// <summary>Runs a scenario. Only inside the namespaces that <see cref="LabLauncher"/> makes.</summary>
     /// <param name="listener">Is told what happens, when it happens, on the lab's thread.</param>
-    public static LabResult Run(Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener)
+    public static LabResult Run(
+        Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs = LogFormat.Text)
     {
-        var run = new LabRun(scenario, seed, folder, listener);
+        var run = new LabRun(scenario, seed, folder, listener, logs);
         using (run._lab) return run.Run();
     }
 

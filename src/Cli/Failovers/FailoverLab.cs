@@ -1,4 +1,5 @@
 using Ocf.Lab;
+using Ocf.Real;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -23,7 +24,7 @@ internal sealed class FailoverLab
     public static IReadOnlyList<Failover> Run(int times, string folder, ProgressLine progress)
     {
         var lab = new FailoverLab(times, progress);
-        LabRun.Run(lab._scenario, 1, folder, lab.Hear);
+        LabRun.Run(lab._scenario, 1, folder, lab.Hear, LogFormat.Json);
         var logs = Directory.EnumerateFiles(Path.Combine(folder, "nodes"), "log", SearchOption.AllDirectories);
         var log = new FailoverLog(logs.SelectMany(File.ReadLines));
         var ends = lab._deaths.Skip(1).Select(death => death.At).Append(DateTimeOffset.MaxValue);

@@ -74,12 +74,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 break;
             case FenceBegun begun:
                 log.Notice("fence", $"fencing {Name(begun.Target)}: attempt {begun.Attempt} by {Name(begun.Executor)}" +
-                    $" with {begun.Device}");
+                    $" with {begun.Device}", new LogFact(LogEvent.FenceBegun, [Name(begun.Target)]));
                 break;
             case FenceEnded { Entry: var entry }:
-                var why = entry.Why == "" ? "" : $"; reason: {entry.Why}";
-                log.Notice("fence", $"fencing {Name(entry.Target)} {Word(entry.Outcome)}: {entry.Text} (attempt " +
-                    $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){why}");
+                OnFenceEnded(entry);
                 break;
             case FenceWanted { Targets.IsEmpty: false } wanted:
                 log.Notice("fence", $"to be fenced: {Names(wanted.Targets)}: {wanted.Reason}");
@@ -132,7 +130,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             _ => "ended by a signal",
         };
         if (reply.Reason != "") text += $": {reply.Reason}";
-        log.Notice("resource", $"{text} ({took.TotalMilliseconds:F0} ms)");
+        var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, 0)
+            ? new LogFact(LogEvent.ResourceStarted, [configuration.Resources[resource].Id], took)
+            : null;
+        log.Notice("resource", $"{text} ({took.TotalMilliseconds:F0} ms)", fact);
     }
 
     /// <summary>Called on the network's thread.</summary>
@@ -142,10 +143,21 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         where T : struct, Enum =>
         value.ToString().ToLowerInvariant();
 
+    private void OnFenceEnded(FenceEntry entry)
+    {
+        var why = entry.Why == "" ? "" : $"; reason: {entry.Why}";
+        var fact = entry.Outcome == FenceOutcome.Confirmed
+            ? new LogFact(LogEvent.FenceConfirmed, [Name(entry.Target)], entry.Took)
+            : null;
+        log.Notice("fence", $"fencing {Name(entry.Target)} {Word(entry.Outcome)}: {entry.Text} (attempt " +
+            $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){why}", fact);
+    }
+
     private void OnContactsChanged(NodeSet reachable)
     {
         var (lost, found) = (_reachable - reachable, reachable - _reachable);
-        if (!lost.IsEmpty) log.Notice("contact", $"lost contact with {Names(lost)}");
+        if (!lost.IsEmpty)
+            log.Notice("contact", $"lost contact with {Names(lost)}", new LogFact(LogEvent.ContactLost, List(lost)));
         if (!found.IsEmpty) log.Notice("contact", $"in contact with {Names(found)}");
         _reachable = reachable;
     }
@@ -156,7 +168,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         {
             _view = decided.View.Id;
             var members = string.Join(", ", decided.View.Members.Select(member => Name(member.Node)));
-            log.Notice("view", $"view {decided.View.Id}: {members}; {Name(decided.View.Coordinator)} coordinates");
+            log.Notice(
+                "view", $"view {decided.View.Id}: {members}; {Name(decided.View.Coordinator)} coordinates",
+                new LogFact(LogEvent.ViewInstalled, List(decided.View.Nodes)));
         }
 
         if (decided.View.Level != _level)
@@ -172,10 +186,12 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     private string Name(NodeId node) => configuration.NameOf(node);
 
-    private string Names(NodeSet nodes)
+    private string Names(NodeSet nodes) => string.Join(", ", List(nodes));
+
+    private List<string> List(NodeSet nodes)
     {
         var names = new List<string>();
         foreach (var node in nodes) names.Add(Name(node));
-        return string.Join(", ", names);
+        return names;
     }
 }

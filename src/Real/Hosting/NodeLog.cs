@@ -37,9 +37,9 @@ internal sealed class NodeLog : IDisposable
         _writing = Task.Run(WriteAllAsync);
     }
 
-    public void Notice(string kind, string text) => Add("notice", kind, text);
+    public void Notice(string kind, string text, LogFact? fact = null) => Add("notice", kind, text, fact);
 
-    public void Error(string kind, string text) => Add("error", kind, text);
+    public void Error(string kind, string text) => Add("error", kind, text, null);
 
     /// <summary>Writes what waits, but does not wait for a reader that is gone.</summary>
     public void Dispose()
@@ -48,9 +48,9 @@ internal sealed class NodeLog : IDisposable
         _writing.Wait(TimeSpan.FromSeconds(1));
     }
 
-    private void Add(string level, string kind, string text)
+    private void Add(string level, string kind, string text, LogFact? fact)
     {
-        if (!_lines.Writer.TryWrite(new Line(DateTimeOffset.UtcNow, level, kind, text)))
+        if (!_lines.Writer.TryWrite(new Line(DateTimeOffset.UtcNow, level, kind, text, fact)))
             Interlocked.Increment(ref _dropped);
     }
 
@@ -60,7 +60,8 @@ internal sealed class NodeLog : IDisposable
         {
             var dropped = Interlocked.Exchange(ref _dropped, 0);
             if (dropped > 0)
-                await WriteAsync(line with { Kind = "log", Text = $"{dropped} lines dropped" }).ConfigureAwait(false);
+                await WriteAsync(line with { Kind = "log", Text = $"{dropped} lines dropped", Fact = null })
+                    .ConfigureAwait(false);
             await WriteAsync(line).ConfigureAwait(false);
         }
     }
@@ -96,6 +97,7 @@ internal sealed class NodeLog : IDisposable
             json.WriteString("level", line.Level);
             json.WriteString("kind", line.Kind);
             json.WriteString("text", line.Text);
+            line.Fact?.Write(json);
             json.WriteEndObject();
         }
 
@@ -103,5 +105,5 @@ internal sealed class NodeLog : IDisposable
         return bytes.ToArray();
     }
 
-    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string Text);
+    private readonly record struct Line(DateTimeOffset At, string Level, string Kind, string Text, LogFact? Fact);
 }

@@ -6,13 +6,14 @@ public sealed class FailoverTests
 {
     private static readonly string[] Log =
     [
-        "2026-01-02T03:04:04.000Z n2 notice: view: view 3.0: n1, n2, n3; n1 coordinates",
-        "2026-01-02T03:04:06.050Z n2 notice: view: view 4.1: n2, n3; n2 coordinates",
-        "2026-01-02T03:04:06.150Z n2 notice: fence: to be fenced: n1: n1 was lost and may still run resources",
-        "2026-01-02T03:04:06.160Z n2 notice: fence: fencing n1: attempt 1 by n2 with pdu",
-        "2026-01-02T03:04:06.400Z n2 notice: fence: fencing n1 confirmed: off (attempt 1, 240 ms)",
-        "2026-01-02T03:04:06.510Z n2 notice: resource: start app: exit code 0 (100 ms)",
-        "2026-01-02T03:04:06.010Z n3 notice: contact: lost contact with n1",
+        Line("04.000", "ViewInstalled", "n1 n2 n3"),
+        Line("06.050", "ViewInstalled", "n2 n3"),
+        """{"time": "2026-01-02T03:04:06.150Z", "kind": "fence", "text": "to be fenced: n1"}""",
+        Line("06.160", "FenceBegun", "n1"),
+        Line("06.400", "FenceConfirmed", "n1", 240),
+        Line("06.510", "ResourceStarted", "app", 100),
+        Line("06.005", "ContactLost", "n10"),
+        Line("06.010", "ContactLost", "n1"),
         "a line of another program",
     ];
 
@@ -33,4 +34,8 @@ public sealed class FailoverTests
     [Fact]
     public void A_failover_that_the_next_death_interrupts_is_none() =>
         Assert.Null(new FailoverLog(Log).Find("n1", Died, Died + TimeSpan.FromSeconds(1.45)));
+
+    private static string Line(string second, string what, string subjects, int milliseconds = 0) =>
+        $$"""{"time": "2026-01-02T03:04:{{second}}Z", "event": "{{what}}", "microseconds": {{1000 * milliseconds}}, """
+        + $"\"subjects\": [\"{subjects.Replace(" ", "\", \"")}\"]}}";
 }

@@ -1,0 +1,47 @@
+using System.Text.Json;
+
+namespace Ocf.Real;
+
+/// <summary>The events of a failover that the log of a node tells programs of.</summary>
+public enum LogEvent
+{
+    ContactLost,
+    ViewInstalled,
+    FenceBegun,
+    FenceConfirmed,
+    ResourceStarted,
+}
+
+/// <summary>What a line of the JSON log says, for programs: its words may change, and these fields do not.</summary>
+/// <param name="Subjects">The lost nodes, the members, the fenced node, or the resource.</param>
+/// <param name="Took">The time of the fence device or the agent; zero for other events.</param>
+public sealed record LogFact(LogEvent Event, IReadOnlyList<string> Subjects, TimeSpan Took = default)
+{
+    /// <summary>Null for a line without a fact, such as that of another program.</summary>
+    public static (DateTimeOffset At, LogFact Fact)? Read(string line)
+    {
+        try
+        {
+            using var document = JsonDocument.Parse(line);
+            var root = document.RootElement;
+            if (root.ValueKind != JsonValueKind.Object || !root.TryGetProperty("event", out var name)) return null;
+            if (!Enum.TryParse<LogEvent>(name.GetString(), out var what)) return null;
+            string[] subjects = [.. root.GetProperty("subjects").EnumerateArray().Select(each => $"{each}")];
+            var took = TimeSpan.FromMicroseconds(root.GetProperty("microseconds").GetInt64());
+            return (root.GetProperty("time").GetDateTimeOffset(), new LogFact(what, subjects, took));
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    internal void Write(Utf8JsonWriter json)
+    {
+        json.WriteString("event", Event.ToString());
+        json.WriteStartArray("subjects");
+        foreach (var subject in Subjects) json.WriteStringValue(subject);
+        json.WriteEndArray();
+        json.WriteNumber("microseconds", (long)Took.TotalMicroseconds);
+    }
+}
