@@ -93,12 +93,14 @@ internal sealed class ActionTimes(string action)
     public SpanDistribution Distribution => new(
         DistributionKind.Normal, Rounded(Median), Rounded((Tail - Median) * 100 / DeviationsToTail));
 
-    public void Add(AgentRun run)
+    public void Add(AgentRun run) => Add(run.Took, run.HasExited(0) ? null : $"{run}");
+
+    public void Add(TimeSpan took, string? failure)
     {
-        _times.Add(run.Took);
-        if (run.HasExited(0)) return;
+        _times.Add(took);
+        if (failure is null) return;
         Failures++;
-        LastFailure = $"{run}";
+        LastFailure = failure;
     }
 
     private TimeSpan At(int percent)

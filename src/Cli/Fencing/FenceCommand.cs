@@ -35,7 +35,10 @@ internal static class FenceCommand
         command.Add(Confirm(terminal));
         command.Add(History(terminal));
         command.Add(StorageCommand.Create(terminal));
-        command.Add(new Command("device", "Show and test the fence devices") { List(terminal), Test(terminal) });
+        command.Add(new Command("device", "Show and test the fence devices")
+        {
+            List(terminal), DeviceTestCommand.Create(terminal), DeviceMeasureCommand.Create(terminal),
+        });
         return command;
     }
 
@@ -83,36 +86,8 @@ internal static class FenceCommand
         return command;
     }
 
-    private static Command Test(Terminal terminal)
-    {
-        var device = new Argument<string?>("DEVICE")
-        {
-            Description = "Its id (default: all)",
-            Arity = ArgumentArity.ZeroOrOne,
-        };
-        device.CompleteDevices();
-        return ClientCommand.Create(
-            "test", "Ask fence devices for the state of a member; nothing is switched", [device],
-            async (parsed, cluster, stop) =>
-            {
-                var failed = 0;
-                await foreach (var test in cluster.Fencing.TestDevicesAsync(parsed.GetValue(device), stop))
-                {
-                    // No device is named when none could be asked.
-                    if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
-                    var about = test.Target == "" ? "" : $" (asked for {test.Target})";
-                    terminal.Output.WriteLine(
-                        $"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{about}");
-                    if (test.Problem != "") failed++;
-                }
-
-                if (failed > 0)
-                    throw new CommandFailure(ExitCode.Unsatisfied, $"{Words.Count(failed, "device")} cannot be used");
-            });
-    }
-
     /// <summary>Who gives the order: behind <c>sudo</c> stands a person.</summary>
-    private static string Operator()
+    public static string Operator()
     {
         var person = Environment.GetEnvironmentVariable("SUDO_USER");
         var user = person is null or "" ? Environment.UserName : $"{person} as {Environment.UserName}";

@@ -30,7 +30,7 @@ internal static class FenceTrial
         ChangeCommand.Foretell($"fence {target}", answer, terminal);
     }
 
-    private static bool KeepsQuorum(ClusterConfiguration cluster, IEnumerable<string> left) =>
+    public static bool KeepsQuorum(ClusterConfiguration cluster, IEnumerable<string> left) =>
         cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
         || 2 * cluster.Nodes.Where(node => left.Contains(node.Name)).Sum(node => node.Votes)
         > cluster.Nodes.Sum(node => node.Votes);

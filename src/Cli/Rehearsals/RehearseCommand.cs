@@ -33,12 +33,17 @@ internal static class RehearseCommand
             Description = "What 'ocf agent measure' wrote (default: the history of a CIB, or times of Debian's agents)",
             HelpName = "FILE",
         };
+        var deviceTimes = new Option<string?>("--device-times")
+        {
+            Description = "What 'ocf fence device measure' wrote (default: times of Debian's fence agents)",
+            HelpName = "FILE",
+        };
         var minutes = ExploreCommand.Minutes();
         minutes.Description = "Try random faults for so long, from seed 1 on (default: with the seeds)";
         var format = RunOutput.FormatOption("text", "json", "html");
         var command = new Command("rehearse", "Learn how long your services would be down, before it happens")
         {
-            files, seeds, minutes, folder, times, format,
+            files, seeds, minutes, folder, times, deviceTimes, format,
         };
         command.SetAction((parsed, stop) =>
         {
@@ -49,9 +54,10 @@ internal static class RehearseCommand
                 throw new CommandFailure(
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, UsualRuns)]);
+            var devices = DeviceMeasureCommand.ReadModels(parsed.GetValue(deviceTimes), terminal);
             var written = parsed.GetValue(times) is { } path
-                ? RehearsedCluster.Write(cluster, AgentMeasureCommand.ReadModels(path, terminal), [])
-                : RehearsedCluster.Write(cluster, AgentModels.Measured, source.History);
+                ? RehearsedCluster.Write(cluster, AgentMeasureCommand.ReadModels(path, terminal), [], devices)
+                : RehearsedCluster.Write(cluster, AgentModels.Measured, source.History, devices);
             var rows = Rehearse(cluster, written, asked, parsed.GetValue(folder), terminal, stop);
             var rehearsal = new Rehearsal(cluster, rows, new RehearsalSwarm(cluster, written, asked));
             Search(rehearsal.Swarm, parsed.GetValue(minutes), terminal, stop);

@@ -12,14 +12,15 @@ internal static class RehearsedCluster
     /// A resource with a history takes the times that it has taken there. Its agent gets a name of its own, because
     /// another resource of the same agent may be much quicker, and have a shorter timeout.
     /// </summary>
-    public static string Write(ClusterConfiguration cluster, AgentModels known, IReadOnlyList<RecordedAction> history)
+    public static string Write(
+        ClusterConfiguration cluster, AgentModels known, IReadOnlyList<RecordedAction> history, DeviceModels devices)
     {
         var models = known.Only(cluster.Resources.Select(resource => resource.Agent));
         var timed = cluster with
         {
             Groups = [.. cluster.Groups.Select(group => group with { Members = [.. group.Members.Select(Time)] })],
         };
-        return SimulatedCluster.Write(timed)
+        return SimulatedCluster.Write(timed, devices)
             + AgentModelsWriter.Write(models.Only(timed.Resources.Select(resource => resource.Agent)));
 
         Resource Time(Resource resource)

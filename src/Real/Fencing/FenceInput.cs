@@ -31,6 +31,11 @@ internal static class FenceInput
         return text.ToString();
     }
 
+    public static FencingDevice WithoutAgentParameters(FencingDevice device) => device with
+    {
+        Parameters = [.. device.Parameters.Where(each => each.Key.StartsWith(OwnPrefix, StringComparison.Ordinal))],
+    };
+
     private static string PlugOf(string map, string node)
     {
         foreach (var pair in map.Split(';', ' '))

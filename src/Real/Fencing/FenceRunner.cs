@@ -45,19 +45,25 @@ internal sealed class FenceRunner(
     public void Dispose() => _watchdog.Dispose();
 
     /// <summary>The fence agents of the configuration that this node cannot run, in sentences.</summary>
-    public IEnumerable<string> Missing()
+    public IEnumerable<string> Missing() => configuration.Fencing.Select(WhyNotUsable).OfType<string>();
+
+    public string? WhyNotUsable(FencingDevice device)
     {
-        foreach (var device in configuration.Fencing)
-        {
-            var why = device.IsWatchdog ? HardwareWatchdog.WhyNotUsable(FileOf(device))
-                : PathOf(device.Agent) is { } path
-                ? ProgramFile.WhyNotRunnable(path)
-                : "it is no fence agent: fence_NAME or the path of a program";
-            if (device.IsPoisonPill && !File.Exists(ParameterOf(device, SharedDisk)))
-                why = $"'{SharedDisk}' must name a disk or file that all nodes share";
-            if (why is not null) yield return $"fence agent {device.Agent}, of device {device.Id}: {why}";
-        }
+        var why = device.IsWatchdog ? HardwareWatchdog.WhyNotUsable(FileOf(device))
+            : PathOf(device.Agent) is { } path
+            ? ProgramFile.WhyNotRunnable(path)
+            : "it is no fence agent: fence_NAME or the path of a program";
+        if (device.IsPoisonPill && !File.Exists(ParameterOf(device, SharedDisk)))
+            why = $"'{SharedDisk}' must name a disk or file that all nodes share";
+        return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
     }
+
+    public static string WordFor(PowerAction action) => action switch
+    {
+        PowerAction.Off => "off",
+        PowerAction.On => "on",
+        _ => "status",
+    };
 
     public void Ask(int component, PowerCall call)
     {
@@ -76,6 +82,13 @@ internal sealed class FenceRunner(
             return;
         }
 
+        RunAgent(component, call, WordFor(call.Action));
+    }
+
+    /// <param name="action">As the agent knows it.</param>
+    public void RunAgent(int component, PowerCall call, string action)
+    {
+        var device = configuration.Fencing[call.Device];
         if (PathOf(device.Agent) is not { } path)
         {
             var reason = $"{device.Agent} is no fence agent: fence_NAME or the path of a program";
@@ -83,12 +96,6 @@ internal sealed class FenceRunner(
             return;
         }
 
-        var action = call.Action switch
-        {
-            PowerAction.Off => "off",
-            PowerAction.On => "on",
-            _ => "status",
-        };
         var input = FenceInput.For(device, configuration.NameOf(call.Target), action);
         var isUrgent = call.Action != PowerAction.Check;
         var spec = new ChildSpec(path, [], Environment, input, call.Timeout, isUrgent);

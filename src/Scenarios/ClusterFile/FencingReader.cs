@@ -42,6 +42,13 @@ internal sealed class FencingReader(
                 $"no device can fence {string.Join(", ", exposed)}: what runs there is not recovered if it is lost");
     }
 
+    public static DeviceModel ReadModel(ValueReader values, MappingReader device) =>
+        new(values.Span(device.Take("off-takes"), "'off-takes'") ?? UsualModel.OffTakes)
+        {
+            StatusTakes = values.Span(device.Take("status-takes"), "'status-takes'"),
+            Fails = values.Percent(device.Take("fails"), "'fails'") ?? Probability.Never,
+        };
+
     private void ReadDevice(MappingReader device)
     {
         var id = ReadId(device);
@@ -53,14 +60,13 @@ internal sealed class FencingReader(
             ("power", FencingScope.Power), ("network", FencingScope.Network), ("storage", FencingScope.Storage));
         var resources = ReadResources(device.Take("resources"), cuts);
         var parameters = ParameterText.Read(values, device.Take("params"));
-        var offTakes = values.Span(device.Take("off-takes"), "'off-takes'");
+        var model = ReadModel(values, device);
         var timeout = values.Time(device.Take("timeout"), "'timeout'", properties.FencingTimeout);
         if (agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
         var delays = ReadDelays(device.Take("delay"));
         device.NotYet("on-takes", "action");
         device.Finish();
-        var model = offTakes is null ? UsualModel : new DeviceModel(offTakes);
         var index = _devices.Count;
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {

@@ -128,13 +128,12 @@ internal sealed class ClusterWriter(Scenario scenario)
         else text.Add("targets", MappingBuilder.Words(_selectors.Names(device.Targets)));
         var delays = new MappingBuilder();
         for (var i = 0; i < device.Delays.Count; i++) delays.AddTime(_cluster.Nodes[i].Name, device.Delays[i]);
-        var model = scenario.Devices[device.Index];
-        return text
+        text
             .AddUnless(
                 device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
             .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
-            .AddUnlessEmpty("params", Parameters(device.Parameters))
-            .AddSpan("off-takes", model == FencingReader.UsualModel ? null : model.OffTakes)
+            .AddUnlessEmpty("params", Parameters(device.Parameters));
+        return DeviceModels.Add(text, scenario.Devices[device.Index])
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
             .AddUnlessEmpty("delay", delays)
             .Mapping;

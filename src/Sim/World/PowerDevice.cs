@@ -44,8 +44,7 @@ internal sealed class PowerDevice : IWorldPart
 
     public bool IsBusy => _queue.Count > 0;
 
-    private SpanDistribution OffTakes =>
-        _index < _world.Options.Devices.Count ? _world.Options.Devices[_index].OffTakes : AnswerTravels;
+    private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;
 
     public void Add(DeviceFault fault) => _faults.Add(fault);
 
@@ -135,7 +134,8 @@ internal sealed class PowerDevice : IWorldPart
         {
             DeviceFaultKind.Slow or DeviceFaultKind.Late => _dice.Draw(takes),
             DeviceFaultKind.Error => _dice.Draw(AnswerTravels),
-            _ => _dice.Draw(session.Call.Action == PowerAction.Off ? OffTakes : AnswerTravels),
+            _ => _dice.Draw(
+                (session.Call.Action == PowerAction.Off ? Model?.OffTakes : Model?.StatusTakes) ?? AnswerTravels),
         };
         _world.Simulation.Schedule(duration, new Occurrence(this, Completed, 0, 0, session));
     }
@@ -143,7 +143,8 @@ internal sealed class PowerDevice : IWorldPart
     private DeviceFaultKind? TakeFault(NodeId requester, NodeId target, out SpanDistribution takes)
     {
         takes = AnswerTravels;
-        if (FaultFor(requester) is not { } fault) return null;
+        if (FaultFor(requester) is not { } fault)
+            return Model is { Fails.PerMillion: > 0 } model && _dice.Happens(model.Fails) ? DeviceFaultKind.Error : null;
         takes = fault.Takes;
         var isFed = _world.Nodes[target.Index].HasPower || _cutByIt.Contains(target);
         if (fault.How == DeviceFaultKind.BoardDead && isFed) return null;

@@ -44,6 +44,23 @@ public sealed class RehearsalTests
     }
 
     [Fact]
+    public async Task Fence_devices_take_the_times_that_were_measured()
+    {
+        var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;
+        var times = Path.Combine(folder, "devices.yaml");
+        await File.WriteAllTextAsync(times, "devices: [{agent: fence_ipmilan, off-takes: 3s, fails: 5%}]\n");
+        string[] rehearse = ["rehearse", "samples/clusters/nfs-pair.yaml", "--seeds", "1", "--results", folder];
+        DeviceModel Used() =>
+            ScenarioReader.Read(File.ReadAllText(Path.Combine(folder, "nfs-power.yaml")), "").Value!.Devices[0];
+        await ProgramRun.Of(rehearse);
+        Assert.NotNull(Used().StatusTakes);
+        Assert.Equal(DeviceModels.Measured.Of("fence_ipmilan"), Used());
+        await ProgramRun.Of([.. rehearse, "--device-times", times]);
+        Assert.Equal((TimeSpan.FromSeconds(3), 50_000), (Used().OffTakes.First, Used().Fails.PerMillion));
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact]
     public async Task Random_faults_find_a_threshold_without_a_timeout()
     {
         var folder = Directory.CreateTempSubdirectory("ocf-rehearsal").FullName;

@@ -12,7 +12,8 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// FE2, FE4: Debian's own fence agents, unmodified, switch a machine through management boards, a power switch
-/// and a network switch, all on the loopback. They need the packages that <c>./test</c> installs.
+/// and a network switch, all on the loopback. They need the packages that <c>./test</c> installs. With
+/// <c>OCF_FIGURES=1</c> each device is also measured for the simulator.
 /// </summary>
 public sealed class DebianFenceAgentTests : IDisposable
 {
@@ -89,7 +90,7 @@ public sealed class DebianFenceAgentTests : IDisposable
             for link in lo port1 alice; do ip link set $link up; done
             exec snmpd -f -Lf {_folder.At("log")} -C -c {_folder.At("snmpd.conf")} udp:{Address}:{_port}
             """));
-        var agent = _folder.Script("fence_inside", $"exec nsenter --net --target {_switch?.Id} fence_ifmib");
+        var agent = _folder.Script("fence_ifmib", $"exec nsenter --net --target {_switch?.Id} /usr/sbin/fence_ifmib");
         await AssertSwitches(
             Device(agent, "port1", ("community", "private"), ("snmp_version", "2c")),
             () => File.ReadAllText($"/proc/{_switch?.Id}/root/sys/class/net/alice/carrier") == "1\n");
@@ -105,6 +106,24 @@ public sealed class DebianFenceAgentTests : IDisposable
         Assert.Equal(PowerOutcome.Off, (await Ask(device, PowerAction.Status)).Outcome);
         Assert.Equal(PowerOutcome.On, (await Ask(device, PowerAction.On)).Outcome);
         Assert.True(isOn());
+        if (Environment.GetEnvironmentVariable("OCF_FIGURES") == "1") await MeasureAsync(device);
+    }
+
+    private async Task MeasureAsync(FencingDevice device)
+    {
+        var parameters = string.Join(", ", device.Parameters.Select(each => $"{each.Key}: \"{each.Value}\""));
+        await File.WriteAllTextAsync(_folder.At("cluster.yaml"), $$$"""
+            name: measured
+            key-file: key
+            nodes: {alice: {address: 127.0.0.1}}
+            fencing: [{id: device, agent: {{{Path.GetFileName(device.Agent)}}}, params: { {{{parameters}}} }}]
+            """);
+        var agents = Path.GetDirectoryName(Path.Combine(FenceRunner.DefaultFolder, device.Agent)) ?? "";
+        using var run = await OcfProgram.RunAsync(
+            600, "fence", "device", "measure", "device", "--node", "alice", "--times", "10", "--fence-agents", agents,
+            "--config", _folder.At("cluster.yaml"),
+            "--to", Beside.Me("../../../src/Scenarios/ClusterFile/measured-devices.yaml"));
+        Assert.True(await run.EndAsync(0) == 0, $"{run}");
     }
 
     /// <summary>The simulator of OpenIPMI; gives back the file with the state of the power.</summary>

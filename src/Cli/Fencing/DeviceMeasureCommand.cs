@@ -1,0 +1,79 @@
+using System.CommandLine;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf fence device measure</c>: how long a device takes here, for <c>ocf rehearse</c>.</summary>
+internal static class DeviceMeasureCommand
+{
+    private const int UsualTimes = 5;
+
+    public static Command Create(Terminal terminal)
+    {
+        var device = new Argument<string>("DEVICE") { Description = "Its id" };
+        device.CompleteDevices();
+        var times = new Option<int>("--times")
+        {
+            Description = "How often the node is switched off and on",
+            HelpName = "N",
+            DefaultValueFactory = _ => UsualTimes,
+        };
+        times.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<int>() < 1) result.AddError("--times needs a number above 0");
+        });
+        var to = new Option<string?>("--to")
+        {
+            Description = "Add what was measured to this file, for 'ocf rehearse --device-times FILE'",
+            HelpName = "FILE",
+        };
+        var options = new DeviceOptions();
+        var command = new Command("measure", "Switch a node off and on again and again, and time the device")
+        {
+            device, times, to,
+        };
+        command.SetAction(async parsed =>
+        {
+            var (id, path) = (parsed.GetRequiredValue(device), parsed.GetValue(to));
+            var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new DeviceModels();
+            using var site = await options.OpenAsync(parsed, terminal);
+            var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), TextWriter.Null);
+            using var signals = new HeldSignals(terminal, "switching the node on first");
+            if (await cycle.RunAsync(signals.First) is { } problem)
+                throw new CommandFailure(ExitCode.Unsatisfied, problem);
+            var cycles = cycle.SwitchesOn ? parsed.GetValue(times) : 1;
+            for (var i = 1; i < cycles && !signals.First.IsCancellationRequested; i++)
+                if (await cycle.RunAsync(signals.First) is { } later)
+                    terminal.Error.WriteLine($"ocf: {later}");
+            models.Set(site.Devices(id)[0].Agent, Tell(cycle, terminal));
+            if (path is not null) TextFile.Save(path, writer => writer.Write(models.Write()));
+            return signals.First.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
+        });
+        return command.With(options.All);
+    }
+
+    /// <param name="path">Null for the models that the program has.</param>
+    /// <exception cref="CommandFailure">The file cannot be read, or has mistakes.</exception>
+    public static DeviceModels ReadModels(string? path, Terminal terminal)
+    {
+        if (path is null) return DeviceModels.Measured;
+        var read = DeviceModels.Read(ClusterText.Read(path, terminal), path);
+        ScenarioFiles.Show(read.Diagnostics, terminal);
+        return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
+    }
+
+    private static DeviceModel Tell(PowerCycle cycle, Terminal terminal)
+    {
+        var (off, status) = (cycle.Off, cycle.Status);
+        terminal.Output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
+        foreach (var times in (ActionTimes[])[off, status])
+            terminal.Output.WriteLine(
+                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
+                $"{Words.Span(times.Tail),9}");
+        return new DeviceModel(off.Distribution)
+        {
+            StatusTakes = status.Distribution,
+            Fails = new Probability((int)(1_000_000L * (off.Failures + status.Failures) / (off.Count + status.Count))),
+        };
+    }
+}

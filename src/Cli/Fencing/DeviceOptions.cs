@@ -1,0 +1,47 @@
+using System.CommandLine;
+using Ocf.Configuration;
+
+namespace Ocf.Cli;
+
+/// <summary>The options of the commands that run fence agents themselves.</summary>
+internal sealed class DeviceOptions
+{
+    private readonly Option<string?> _node = new("--node") { Description = "The node to switch", HelpName = "NODE" };
+
+    private readonly Option<string?> _file = new("--config")
+    {
+        Description = "A cluster file, for a cluster that does not run yet (default: the running configuration)",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string?> _folder = new("--fence-agents")
+    {
+        Description = "Where fence agents are",
+        HelpName = "DIR",
+    };
+
+    private readonly Option<string?> _socket = LocalNode.SocketOption();
+    private readonly Option<int> _timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
+
+    public Option[] All => [_node, _file, _folder, _socket, _timeout];
+
+    public string? Node(ParseResult parsed) => parsed.GetValue(_node);
+
+    public bool HasFile(ParseResult parsed) => parsed.GetValue(_file) is not null;
+
+    public string? Socket(ParseResult parsed) => parsed.GetValue(_socket);
+
+    public TimeSpan Patience(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
+
+    public async Task<DeviceSite> OpenAsync(ParseResult parsed, Terminal terminal)
+    {
+        if (parsed.GetValue(_file) is { } path)
+            return Site(ClusterSource.ReadYaml(path, ClusterText.Read(path, terminal), terminal), null);
+        var running = new RunningCluster(Socket(parsed), Patience(parsed), CancellationToken.None);
+        var file = (await running.ReadAsync()).File;
+        return Site(ConfigurationApplier.Read(file, "the running configuration").Cluster, running);
+
+        DeviceSite Site(ClusterConfiguration cluster, RunningCluster? runs) =>
+            new(cluster, new(cluster, parsed.GetValue(_folder)), runs, Socket(parsed), Patience(parsed));
+    }
+}

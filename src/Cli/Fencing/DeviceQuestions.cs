@@ -1,0 +1,55 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>The tests of a fence device that switch nothing. Each prints its findings; true if all is well.</summary>
+internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
+{
+    /// <summary>The agent is installed, and the device answers it.</summary>
+    public async Task<bool> ReachAsync(FencingDevice device)
+    {
+        if (TellOfMachine(device) is { } isWell) return isWell;
+        var run = await site.Bench.ReachAsync(device);
+        var isReached = run.Outcome is PowerOutcome.On or PowerOutcome.Off;
+        output.WriteLine($"{device.Id}: {(isReached ? $"answers in {Words.Span(run.Took)}" : run.Reason)}");
+        return isReached;
+    }
+
+    /// <summary>Each order that would cut a node off, and the state of the plug that the order names.</summary>
+    public async Task<bool> DryAsync(FencingDevice device)
+    {
+        if (TellOfMachine(device) is { } isWell) return isWell;
+        var status = site.Running is null ? null : await site.Running.StatusAsync();
+        isWell = true;
+        foreach (var target in device.Targets)
+        {
+            var name = site.Cluster.NameOf(target);
+            // A management board may be out of reach for the node that it belongs to.
+            if (name == status?.Node) continue;
+            var run = await site.Bench.AskAsync(device, target, PowerAction.Status);
+            var isMember = status?.View?.Members.Any(member => member.Node == name) == true;
+            var (isRight, finding) = run.Outcome switch
+            {
+                PowerOutcome.On => (true, "the plug is on"),
+                PowerOutcome.Off when !isMember || device.LeavesPower => (true, "the plug is off"),
+                PowerOutcome.Off => (false, $"the plug is off, but {name} is a member: correct 'pcmk_host_map'"),
+                _ => (false, run.Reason),
+            };
+            output.WriteLine($"{device.Id}: {device.Agent} would get {FenceBench.OrderFor(device, name)}; {finding}");
+            isWell &= isRight;
+        }
+
+        return isWell;
+    }
+
+    /// <summary>Null if the device has an agent that can be run.</summary>
+    private bool? TellOfMachine(FencingDevice device)
+    {
+        var why = site.Bench.WhyNotUsable(device);
+        if (why is null && !device.IsWatchdog) return null;
+        output.WriteLine($"{device.Id}: {why ?? "this machine has what it needs to reset itself"}");
+        return why is null;
+    }
+}

@@ -1,0 +1,26 @@
+using Ocf.Configuration;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>A cluster whose fence devices a command tries.</summary>
+/// <param name="Running">Null if there is only a file.</param>
+/// <param name="Patience">For each answer of the running cluster.</param>
+internal sealed record DeviceSite(
+    ClusterConfiguration Cluster, FenceBench Bench, RunningCluster? Running, string? Socket, TimeSpan Patience)
+    : IDisposable
+{
+    public void Dispose() => Bench.Dispose();
+
+    /// <param name="id">Null for all devices.</param>
+    public IReadOnlyList<FencingDevice> Devices(string? id)
+    {
+        FencingDevice[] devices = [.. Cluster.Fencing.Where(device => id is null || device.Id == id)];
+        if (devices.Length > 0) return devices;
+        throw new CommandFailure(
+            ExitCode.Unsatisfied,
+            Cluster.Fencing.Count == 0
+                ? "the cluster has no fence device to ask"
+                : $"there is no fence device '{id}', only {string.Join(", ", Cluster.Fencing.Select(one => one.Id))}");
+    }
+}

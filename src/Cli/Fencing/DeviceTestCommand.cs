@@ -1,0 +1,87 @@
+using System.CommandLine;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf fence device test</c>: tries fence devices before they are needed (paper 4.4.3).</summary>
+internal static class DeviceTestCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var device = new Argument<string?>("DEVICE")
+        {
+            Description = "Its id (default: all)",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        device.CompleteDevices();
+        var mode = new Option<string>("--mode")
+        {
+            Description = "reach: it answers; status: this node finds a member on; dry: each order and its plug; "
+                + "real: it switches --node off and on",
+            DefaultValueFactory = _ => "status",
+        };
+        mode.AcceptOnlyFromAmong("reach", "status", "dry", "real");
+        var options = new DeviceOptions();
+        var command = new Command("test", "Try fence devices; only the mode 'real' switches") { device, mode };
+        command.SetAction(parsed => ClientCommand.RunAsync(
+            async () =>
+            {
+                await TestAsync(parsed.GetRequiredValue(mode), parsed.GetValue(device), options, parsed, terminal);
+                return ExitCode.Success;
+            },
+            CancellationToken.None));
+        return command.With(options.All);
+    }
+
+    private static async Task TestAsync(
+        string mode, string? id, DeviceOptions options, ParseResult parsed, Terminal terminal)
+    {
+        if (mode != "real" && options.Node(parsed) is not null)
+            throw new CommandFailure(ExitCode.Usage, "--node is for '--mode real', which switches that node off");
+        if (mode == "status")
+        {
+            if (options.HasFile(parsed))
+                throw new CommandFailure(ExitCode.Usage, "'--mode status' asks a running node; use '--mode dry'");
+            using var patience = new CancellationTokenSource(options.Patience(parsed));
+            await AskNodeAsync(new Cluster(LocalNode.PathOf(options.Socket(parsed))), id, terminal, patience.Token);
+            return;
+        }
+
+        using var site = await options.OpenAsync(parsed, terminal);
+        if (mode == "real")
+        {
+            var cycle = await PowerCycle.PrepareAsync(site, id, options.Node(parsed), terminal.Output);
+            using var signals = new HeldSignals(terminal, "switching the node on first");
+            if (await cycle.RunAsync(signals.First) is { } problem)
+                throw new CommandFailure(ExitCode.Unsatisfied, problem);
+            return;
+        }
+
+        var (questions, failed) = (new DeviceQuestions(site, terminal.Output), 0);
+        foreach (var device in site.Devices(id))
+            if (!await (mode == "reach" ? questions.ReachAsync(device) : questions.DryAsync(device)))
+                failed++;
+        Conclude(failed);
+    }
+
+    private static async Task AskNodeAsync(Cluster cluster, string? id, Terminal terminal, CancellationToken stop)
+    {
+        var failed = 0;
+        await foreach (var test in cluster.Fencing.TestDevicesAsync(id, stop))
+        {
+            // No device is named when none could be asked.
+            if (test.Device == "") throw new CommandFailure(ExitCode.Unsatisfied, test.Problem);
+            var about = test.Target == "" ? "" : $" (asked for {test.Target})";
+            terminal.Output.WriteLine($"{test.Device}: {(test.Problem == "" ? "works" : test.Problem)}{about}");
+            if (test.Problem != "") failed++;
+        }
+
+        Conclude(failed);
+    }
+
+    private static void Conclude(int failed)
+    {
+        if (failed > 0)
+            throw new CommandFailure(ExitCode.Unsatisfied, $"{Words.Count(failed, "device")} cannot be used");
+    }
+}

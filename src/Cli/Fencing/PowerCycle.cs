@@ -1,0 +1,134 @@
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Switches a node off and on again through one fence device and the others of its level. Only this shows that a plug
+/// feeds the node whose name it has.
+/// </summary>
+internal sealed class PowerCycle
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private readonly DeviceSite _site;
+    private readonly FencingDevice _device;
+    private readonly FencingLevel _level;
+    private readonly string _node;
+    private readonly TextWriter _output;
+
+    private PowerCycle(DeviceSite site, FencingDevice device, FencingLevel level, TextWriter output)
+    {
+        (_site, _device, _level, _output) = (site, device, level, output);
+        _node = site.Cluster.NameOf(level.Target);
+    }
+
+    public ActionTimes Off { get; } = new("off");
+
+    public ActionTimes Status { get; } = new("status");
+
+    /// <summary>False for storage: a reservation is given to the machine that asks, so a node lets itself in.</summary>
+    public bool SwitchesOn => _level.Devices.All(device => device.Cuts != FencingScope.Storage);
+
+    /// <exception cref="CommandFailure">The cut cannot be made, or would cost a service or the quorum.</exception>
+    public static async Task<PowerCycle> PrepareAsync(DeviceSite site, string? id, string? node, TextWriter output)
+    {
+        if (id is null || node is null)
+            throw new CommandFailure(ExitCode.Usage, "name the device, and with --node the node that it is to switch");
+        var device = site.Devices(id)[0];
+        var target = site.Cluster.FindNode(node) ?? throw Refusal($"there is no node '{node}'");
+        var level = site.Cluster.LevelsOf(target).FirstOrDefault(each => each.Devices.Any(one => one.Id == id))
+            ?? throw Refusal($"{id} does not reach {node}: see 'ocf fence device list {node}'");
+        if (level.Devices.Any(each => each.IsWatchdog))
+            throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
+        if (level.Devices.Select(site.Bench.WhyNotUsable).FirstOrDefault(why => why is not null) is { } missing)
+            throw new CommandFailure(ExitCode.Unavailable, missing);
+        if (site.Running is { } running && Objection(site.Cluster, await running.StatusAsync(), node) is { } why)
+            throw Refusal(why);
+        var cycle = new PowerCycle(site, device, level, output);
+        return cycle.SwitchesOn || site.Running is not null
+            ? cycle
+            : throw Refusal($"only {node} can get its storage back: start the cluster, and leave out --config");
+    }
+
+    /// <returns>What went wrong; null if nothing did.</returns>
+    public async Task<string?> RunAsync(CancellationToken stop)
+    {
+        string? problem;
+        try
+        {
+            problem = await TurnAsync(PowerAction.Off, PowerOutcome.Off);
+            if (problem is null && _level.Cuts == FencingScope.Power && _site.Running is { } running)
+                problem = await AwaitLossAsync(running, stop);
+        }
+        catch (Exception fault) when (fault is CommandFailure or OperationCanceledException or NodeUnavailableException
+            or RequestRefusedException or OutcomeUnknownException)
+        {
+            problem = fault is OperationCanceledException ? "the test was interrupted" : fault.Message;
+        }
+
+        if (!SwitchesOn) _output.WriteLine($"{_node} gets its storage back by itself, within a minute");
+        // Also after a failure: a device that did not answer may have cut all the same.
+        return await TurnAsync(PowerAction.On, PowerOutcome.On) is { } stuck
+            ? $"{(problem is null ? "" : $"{problem}; ")}{stuck}: switch {_node} on by hand"
+            : problem;
+    }
+
+    private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, why);
+
+    private static string? Objection(ClusterConfiguration cluster, NodeStatus status, string node)
+    {
+        string[] members = [.. status.View?.Members.Select(each => each.Node) ?? []];
+        if (node == status.Node) return "this is the node itself: give the order on another one";
+        if (!members.Contains(node)) return $"{node} is no member, so nothing would show that it goes off";
+        if (!status.Standby.Contains(node) || status.Resources.Any(one => one.Node == node && one.State != "stopped"))
+            return $"{node} may run resources: run 'ocf node standby {node}' first";
+        return FenceTrial.KeepsQuorum(cluster, members.Except([node]))
+            ? null
+            : $"the cluster would lose its quorum without {node}";
+    }
+
+    /// <summary>As in earnest, all devices switch before any is asked for the state.</summary>
+    private async Task<string?> TurnAsync(PowerAction action, PowerOutcome wanted)
+    {
+        string? problem = null;
+        foreach (var step in (PowerAction[])[action, PowerAction.Status])
+        foreach (var device in _level.Devices)
+        {
+            if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
+            var run = await _site.Bench.AskAsync(device, _level.Target, step);
+            var failure = run.Outcome == wanted ? null
+                : run.Reason == "" ? $"it says that {_node} is {Word(run.Outcome)}"
+                : run.Reason;
+            if (device.Id == _device.Id && step != PowerAction.On)
+                (step == PowerAction.Off ? Off : Status).Add(run.Took, failure);
+            _output.WriteLine($"{device.Id}: {Word(step)} {_node}: {failure ?? Word(wanted)} ({Words.Span(run.Took)})");
+            if (failure is not null) problem ??= $"{device.Id}: {Word(step)}: {failure}";
+        }
+
+        return problem;
+    }
+
+    private async Task<string?> AwaitLossAsync(RunningCluster running, CancellationToken stop)
+    {
+        var end = DateTime.UtcNow + _site.Patience;
+        while ((await running.StatusAsync()).View?.Members.Any(member => member.Node == _node) != false)
+        {
+            if (DateTime.UtcNow > end)
+                return $"{_level.Id} says that {_node} is off, but it is still a member: check its plug and its cables";
+            await Task.Delay(Pause, stop);
+        }
+
+        // The cluster fences the lost node too, and would cut the power that this test gives back.
+        var fencing = new Cluster(LocalNode.PathOf(_site.Socket)).Fencing;
+        await fencing.FenceAsync(_node, FenceCommand.Operator(), stop);
+        _output.WriteLine($"the cluster has lost {_node}, and knows that it is off");
+        return null;
+    }
+
+    private static string Word<T>(T value)
+        where T : struct, Enum =>
+        value.ToString().ToLowerInvariant();
+}

@@ -1,0 +1,58 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Models of fence devices by their agents: a file that <c>ocf fence device measure</c> writes.</summary>
+public sealed class DeviceModels
+{
+    private const string MeasuredFile = "measured-devices.yaml";
+
+    private static readonly Lazy<DeviceModels> Known = new(ReadMeasured);
+
+    private readonly SortedDictionary<string, DeviceModel> _models = new(StringComparer.Ordinal);
+
+    /// <summary>What was measured for Debian's agents with simulated devices.</summary>
+    public static DeviceModels Measured => Known.Value;
+
+    /// <summary>A model; the usual one for an agent of which nothing is known.</summary>
+    public DeviceModel Of(string agent) => _models.GetValueOrDefault(agent, FencingReader.UsualModel);
+
+    public void Set(string agent, DeviceModel model) => _models[agent] = model;
+
+    public static ReadResult<DeviceModels> Read(string text, string fileName) => FileReader.Read(
+        text, fileName, static (root, values) =>
+        {
+            if (values.Mapping(root, "the file") is not { } file) return null;
+            var models = new DeviceModels();
+            foreach (var item in values.List(file.Require("devices"), "'devices'"))
+            {
+                if (values.Mapping(item, "a device") is not { } device) continue;
+                if (values.Scalar(device.Require("agent"), "'agent'") is not { } agent) continue;
+                if (!models._models.TryAdd(agent.Value, FencingReader.ReadModel(values, device)))
+                    values.Diagnostics.Error(agent.Place, Codes.DuplicateName, $"'{agent.Value}' is listed twice");
+                device.Finish();
+            }
+
+            file.Finish();
+            return models;
+        });
+
+    public string Write()
+    {
+        var devices = _models.Select(each => Add(new MappingBuilder().Add("agent", each.Key), each.Value).Mapping);
+        return YamlWriter.Write(new MappingBuilder().Add("devices", new YamlSequence(default, [.. devices])).Mapping);
+    }
+
+    /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>
+    internal static MappingBuilder Add(MappingBuilder device, DeviceModel model) => device
+        .AddSpan("off-takes", model.OffTakes == FencingReader.UsualModel.OffTakes ? null : model.OffTakes)
+        .AddSpan("status-takes", model.StatusTakes)
+        .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails);
+
+    private static DeviceModels ReadMeasured()
+    {
+        using var stream = typeof(DeviceModels).Assembly.GetManifestResourceStream(MeasuredFile)
+            ?? throw new InvalidOperationException($"{MeasuredFile} is not part of the program");
+        using var reader = new StreamReader(stream);
+        var read = Read(reader.ReadToEnd(), MeasuredFile);
+        return read.Value ?? throw new InvalidOperationException(string.Join("; ", read.Diagnostics));
+    }
+}

@@ -1,0 +1,77 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>FE14: the modes of <c>ocf fence device test</c>, with a switch whose plugs end processes.</summary>
+public sealed class DeviceTestCommandTests : ChangingCluster
+{
+    private readonly string _text = Text("a b c", "web", network: 110).Replace(
+        "agent: fence_test}]",
+        "agent: fence_plugs, params: {password: secret, pcmk_host_map: \"a:1;b:2;c:3\"}}]\ntiming: {token: 10s}");
+
+    public DeviceTestCommandTests()
+    {
+        File.WriteAllText(Folder.At("cluster.yaml"), _text);
+        Folder.Script("fence/fence_plugs", $$"""
+            cd {{Folder.Path}}
+            while IFS== read -r key value; do case $key in action) action=$value ;; plug) plug=$value ;; esac; done
+            [ ! -e broken ] || { echo no route to the switch >&2; exit 1; }
+            case $action in
+                off) echo "off $plug" >> switched; touch $plug.off; [ ! -e $plug.pid ] || kill -9 $(cat $plug.pid) ;;
+                on) echo "on $plug" >> switched; rm -f $plug.off ;;
+                status) [ ! -e $plug.off ] || exit 2 ;;
+            esac
+            exit 0
+            """);
+    }
+
+    [Fact]
+    public async Task A_running_cluster_shows_whether_a_plug_feeds_its_node()
+    {
+        await StartAsync("a b c", _text);
+        await UntilStartedAsync("web");
+        await ExpectAsync(0, "pdu: works (asked for b)", "test", "--socket", Socket);
+        string[] real = ["test", "pdu", "--mode", "real", "--node", "c", .. Running];
+        await ExpectAsync(113, "run 'ocf node standby c' first", real);
+        await File.WriteAllTextAsync(Folder.At("3.off"), "");
+        await ExpectAsync(113, "the plug is off, but c is a member", ["test", "--mode", "dry", .. Running]);
+        Assert.False(File.Exists(Folder.At("switched")));
+
+        await RunAsync("node", "standby", "c");
+        await ExpectAsync(113, "says that c is off, but it is still a member", [.. real, "--timeout", "1"]);
+        Assert.Equal(["off 3", "on 3"], File.ReadLines(Folder.At("switched")));
+
+        await File.WriteAllTextAsync(Folder.At("3.pid"), $"{Nodes["c"].Id}");
+        await ExpectAsync(0, "the cluster has lost c, and knows that it is off", real);
+        Assert.False(File.Exists(Folder.At("3.off")));
+        await RunAsync("node", "standby", "b");
+        await ExpectAsync(113, "would lose its quorum", ["test", "pdu", "--mode", "real", "--node", "b", .. Running]);
+    }
+
+    [Fact]
+    public async Task Devices_are_tried_and_measured_before_the_cluster_runs()
+    {
+        string[] file = ["--config", Folder.At("cluster.yaml"), "--fence-agents", Folder.At("fence")];
+        await ExpectAsync(0, "pdu: answers in ", ["test", "--mode", "reach", .. file]);
+        await ExpectAsync(0, "get action=off nodename=b plug=2; the plug is on", ["test", "--mode", "dry", .. file]);
+        Assert.False(File.Exists(Folder.At("switched")));
+        await ExpectAsync(
+            0, "off          2       0",
+            ["measure", "pdu", "--node", "b", "--times", "2", "--to", Folder.At("times.yaml"), .. file]);
+        Assert.Equal(["off 2", "on 2", "off 2", "on 2"], File.ReadLines(Folder.At("switched")));
+        var models = DeviceModels.Read(await File.ReadAllTextAsync(Folder.At("times.yaml")), "").Value;
+        Assert.NotNull(models?.Of("fence_plugs").StatusTakes);
+        await File.WriteAllTextAsync(Folder.At("broken"), "");
+        await ExpectAsync(113, "no route to the switch", ["test", "--mode", "reach", .. file]);
+        await ExpectAsync(113, "switch b on by hand", ["test", "pdu", "--mode", "real", "--node", "b", .. file]);
+    }
+
+    private string[] Running => ["--socket", Socket, "--fence-agents", Folder.At("fence")];
+
+    private static async Task ExpectAsync(int code, string words, params string[] arguments)
+    {
+        using var run = await OcfProgram.RunAsync(150, ["fence", "device", .. arguments]);
+        Assert.True(await run.EndAsync(0) == code && $"{run}".Contains(words), $"{run}");
+        Assert.DoesNotContain("secret", $"{run}");
+    }
+}
