@@ -46,7 +46,7 @@ internal static class DeviceMeasureCommand
                 if (await cycle.RunAsync(signals.First) is { } later)
                     terminal.Error.WriteLine($"ocf: {later}");
             models.Set(site.Devices(id)[0].Agent, Tell(cycle, terminal));
-            if (path is not null) TextFile.Save(path, writer => writer.Write(models.Write()));
+            if (path is not null) TextFile.Save(path, writer => writer.Write(DeviceModelsWriter.Write(models)));
             return signals.First.IsCancellationRequested ? ExitCode.Interrupted : ExitCode.Success;
         });
         return command.With(options.All);

@@ -35,6 +35,9 @@ public sealed record FencingDevice(
 
     public FencingScope Cuts { get; init; } = FencingScopes.Of(Agent);
 
+    /// <summary>It gives a node its power back as soon as the node is confirmed off.</summary>
+    public bool Reboots { get; init; }
+
     /// <summary>The ids of the resources whose path it cuts, such as one export; empty for all resources.</summary>
     public IReadOnlyList<string> Resources { get; init; } = [];
 

@@ -146,6 +146,7 @@ public sealed class SettingList
         foreach (var id in device.Resources.Distinct()) Vital($"{path}.resources.{id}", Text(true));
         Lesser($"{path}.agent", device.Agent);
         Lesser($"{path}.timeout", Text(device.Timeout));
+        if (device.Reboots) Lesser($"{path}.action", "reboot");
         foreach (var (name, value) in device.Parameters) Lesser($"{path}.params.{name}", value);
         for (var i = 0; i < device.Delays.Count; i++)
             if (device.Delays[i] > TimeSpan.Zero)

@@ -12,6 +12,8 @@ public sealed class DeviceModels
     /// <summary>What was measured for Debian's agents with simulated devices.</summary>
     public static DeviceModels Measured => Known.Value;
 
+    public IReadOnlyCollection<KeyValuePair<string, DeviceModel>> All => _models;
+
     /// <summary>A model; the usual one for an agent of which nothing is known.</summary>
     public DeviceModel Of(string agent) => _models.GetValueOrDefault(agent, FencingReader.UsualModel);
 
@@ -34,18 +36,6 @@ public sealed class DeviceModels
             file.Finish();
             return models;
         });
-
-    public string Write()
-    {
-        var devices = _models.Select(each => Add(new MappingBuilder().Add("agent", each.Key), each.Value).Mapping);
-        return YamlWriter.Write(new MappingBuilder().Add("devices", new YamlSequence(default, [.. devices])).Mapping);
-    }
-
-    /// <summary>Adds the keys that <see cref="FencingReader.ReadModel"/> reads.</summary>
-    internal static MappingBuilder Add(MappingBuilder device, DeviceModel model) => device
-        .AddSpan("off-takes", model.OffTakes == FencingReader.UsualModel.OffTakes ? null : model.OffTakes)
-        .AddSpan("status-takes", model.StatusTakes)
-        .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails);
 
     private static DeviceModels ReadMeasured()
     {

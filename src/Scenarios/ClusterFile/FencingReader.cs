@@ -65,15 +65,28 @@ internal sealed class FencingReader(
         if (agent is FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent && agentNode is not null)
             CheckWatchdog(agentNode.Place, agent, timeout);
         var delays = ReadDelays(device.Take("delay"));
-        device.NotYet("on-takes", "action");
+        var reboots = ReadAction(device.Take("action"), agent, cuts);
+        device.NotYet("on-takes");
         device.Finish();
         var index = _devices.Count;
         var read = new FencingDevice(index, id, agent, targets, parameters, timeout, delays)
         {
             Cuts = cuts,
+            Reboots = reboots,
             Resources = resources,
         };
         _devices.Add(new DeviceEntry(read, model));
+    }
+
+    private bool ReadAction(YamlNode? node, string agent, FencingScope cuts)
+    {
+        var reboots = values.Word(node, "'action'", false, ("off", false), ("reboot", true));
+        var isSwitch = cuts == FencingScope.Power
+            && agent is not (FencingDevice.WatchdogAgent or FencingDevice.PoisonPillAgent);
+        if (reboots && !isSwitch && node is not null)
+            values.Diagnostics.Error(
+                node.Place, Codes.Contradiction, "only a power switch can reboot a node; remove 'action'");
+        return reboots;
     }
 
     private string[] ReadResources(YamlNode? node, FencingScope cuts)

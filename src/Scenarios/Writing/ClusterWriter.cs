@@ -131,9 +131,10 @@ internal sealed class ClusterWriter(Scenario scenario)
         text
             .AddUnless(
                 device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
+            .AddUnless(!device.Reboots, "action", "reboot")
             .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
             .AddUnlessEmpty("params", Parameters(device.Parameters));
-        return DeviceModels.Add(text, scenario.Devices[device.Index])
+        return DeviceModelsWriter.Add(text, scenario.Devices[device.Index])
             .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
             .AddUnlessEmpty("delay", delays)
             .Mapping;

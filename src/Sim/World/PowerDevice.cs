@@ -144,7 +144,9 @@ internal sealed class PowerDevice : IWorldPart
     {
         takes = AnswerTravels;
         if (FaultFor(requester) is not { } fault)
-            return Model is { Fails.PerMillion: > 0 } model && _dice.Happens(model.Fails) ? DeviceFaultKind.Error : null;
+            return Model is { Fails: { PerMillion: > 0 } fails } && _dice.Happens(fails)
+                ? DeviceFaultKind.Error
+                : null;
         takes = fault.Takes;
         var isFed = _world.Nodes[target.Index].HasPower || _cutByIt.Contains(target);
         if (fault.How == DeviceFaultKind.BoardDead && isFed) return null;

@@ -76,7 +76,11 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     {
         Invariant.That(running.Open > 0);
         if (--running.Open > 0) return null;
-        if (running.Action == PowerAction.Status) return running.End(now, FenceOutcome.Confirmed, "off");
+        if (running.Action == PowerAction.Status)
+        {
+            Reboot(running, effects);
+            return running.End(now, FenceOutcome.Confirmed, "off");
+        }
 
         // A switch may be so slow that the node has had another life meanwhile. If it is off when it is asked for its
         // state, every life that was known before the first question is over.
@@ -84,6 +88,19 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
         running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
         AskAll(running, PowerAction.Status, effects);
         return null;
+    }
+
+    /// <summary>
+    /// The agent's own <c>reboot</c> would leave no moment in which the node can be seen off. No answer is awaited,
+    /// because the old life is over whether the machine comes back or not.
+    /// </summary>
+    private void Reboot(Running running, Effects effects)
+    {
+        Invariant.That(running is { Open: 0, Action: PowerAction.Status, Level: not null });
+        foreach (var device in running.Level.Devices)
+            if (device.Reboots)
+                effects.Ask(
+                    new PowerCall(++_nextCall, device.Index, running.Order.Target, PowerAction.On, device.Timeout));
     }
 
     /// <summary>
@@ -115,7 +132,7 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
 
     private void AskAll(Running running, PowerAction action, Effects effects)
     {
-        Invariant.That(running is { Open: 0, Level: not null } && action != PowerAction.On); // An operator turns it on.
+        Invariant.That(running is { Open: 0, Level: not null } && action != PowerAction.On);
         running.Action = action;
         running.Open = running.Level.Devices.Count;
         // A late question for the state does no harm; a late cut may hit a node that is back and well.

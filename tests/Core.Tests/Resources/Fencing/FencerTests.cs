@@ -118,7 +118,7 @@ public sealed class FencerTests
     }
 
     [Fact]
-    public void A_partition_without_quorum_does_not_fence()
+    public void FE5_A_partition_without_quorum_does_not_fence()
     {
         var cluster = Split();
         cluster.Nodes[2].Raise(new FenceWanted(NodeSet.FirstNodes(2), "test"));
@@ -202,6 +202,28 @@ public sealed class FencerTests
         Assert.True(fencer.KnownOff.IsEmpty);
         Assert.All(fencer.History, entry => Assert.Equal("switch+second", entry.Device));
         Assert.Contains(fencer.History, entry => entry.Text.StartsWith("second: "));
+    }
+
+    [Theory]
+    [InlineData(PowerOutcome.Failed, "Off Off Status Status On On")]
+    [InlineData(PowerOutcome.On, "Off Off Status Status")]
+    public void FE4_A_reboot_counts_by_its_off_half_and_gives_no_power_before(PowerOutcome fault, string expected)
+    {
+        var usual = TwoSupplies();
+        FencingDevice[] devices = [.. usual.Fencing.Select(device => device with { Reboots = true })];
+        var cluster = Split(usual with { Fencing = devices, Topology = [new FencingLevel(Lost, devices)] });
+        var faulty = fault == PowerOutcome.On ? PowerAction.Status : PowerAction.On;
+        var calls = new List<PowerAction>();
+        cluster.Nodes[0].Switch = call =>
+        {
+            calls.Add(call.Action);
+            return call.Action == faulty ? fault : PowerOutcome.Off;
+        };
+        cluster.Nodes[1].Switch = _ => PowerOutcome.Failed;
+        Want(cluster, NodeSet.Of(Lost));
+        cluster.RunSeconds(1);
+        Assert.Equal(expected, string.Join(' ', calls));
+        Assert.Equal(faulty == PowerAction.On, cluster.Nodes[1].Stack?.Fencer.KnownOff.Contains(Lost));
     }
 
     private static ClusterConfiguration TwoSupplies()
