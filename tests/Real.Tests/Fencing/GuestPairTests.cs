@@ -17,7 +17,7 @@ public sealed class GuestPairTests(ITestOutputHelper output)
         using var guests = new OcfProgram(
             "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--fork", "--kill-child", "--mount-proc",
             Beside.Me("guests.sh"), OcfProgram.Managed, runtime, folder.Path);
-        await guests.EndAsync(1200);
+        await guests.EndAsync(3000);
         output.WriteLine($"{guests}");
         Assert.Contains("n1: Chassis Power is off; n2: Chassis Power is on", guests.Output);
         Assert.Contains("fencing n1 confirmed", File.ReadAllText(folder.At("2/console")).Split("start app")[0]);

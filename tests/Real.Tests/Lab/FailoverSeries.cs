@@ -28,7 +28,8 @@ internal sealed class FailoverSeries
                group step.Second.At - step.First.At by (found < 0 ? ~found : found) - 1 into pauses
                where pauses.Key >= 0
                let fault = faults[pauses.Key]
-               select new Round(fault.Kind, pauses.Max(), double.Parse(fault.Load, CultureInfo.InvariantCulture)),
+               select new Round(
+                   fault.At, fault.Kind, pauses.Max(), double.Parse(fault.Load, CultureInfo.InvariantCulture)),
         ];
         Took = TimeSpan.FromMilliseconds(counts[^1].At - times[0]);
         FurtherBoots = Read("boots", words => words[0]).Count - Machines - LostMachines;
@@ -59,7 +60,8 @@ internal sealed class FailoverSeries
     private List<T> Read<T>(string file, Func<string[], T> parse) =>
         [.. File.ReadLines(Path.Combine(_folder, file)).Select(line => parse(line.Split(' ')))];
 
+    /// <param name="At">The time of the fault, in ms.</param>
     /// <param name="Outage">The longest time without an acknowledged write until the next fault, in ms.</param>
     /// <param name="Load">The load average of the host at the fault.</param>
-    internal sealed record Round(string Kind, long Outage, double Load);
+    internal sealed record Round(long At, string Kind, long Outage, double Load);
 }

@@ -7,6 +7,8 @@ namespace Ocf.Tests;
 [Long]
 public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
 {
+    private static readonly string Kept = Path.GetFullPath(Beside.Me("../../../artifacts/failover-series"));
+
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -24,29 +26,36 @@ public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
     public async Task A_thousand_failovers_run_beside_those_of_Pacemaker()
     {
         Assert.True(File.Exists("/usr/sbin/pacemakerd"), "install the packages pacemaker and corosync");
-        var failovers = ScriptedLab.Failovers(1000);
-        var kept = Path.GetFullPath(Beside.Me("../../../artifacts/failover-series"));
-        if (Directory.Exists(kept)) Directory.Delete(kept, recursive: true);
-        Directory.CreateDirectory(kept);
+        var failovers = ScriptedLab.Failovers(FailoverSeriesReport.Wanted);
+        if (Directory.Exists(Kept)) Directory.Delete(Kept, recursive: true);
+        Directory.CreateDirectory(Kept);
         // Each boot reads the scripts, and the tree may change within the hour.
         foreach (var file in Directory.GetFiles(Beside.Me("."), "*.sh"))
-            File.Copy(file, Path.Combine(kept, Path.GetFileName(file)));
-        var script = Path.Combine(kept, "failovers.sh");
-        var ours = Directory.CreateDirectory(Path.Combine(kept, "ocf")).FullName;
-        var theirs = Directory.CreateDirectory(Path.Combine(kept, "pacemaker")).FullName;
+            File.Copy(file, Path.Combine(Kept, Path.GetFileName(file)));
+        var script = Path.Combine(Kept, "failovers.sh");
+        var ours = Directory.CreateDirectory(Path.Combine(Kept, "ocf")).FullName;
+        var theirs = Directory.CreateDirectory(Path.Combine(Kept, "pacemaker")).FullName;
         var beside = ScriptedLab.RunAsync(script, OcfProgram.Tested, theirs, failovers, "Pacemaker");
         var failure = await Xunit.Record.ExceptionAsync(
             () => ScriptedLab.RunAsync(script, OcfProgram.Tested, ours, failovers));
         await File.WriteAllTextAsync(Path.Combine(theirs, "enough"), "");
         var theirFailure = await Xunit.Record.ExceptionAsync(() => beside);
+        await The_report_is_written_from_the_logs_of_the_last_series();
+        Assert.Null(failure ?? theirFailure);
+        Judge(new FailoverSeries(ours), failovers);
+    }
+
+    /// <summary>Also of a series that was interrupted, or that still runs.</summary>
+    [Fact(Explicit = true), Trait("run", "on-request")]
+    public async Task The_report_is_written_from_the_logs_of_the_last_series()
+    {
         using var version = new OcfProgram("/usr/sbin/pacemakerd", new DirectoryInfo("/"), "--version");
         await version.EndAsync(60);
-        var series = new FailoverSeries(ours);
+        var (ours, theirs) = (new FailoverSeries($"{Kept}/ocf"), new FailoverSeries($"{Kept}/pacemaker"));
         await File.WriteAllTextAsync(
             Beside.Me("../../../reports/failover-series.md"),
-            FailoverSeriesReport.Page(version.Output.Split('\n')[0], series, new FailoverSeries(theirs)));
-        Assert.Null(failure ?? theirFailure);
-        Judge(series, failovers);
+            FailoverSeriesReport.Page(version.Output.Split('\n')[0], ours, theirs));
+        Judge(ours, ours.Rounds.Count);
     }
 
     [Fact]
@@ -58,7 +67,7 @@ public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
         File.WriteAllText(_folder.At("boots"), "n1\nn2\nn3\nn1\nn3\n");
         var series = new FailoverSeries(_folder.Path);
         Assert.Equal((1, 1, 1), (series.LateWrites, series.Setbacks, series.FurtherBoots));
-        Assert.Equal([new("power-off", 1500, 0.5)], series.Rounds);
+        Assert.Equal([new(30, "power-off", 1500, 0.5)], series.Rounds);
     }
 
     private void Judge(FailoverSeries series, int failovers)

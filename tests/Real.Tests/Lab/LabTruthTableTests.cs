@@ -21,7 +21,7 @@ public sealed class LabTruthTableTests
            from levels in fault == "" ? [0] : (int[])[1, 2]
            from isQuorate in (bool[])[true, false]
            where Environment.GetEnvironmentVariable("OCF_TRUTH_TABLE") == "1"
-               || (fault, levels, isQuorate) is ("hang", 1, true)
+               || (fault, levels, isQuorate) is ("hang", 1, true) or ("error", 2, true) or ("", 0, false)
            select (fault, levels, isQuorate),
     ];
 
