@@ -3,7 +3,7 @@ ocf: 1
 name: a-fenced-node-is-rebooted-after-it-was-seen-off
 summary: The cluster process of n3 dies. Both power supplies of n3 are cut and given back, and n3 joins again without an operator.
 tags: [fencing, topology]
-seeds: 1..20
+seeds: 1..50
 limit: 3m
 
 cluster:
@@ -24,3 +24,5 @@ expect:
     - {id: fenced-once, that: "fence_attempts(n3) <= 2"}
   eventually:
     - {id: back, that: "fence_attempts(n3) == 2 and members == all and running(app)", after: death, within: 60s}
+  sometimes:
+    - {id: seen-off, that: "fence_attempts(n3) == 2 and not powered(n3)"}

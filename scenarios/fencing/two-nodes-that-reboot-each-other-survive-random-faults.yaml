@@ -3,7 +3,7 @@ ocf: 1
 name: two-nodes-that-reboot-each-other-survive-random-faults
 summary: The seed chooses the faults of one minute. A fenced node gets its power back at once, and starts no death match.
 tags: [chaos, fencing, two-node]
-seeds: 1..30
+seeds: 1..50
 limit: 15m
 
 cluster:
