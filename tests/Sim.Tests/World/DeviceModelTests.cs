@@ -5,11 +5,11 @@ namespace Ocf.Sim.Tests;
 public sealed class DeviceModelTests
 {
     [Theory]
-    [InlineData("status-takes: 10ms", "eventually: [{that: takeover(app), after: cut, within: 5s}]")]
+    [InlineData("status-takes: 10ms", "eventually: [{that: active_on(n1) == 1, after: cut, within: 5s}]")]
     [InlineData(
         "status-takes: 15s",
         "sometimes: [{that: active_on(n1) == 0, from: 34s}], "
-        + "eventually: [{that: takeover(app), after: cut, within: 20s}]")]
+        + "eventually: [{that: active_on(n1) == 1, after: cut, within: 20s}]")]
     [InlineData("fails: 100%", "never: [{that: takeover(app)}], sometimes: [{that: fence_attempts(n3) > 2}]")]
     public void A_fence_device_takes_as_long_and_fails_as_often_as_its_model_says(string model, string expected)
     {
