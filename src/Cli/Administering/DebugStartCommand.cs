@@ -44,6 +44,7 @@ internal static class DebugStartCommand
                 Parameters = resource.Parameters,
                 Process = resource.Process with { HasCgroup = false }, // The node could not find that group.
                 InClone = resource.CloneOptions,
+                UniqueInstance = resource.Instance,
             });
             terminal.Output.Write(run.Output);
             terminal.Error.Write(run.Error);

@@ -114,6 +114,10 @@ public sealed record ClusterConfiguration(
         return -1;
     }
 
+    /// <summary>The instances of the globally unique clone or bundle with that id; else none.</summary>
+    public IReadOnlyList<ResourceGroup> InstancesOf(string id) =>
+        [.. Groups.Where(group => group.Instance?.Clone.Id == id)];
+
     /// <summary>
     /// The nodes that never look for the group (<c>resource-discovery</c>). None of them may start the group, because
     /// the next life of that node would not find it.

@@ -177,6 +177,13 @@ public sealed class SettingList
             Vital($"{path}.clone.ordered", Text(clone.IsOrdered));
         }
 
+        if (group.Instance is { Clone: var unique })
+        {
+            Vital($"{path}.instance-of", $"{(unique.IsBundle ? "bundle" : "clone")} {unique.Id}");
+            Vital($"{path}.clone.clone-node-max", Text(unique.NodeMax));
+            Vital($"{path}.clone.ordered", Text(unique.IsOrdered));
+        }
+
         foreach (var resource in group.Members) AddResource(resource);
     }
 

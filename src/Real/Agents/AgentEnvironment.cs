@@ -50,7 +50,16 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("timeout", Milliseconds(call.Timeout));
         yield return ("interval", Milliseconds(call.Interval));
         yield return ("on_node", Node);
-        yield return ("globally_unique", "false");
+        // IPaddr2 would share one address among the replicas of a bundle if it took them for such instances.
+        var unique = call.UniqueInstance is { Clone.IsBundle: false } instance ? instance : null;
+        yield return ("globally_unique", unique is null ? "false" : "true");
+        if (unique is not null)
+        {
+            yield return ("clone", Number(unique.Number));
+            yield return ("clone_max", Number(unique.Clone.Max));
+            yield return ("clone_node_max", Number(unique.Clone.NodeMax));
+        }
+
         if (call.InClone is { } clone)
         {
             // Nodes run one instance each, so its number means nothing to an agent.

@@ -21,6 +21,9 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>The clone that the resource is an instance of; null if it is none.</summary>
     public CloneOptions? InClone { get; init; }
 
+    /// <summary>Of a globally unique clone or a bundle.</summary>
+    public CloneInstance? UniqueInstance { get; init; }
+
     public AgentNotification? Notification { get; init; }
 
     /// <summary>The name of the node at the other end of a live migration; null if it is none.</summary>

@@ -104,6 +104,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             Process = resource.Process,
             Depth = call.Depth,
             InClone = resource.CloneOptions,
+            UniqueInstance = resource.Instance,
             Token = call.Token,
             OtherNode = call.Peer is { } peer ? configuration.NameOf(peer) : null,
             Notification = call.News is { } news ? Describe(news, resource) : null,

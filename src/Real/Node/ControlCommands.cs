@@ -137,10 +137,34 @@ internal sealed class ControlCommands
             OperatorSubject.Resource => (_node.Configuration.FindResource(id), "resource"),
             _ => (_node.Configuration.FindGroup(id), "resource or group"),
         };
+        if (subject < 0 && _node.Configuration.InstancesOf(id) is [var first, ..] instances)
+            return isForeseen || kind.Action == OperatorAction.Move
+                ? Refuse($"'{id}' has several instances; name one, such as '{first.Id}'")
+                : AskForEachAsync(kind, found, instances, request);
         if (subject < 0) return Refuse($"there is no {what} '{id}'");
         return isForeseen
             ? _foreseen.OfOrderAsync(kind, found, subject)
             : AskAsync(kind.Action, found, subject, request);
+    }
+
+    /// <summary>Gives the order for each instance of a globally unique clone or a bundle.</summary>
+    private async Task<ControlAnswer> AskForEachAsync(
+        OperatorActionKind kind, NodeId target, IReadOnlyList<ResourceGroup> instances, ControlRequest request)
+    {
+        var subjects = instances.SelectMany(group => kind.Subject == OperatorSubject.Resource
+            ? group.Members.Select(member => (member.Index, member.Id))
+            : [(group.Index, group.Id)]);
+        var answers = new List<ControlAnswer>();
+        foreach (var some in subjects.Chunk(OperatorCommand.MaxWaiting / 2))
+            answers.AddRange(await Task.WhenAll(some.Select(
+                each => AskAsync(kind.Action, target, each.Index, request with { Resource = each.Id })))
+                .ConfigureAwait(false));
+        var failed = answers.Find(each => each.Outcome != OperatorOutcome.Done);
+        if (failed is null) return answers.Find(each => each.Shortfall is not null) ?? answers[0];
+        // "Refused" would say that nothing has changed.
+        return answers.TrueForAll(each => each.Outcome == failed.Outcome)
+            ? failed
+            : failed with { Outcome = OperatorOutcome.Unknown };
     }
 
     private async Task<ControlAnswer> FindWithoutKeyAsync(bool isFormer)

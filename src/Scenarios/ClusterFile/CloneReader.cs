@@ -20,7 +20,13 @@ internal static class CloneReader
         var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
         var notifies = values.Flag(clone.Take("notify"), "'notify'", false);
         var min = values.Number(clone.Take("clone-min"), "'clone-min'", 0, 0, max);
-        clone.NotYet("globally-unique", "clone-node-max", "promoted-node-max");
+        values.Flag(clone.Take("globally-unique"), "'globally-unique'", false);
+        foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
+            if (clone.Take(key) is { } most and not YamlScalar { Value: "1" })
+                values.Diagnostics.Error(
+                    most.Place,
+                    Codes.Contradiction,
+                    $"a node has one instance of an anonymous clone; remove '{key}', or write 'globally-unique: true'");
         clone.Finish();
         return new CloneOptions(max, isPromotable ? promoted : 0, isInterleaved, isOrdered)
         {

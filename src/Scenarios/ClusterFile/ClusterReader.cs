@@ -96,7 +96,10 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
                 "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
                 + "choose another 'no-quorum-policy' than 'ignore'");
         sets.ReadTags(
-            cluster.Take("tags"), [.. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id))]);
+            cluster.Take("tags"), [
+                .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
+                .. groups.Select(each => each.Instance?.Clone.Id).OfType<string>(),
+            ]);
         var constraints = new ConstraintsReader(values, groups, sets, names, resources.Admitted);
         constraints.Read(cluster.Take("constraints"));
         return (groups, constraints);

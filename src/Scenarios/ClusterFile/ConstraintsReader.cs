@@ -82,6 +82,9 @@ internal sealed class ConstraintsReader(
             return;
         }
 
+        // A colocation with each instance would draw all instances to one node.
+        if (score > 0 && _subjects.CloneIn(parts[1].LastOrDefault("")) is { } clone)
+            _subjects.Misread(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
         var dependents = _subjects.Read(text, parts[0], Subject.WordsOfRoles);
         var primaries = _subjects.Read(text, parts[1], Subject.WordsOfRoles);
         foreach (var (place, dependent) in dependents.Index())

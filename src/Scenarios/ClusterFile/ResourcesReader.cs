@@ -38,23 +38,23 @@ internal sealed class ResourcesReader(
         var members = reader.Take("group");
         var scores = ReadScores(reader, id);
         var cloneNode = reader.Take("clone");
-        var clone = CloneReader.Read(values, cloneNode, where, nodes.Count);
+        var isUnique = cloneNode is YamlMapping options && options.TextOf("globally-unique") == "true";
+        var clone = isUnique ? null : CloneReader.Read(values, cloneNode, where, nodes.Count);
         // The scheduler and its reports call the clone so.
         if (cloneNode is not null && !_ids.Add($"{id}-clone"))
             values.Diagnostics.Error(
                 cloneNode.Place,
                 Codes.DuplicateName,
                 $"'{id}-clone' is the name of the clone; rename the other resource");
-        reader.NotYet("with", "start-after", "order", "colocation", "bundle");
+        reader.NotYet("with", "start-after", "order", "colocation");
+        reader.Take("bundle");
         List<Resource> resources = [];
         MetaAttributes meta;
         if (members is null)
         {
             meta = MetaReader.Read(
                 values, reader.Take("meta"), where, MetaAttributes.Usual(properties), MetaScope.Alone);
-            var later = reader.Mapping.Find("bundle") is not null;
-            var agent = later ? reader.Take("agent") : reader.Require("agent");
-            resources.Add(ReadPrimitive(reader, id, agent, meta));
+            resources.Add(ReadPrimitive(reader, id, reader.Require("agent"), meta));
         }
         else
         {
@@ -80,15 +80,48 @@ internal sealed class ResourcesReader(
                 Codes.Contradiction,
                 $"nothing of {where} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
-        _groups.Add(new ResourceGroup(_groups.Count, id, resources, scores, meta.Stickiness, meta.Started)
+        Add(reader, isUnique, new ResourceGroup(_groups.Count, id, resources, scores, meta.Stickiness, meta.Started)
         {
             Priority = meta.Priority,
             IsManaged = meta.IsManaged,
             MultipleActive = meta.MultipleActive,
         });
+    }
+
+    /// <summary>Adds the group, or its instances.</summary>
+    private void Add(MappingReader reader, bool isUnique, ResourceGroup group)
+    {
+        var (where, bundle) = ($"resource '{group.Id}'", reader.Take("bundle"));
+        if (bundle is not null && (reader.Take("group") is null || reader.Take("clone") is not null))
+            values.Diagnostics.Error(
+                bundle.Place, Codes.Contradiction, "a bundle has its resources under 'group', and has no 'clone'");
+        var unique = isUnique
+            ? UniqueCloneText.ReadClone(values, reader.Take("clone"), where, group, nodes.Count)
+            : UniqueCloneText.ReadBundle(values, bundle, where, group);
+        if (unique is null || group.Members.Count == 0) _groups.Add(group);
+        else AddInstances(unique, reader.Mapping.Place);
         if (_groups[^1].MigrationObstacle is { } why)
             values.Diagnostics.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"remove 'allow-migrate' from {where}: {why}");
+    }
+
+    private void AddInstances(UniqueClone clone, Place place)
+    {
+        var admitted = _admitted.FindAll(each => each.Resources[0] == clone.Id);
+        _admitted.RemoveAll(admitted.Contains);
+        foreach (var instance in UniqueCloneText.Instances(clone))
+        {
+            _groups.Add(instance);
+            _resources = instance.Members[^1].Index + 1;
+            _admitted.AddRange(admitted.Select(
+                each => LocationReader.On(new Subject("", instance.Id), each.Node ?? "", 0, each.Discovery)));
+            foreach (var id in instance.Members.Select(member => member.Id).Union([instance.Id]))
+                if (Names.CheckReferable(id, "instance's id") is { } wrong)
+                    values.Diagnostics.Error(place, Codes.BadName, wrong);
+                else if (!_ids.Add(id) || nodes.TryFind(id) is not null)
+                    values.Diagnostics.Error(
+                        place, Codes.DuplicateName, $"'{id}' is an instance of '{clone.Id}'; rename the other one");
+        }
     }
 
     private Resource ReadMember(MappingReader reader, MetaAttributes groupMeta)

@@ -8,12 +8,18 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
     /// <summary>One subject, or those of a tag or template.</summary>
     public List<Subject> Read(YamlScalar text, string[] words, string[] known) =>
     [
-        .. sets.Resolve(words.LastOrDefault("")).Distinct()
+        .. sets.Resolve(words.LastOrDefault("")).SelectMany(InstancesOrItself).Distinct()
             .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
     ];
 
+    /// <summary>The globally unique clone or bundle that the word names as a whole; null if there is none.</summary>
+    public string? CloneIn(string word) => sets.Resolve(word).FirstOrDefault(id => InstancesOrItself(id).Count() > 1);
+
     public void Misread(YamlScalar text, string cure) =>
         values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
+
+    private IEnumerable<string> InstancesOrItself(string id) =>
+        groups.Where(each => each.Instance?.Clone.Id == id).Select(each => each.Id).DefaultIfEmpty(id);
 
     /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
     private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)

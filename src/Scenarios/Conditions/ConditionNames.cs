@@ -22,9 +22,11 @@ internal sealed class ConditionNames(
 
     public NodeId? FindNode(string name) => cluster.FindNode(name);
 
-    /// <summary>The resource with that id, or all members of the group with that id.</summary>
+    /// <summary>The resource with that id, or all members of the group or of the instances with that id.</summary>
     public int[]? FindResources(string id)
     {
+        if (cluster.InstancesOf(id) is [_, ..] instances)
+            return [.. instances.SelectMany(group => group.Members).Select(member => member.Index)];
         foreach (var group in cluster.Groups)
         {
             if (group.Id == id) return [.. group.Members.Select(member => member.Index)];

@@ -21,8 +21,8 @@ internal sealed class ClusterWriter(Scenario scenario)
         if (_cluster.Fencing.Count > 0)
             text.Add("fencing", new YamlSequence(default, [.. _cluster.Fencing.Select(Device)]));
         text.AddUnlessEmpty("fencing-topology", Topology());
-        if (_cluster.Groups.Count > 0)
-            text.Add("resources", new YamlSequence(default, [.. _cluster.Groups.Select(Group)]));
+        var groups = _cluster.Groups.Where(group => group.Instance is not { Number: > 0 });
+        if (_cluster.Groups.Count > 0) text.Add("resources", new YamlSequence(default, [.. groups.Select(Group)]));
         var constraints = ConstraintsText.Of(_cluster);
         if (constraints.Count > 0) text.Add("constraints", new YamlSequence(default, constraints));
         return text
@@ -154,6 +154,8 @@ internal sealed class ClusterWriter(Scenario scenario)
 
     private YamlMapping Group(ResourceGroup group)
     {
+        if (group.Instance is { Clone: var unique } && UniqueCloneText.Write(unique) is var (key, value))
+            return Group(unique.Pattern).Put(key, value);
         var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
         var meta = new MappingBuilder()
             .AddUnless(

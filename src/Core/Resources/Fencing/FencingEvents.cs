@@ -28,6 +28,9 @@ public sealed record NodeDeparted(NodeId Node) : Event;
 /// </summary>
 public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pending) : Event
 {
+    /// <summary>So many fencings within an hour make a node <see cref="Unsteady"/>.</summary>
+    public const int UnsteadyAfter = FenceRate.Most;
+
     /// <summary>Nodes that were cut off so often of late that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 

@@ -47,6 +47,7 @@ internal sealed class LastSchedule
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);
             facts.Add(Of(situation.LastTargets[group.Index]));
+            if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             foreach (var member in group.Members) AddFacts(situation, member.Index, facts);
             if (group.CloneOptions is { IsPromotable: true } && situation.PromotionScores is { } scores)
                 foreach (var member in group.Members)

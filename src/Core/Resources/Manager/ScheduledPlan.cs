@@ -65,6 +65,8 @@ internal sealed class ScheduledPlan
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
+        // The node may be full for the other instances now, or have room again.
+        if (_model.GroupOf(resource).Instance is not null) return false;
         if (MayFreeSteps(resource, before.State, now.State)) AddNext();
         else _plan.Actions.RemoveAll(step => _situation.UnderWay(step.Resource, step.Node) is not null);
         var related = _model.Related[resource];

@@ -69,7 +69,11 @@ internal sealed class SchedulerModel
                 Dependent = NameOf(configuration, each.Dependent),
                 Primary = NameOf(configuration, each.Primary),
             })],
-            Orders = [.. configuration.Orders.SelectMany(each => OrdersOf(configuration, each))],
+            Orders =
+            [
+                .. configuration.Orders.SelectMany(each => OrdersOf(configuration, each)),
+                .. InstanceLimits.Orders(configuration.Groups),
+            ],
         };
     }
 

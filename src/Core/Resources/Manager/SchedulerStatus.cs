@@ -99,7 +99,7 @@ internal static class SchedulerStatus
     {
         Invariant.That(group.Members.Count > 0);
         if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
-        var nodes = situation.Banned[group.Index];
+        var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
         for (var i = 0; i < group.Members.Count; i++)
         {

@@ -15,8 +15,11 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     // For clones, by resource and by start or promotion: the nodes that get an order together with this step.
     private NodeSet[]? _admitted;
 
+    // The same for instances of globally unique clones.
+    private List<(int Group, NodeId Node)>? _instances;
+
     /// <summary>The steps that are judged from now on are ordered together.</summary>
-    public void BeginBatch() => _admitted = null;
+    public void BeginBatch() => (_admitted, _instances) = (null, null);
 
     public NodeSet HeldBackBy(int resource) => _heldBack[resource];
 
@@ -31,7 +34,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         {
             (AgentAction.Start, ResourceState.Stopped) => IsItsTurn(resource, node, action)
                 && !MeetsForbidden(resource, node)
-                && HasRoom(resource, node, definition.MaxActive, NotStopped(resource)),
+                && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
+                && HasRoomOnNode(model.GroupOf(resource), node),
             (AgentAction.Promote, ResourceState.Started) => HasRoom(
                 resource, node, definition.CloneOptions?.PromotedMax ?? 0, MayBePromoted(resource), isPromotion: true),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed or ResourceState.Departed) =>
@@ -124,6 +128,18 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (!hasRoom) _heldBack[resource] |= lost;
         else if (most > 1) (_admitted ??= new NodeSet[2 * _heldBack.Length])[place] += node;
         return hasRoom;
+    }
+
+    /// <summary>Whether the node may have one more instance of a globally unique clone.</summary>
+    private bool HasRoomOnNode(ResourceGroup group, NodeId node)
+    {
+        if (group.Instance is not { } instance) return true;
+        var admitted = _instances ??= [];
+        var others = group.SiblingsIn(situation.Configuration.Groups).Count(other => other.Index != group.Index
+            && (admitted.Contains((other.Index, node)) || other.Members.Any(one => NotStopped(one.Index).Contains(node))));
+        Invariant.That(others < instance.Clone.Max);
+        if (others < instance.Clone.NodeMax) admitted.Add((group.Index, node));
+        return others < instance.Clone.NodeMax;
     }
 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>

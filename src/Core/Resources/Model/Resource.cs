@@ -42,6 +42,9 @@ public sealed record Resource(
     /// <summary>Null if it is unique in the cluster.</summary>
     public CloneOptions? CloneOptions { get; init; }
 
+    /// <summary>Null unless it is part of an instance of a globally unique clone, or of a replica.</summary>
+    public CloneInstance? Instance { get; init; }
+
     /// <summary>On how many nodes it may run at once.</summary>
     public int MaxActive => CloneOptions?.Max ?? 1;
 }

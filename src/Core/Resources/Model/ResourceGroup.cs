@@ -26,13 +26,21 @@ public sealed record ResourceGroup(
     /// <summary>Null if the group runs on one node only.</summary>
     public CloneOptions? CloneOptions => Members is [var first, ..] ? first.CloneOptions : null;
 
+    /// <summary>Null unless the group is an instance of a globally unique clone, or a replica.</summary>
+    public CloneInstance? Instance => Members is [var first, ..] ? first.Instance : null;
+
     /// <summary>Whether that is the id of the group or of a member.</summary>
     public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
+
+    /// <summary>The instances of the same clone, this one included; none if the group is no instance.</summary>
+    public IEnumerable<ResourceGroup> SiblingsIn(IReadOnlyList<ResourceGroup> groups) =>
+        Instance is { } own ? groups.Skip(Index - own.Number).Take(own.Clone.Max) : [];
 
     /// <summary>Why a member cannot move alive although it has <c>allow-migrate</c>; null if all such can.</summary>
     public string? MigrationObstacle => this switch
     {
         _ when !Members.Any(member => member.AllowsMigration) => null,
+        { Instance: not null } => "no instance of a globally unique clone or of a bundle moves alive",
         { CloneOptions: { IsPromotable: true } or { Notifies: true } } or { CloneOptions: { }, Members.Count: > 1 } =>
             "an instance moves alive only if its clone is of one resource, without roles and without 'notify'",
         _ when Members.SkipWhile(member => member.AllowsMigration).Any(member => member.AllowsMigration) =>

@@ -162,15 +162,8 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
-        // What is said of the nodes may leave none for it, and the cluster may not hold its ticket.
-        if (truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NamedNodes.IsPlain(each, group))
-            || truth.Cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent))
-            || truth.Cluster.Tickets.Any(each => group.Has(each.Resource))
-            || truth.Cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None)
-            return false;
-        // There may be no room for it: which groups get the room is a matter of the scheduler.
-        if (truth.Cluster.Properties.PlacementStrategy != PlacementStrategy.Default
-            && group.Members.Any(member => member.Utilization.Count > 0))
+        // Attributes may leave it no node, the cluster may lack its ticket, and the scheduler says which groups get room.
+        if ((Placers.Of(truth.Cluster, group) & (PlacedBy.Attributes | PlacedBy.Ticket | PlacedBy.OwnNeeds)) != 0)
             return false;
         return !MayBeStuckForGood(group, core);
     }
@@ -187,7 +180,8 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         var nodes = NodeSet.Empty;
         foreach (var node in core)
-            if (NamedNodes.Admit(truth.Cluster, group, node) && !truth.MayBeStandby(node) && MayRunOn(group, node))
+            if (NamedNodes.Admit(truth.Cluster, group, node) && !truth.MayBeStandby(node) && MayRunOn(group, node)
+                && !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Clone.NodeMax))
                 nodes += node;
         foreach (var colocation in truth.Cluster.Colocations)
         {

@@ -4,7 +4,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S1: a resource is never active, or promoted, on more nodes than it may be, whatever the nodes believe. That is one
-/// node, except for a clone.
+/// node, except for a clone. Nor has a node more instances of a globally unique clone than it may.
 /// </summary>
 internal sealed class Exclusive(ITruth truth) : IChecker
 {
@@ -20,6 +20,12 @@ internal sealed class Exclusive(ITruth truth) : IChecker
             var mostPromoted = resource.CloneOptions?.PromotedMax ?? 0;
             if (promoted.Count > mostPromoted) return Say(resource.Id, "promoted", promoted);
         }
+
+        for (var i = 0; i < truth.Cluster.Groups.Count; i++)
+            if (truth.Cluster.Groups[i].Instance is { Number: 0, Clone: var clone })
+                foreach (var node in truth.Cluster.AllNodes)
+                    if (Placers.InstancesOn(node, truth.Cluster.Groups[i], truth) > clone.NodeMax)
+                        return $"{clone.Id} has more than {clone.NodeMax} instances on {truth.Cluster.NameOf(node)}";
 
         return null;
     }

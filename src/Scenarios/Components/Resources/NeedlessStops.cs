@@ -15,9 +15,6 @@ namespace Ocf.Scenarios;
 /// <param name="hasLasted">Whether a time is so long ago that no decision from before it can be under way.</param>
 internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLasted)
 {
-    /// <summary>Resources leave a node that was fenced so often (FE15).</summary>
-    private const int FencingsOfUnsteadyNode = 3;
-
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
     private NodeSet _hadQuorum;
 
@@ -28,7 +25,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     {
         foreach (var node in truth.Cluster.AllNodes - _troubled)
             if ((HasLostQuorum(node) && MayLoseQuorum(node)) || !truth.HasStorage(node) || truth.HasFailedAction(node)
-                || truth.FenceAttempts(node) >= FencingsOfUnsteadyNode)
+                || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter)
                 _troubled += node;
         for (var i = 0; i < truth.ResourceCount; i++)
             foreach (var node in truth.Resource(i).Stopping - _troubled)
@@ -65,7 +62,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     }
 
     private bool HasReason(ResourceGroup group, NodeId node) =>
-        IsPlacedByMore(group) || MayCountAsSick(node) || HasRival(group, node)
+        Placers.Of(truth.Cluster, group) != PlacedBy.None || MayCountAsSick(node) || HasRival(group, node)
         || truth.OrderedOff(group.Index).Contains(node)
         || group.Members.Any(member => truth.Resource(member.Index) is var known
             && (known.IsDisturbed || known.MostCopies > member.MaxActive));
@@ -83,16 +80,5 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
             if (group.Scores[other.Index] >= kept)
                 return true;
         return false;
-    }
-
-    private bool IsPlacedByMore(ResourceGroup group)
-    {
-        var cluster = truth.Cluster;
-        return cluster.Properties is not
-            { PlacementStrategy: PlacementStrategy.Default, NodeHealthStrategy: NodeHealthStrategy.None }
-            || cluster.Locations.Any(each => each.Resources.Any(group.Has))
-            || cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
-            || cluster.Orders.Any(each => group.Has(each.Then))
-            || cluster.Tickets.Any(each => group.Has(each.Resource));
     }
 }

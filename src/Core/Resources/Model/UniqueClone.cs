@@ -1,0 +1,29 @@
+namespace Ocf.Resources;
+
+/// <summary>
+/// A clone whose instances differ from each other (<c>globally-unique</c>), or a bundle with its replicas. The
+/// configuration has each instance as a group of its own, such as <c>ip-0</c>, so whatever keeps a resource from
+/// running twice holds for an instance too.
+/// </summary>
+/// <param name="Pattern">The resource or group as the file has it.</param>
+/// <param name="Max">The number of instances (<c>clone-max</c>, <c>replicas</c>).</param>
+/// <param name="NodeMax">The most instances on one node (<c>clone-node-max</c>, <c>replicas-per-host</c>).</param>
+public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
+{
+    /// <summary>Each instance has all the constraints of its clone, so their number is bounded.</summary>
+    public const int MostInstances = 64;
+
+    public string Id => Pattern.Id;
+
+    /// <summary>Instances that start together do so in the order of their numbers.</summary>
+    public bool IsOrdered { get; init; }
+
+    public bool IsBundle { get; init; }
+
+    /// <summary>The <c>network</c> of a bundle as the file has it; empty if replicas have no address.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Network { get; init; } = [];
+}
+
+/// <summary>Which instance of which clone a resource is part of.</summary>
+/// <param name="Number">From zero.</param>
+public sealed record CloneInstance(UniqueClone Clone, int Number);

@@ -1,0 +1,130 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Numerics;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes a globally unique <c>clone</c> and a <c>bundle</c>, and makes their instances.</summary>
+public static class UniqueCloneText
+{
+    private const string FirstAddress = "ip-range-start";
+
+    /// <summary>The keys of <c>network</c>, with the parameters of IPaddr2 that they become.</summary>
+    private static readonly (string Key, string Parameter)[] NetworkKeys =
+        [(FirstAddress, "ip"), ("host-netmask", "cidr_netmask"), ("host-interface", "nic")];
+
+    /// <summary>The groups that stand for the clone, in the place of its pattern.</summary>
+    public static IEnumerable<ResourceGroup> Instances(UniqueClone clone)
+    {
+        var index = clone.Pattern.Members[0].Index;
+        for (var number = 0; number < clone.Max; number++)
+        {
+            var instance = new CloneInstance(clone, number);
+            var address = AddressOf(clone, number);
+            var members = new List<Resource>();
+            foreach (var member in address is null ? clone.Pattern.Members : [Address(clone), .. clone.Pattern.Members])
+                members.Add(member with
+                {
+                    Index = index++,
+                    Id = $"{member.Id}-{number}",
+                    Instance = instance,
+                    Parameters = [.. member.Parameters.Select(each => Fill(each, number, address))],
+                });
+            yield return clone.Pattern with
+            {
+                Index = clone.Pattern.Index + number, Id = $"{clone.Id}-{number}", Members = members,
+            };
+        }
+    }
+
+    internal static UniqueClone? ReadClone(
+        ValueReader values, YamlNode? node, string where, ResourceGroup pattern, int nodes)
+    {
+        if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
+        clone.Take("globally-unique");
+        var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, 1, UniqueClone.MostInstances);
+        var nodeMax = values.Number(clone.Take("clone-node-max"), "'clone-node-max'", 1, 1, UniqueClone.MostInstances);
+        var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
+        foreach (var key in (string[])["promotable", "promoted-max", "notify", "interleave", "clone-min"])
+            if (clone.Take(key) is { } given and not YamlScalar { Value: "false" })
+                values.Diagnostics.Error(
+                    given.Place, Codes.Contradiction, $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");
+        clone.Finish();
+        return new UniqueClone(pattern, max, nodeMax) { IsOrdered = isOrdered };
+    }
+
+    internal static UniqueClone? ReadBundle(ValueReader values, YamlNode? node, string where, ResourceGroup pattern)
+    {
+        if (values.Mapping(node, $"'bundle' of {where}") is not { } bundle) return null;
+        var max = values.Number(bundle.Take("replicas"), "'replicas'", 1, 1, UniqueClone.MostInstances);
+        var nodeMax = values.Number(
+            bundle.Take("replicas-per-host"), "'replicas-per-host'", 1, 1, UniqueClone.MostInstances);
+        var network = new List<KeyValuePair<string, string>>();
+        if (values.Mapping(bundle.Take("network"), "'network'") is { } given)
+        {
+            given.Require(FirstAddress);
+            foreach (var (key, _) in NetworkKeys)
+                if (values.Scalar(given.Take(key), $"'{key}'") is { } value)
+                    network.Add(new(key, value.Value));
+            given.Finish();
+        }
+
+        if (bundle.Take("image") is { } image)
+            values.Diagnostics.Error(
+                image.Place,
+                Codes.Contradiction,
+                "a bundle starts no container by itself; put an agent such as ocf:heartbeat:podman into its 'group'");
+        bundle.Finish();
+        var read = new UniqueClone(pattern, max, nodeMax) { IsBundle = true, Network = network };
+        if (network.Count > 0 && AddressOf(read, max - 1) is null)
+            values.Diagnostics.Error(
+                bundle.Mapping.Place,
+                Codes.BadCluster,
+                $"'{FirstAddress}' must be the first of {max} IP addresses, such as 10.0.0.10");
+        return read;
+    }
+
+    internal static (string Key, YamlMapping Value) Write(UniqueClone clone)
+    {
+        var text = new MappingBuilder();
+        if (!clone.IsBundle)
+            return ("clone", text.AddFlag("globally-unique", true).Add("clone-max", $"{clone.Max}")
+                .AddUnless(clone.NodeMax == 1, "clone-node-max", $"{clone.NodeMax}")
+                .AddFlag("ordered", clone.IsOrdered).Mapping);
+        var network = new MappingBuilder();
+        foreach (var (key, value) in clone.Network) network.Add(key, value);
+        return ("bundle", text.Add("replicas", $"{clone.Max}")
+            .AddUnless(clone.NodeMax == 1, "replicas-per-host", $"{clone.NodeMax}")
+            .AddUnlessEmpty("network", network).Mapping);
+    }
+
+    private static KeyValuePair<string, string> Fill(KeyValuePair<string, string> parameter, int number, string? address)
+    {
+        var value = parameter.Value.Replace("${instance}", $"{number}", StringComparison.Ordinal);
+        return new(parameter.Key, value.Replace("${address}", address ?? "${address}", StringComparison.Ordinal));
+    }
+
+    private static Resource Address(UniqueClone bundle) => new(
+        0, $"{bundle.Id}-ip", "ocf:heartbeat:IPaddr2",
+        [
+            .. from each in bundle.Network
+               join known in NetworkKeys on each.Key equals known.Key
+               select KeyValuePair.Create(known.Parameter, each.Key == FirstAddress ? "${address}" : each.Value),
+        ],
+        ResourcesReader.UsualMonitor, ResourcesReader.UsualTimeout, ResourcesReader.UsualTimeout,
+        ResourcesReader.UsualTimeout, 0, TimeSpan.Zero);
+
+    /// <summary>Null if the clone has no network, or its range has no such address.</summary>
+    private static string? AddressOf(UniqueClone clone, int number)
+    {
+        var text = clone.Network.FirstOrDefault(each => each.Key == FirstAddress).Value;
+        // The parser takes "10" for an address too.
+        if (!IPAddress.TryParse(text, out var first)
+            || (first.AddressFamily == AddressFamily.InterNetwork && first.ToString() != text))
+            return null;
+        var bytes = first.GetAddressBytes();
+        var sum = (new BigInteger(bytes, isUnsigned: true, isBigEndian: true) + number).ToByteArray(true, true);
+        return sum.Length > bytes.Length ? null : new IPAddress([.. new byte[bytes.Length - sum.Length], .. sum]).ToString();
+    }
+}

@@ -1,0 +1,55 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What places a group besides its own scores.</summary>
+[Flags]
+internal enum PlacedBy
+{
+    None = 0,
+
+    /// <summary>What <see cref="NamedNodes"/> knows: plain locations, and an opt-in cluster.</summary>
+    NamedNodes = 1,
+
+    /// <summary>Rules, roles, node health and colocations by an attribute.</summary>
+    Attributes = 2,
+    Ticket = 4,
+
+    /// <summary>The group needs room on its node.</summary>
+    OwnNeeds = 8,
+
+    /// <summary>A strategy that weighs the load of the nodes.</summary>
+    Load = 16,
+
+    /// <summary>Colocations and orders.</summary>
+    OtherResources = 32,
+}
+
+/// <summary>The one list of what may place a group, for the checkers that judge where groups run.</summary>
+internal static class Placers
+{
+    public static PlacedBy Of(ClusterConfiguration cluster, ResourceGroup group)
+    {
+        var (properties, found) = (cluster.Properties, PlacedBy.None);
+        if (!properties.SymmetricCluster) found |= PlacedBy.NamedNodes;
+        foreach (var each in cluster.Locations.Where(each => each.Resources.Any(group.Has)))
+            found |= NamedNodes.IsPlain(each, group) ? PlacedBy.NamedNodes : PlacedBy.Attributes;
+        if (properties.NodeHealthStrategy != NodeHealthStrategy.None
+            || cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent)))
+            found |= PlacedBy.Attributes;
+        if (cluster.Tickets.Any(each => group.Has(each.Resource))) found |= PlacedBy.Ticket;
+        if (properties.PlacementStrategy != PlacementStrategy.Default)
+            found |= PlacedBy.Load | (group.Members.Any(each => each.Utilization.Count > 0) ? PlacedBy.OwnNeeds : 0);
+        if (cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
+            || cluster.Orders.Any(each => group.Has(each.Then)))
+            found |= PlacedBy.OtherResources;
+        return found;
+    }
+
+    /// <summary>How many instances of the group's globally unique clone are active on the node.</summary>
+    public static int InstancesOn(NodeId node, ResourceGroup group, ITruth truth) =>
+        group.SiblingsIn(truth.Cluster.Groups)
+            .Count(each => each.Members.Any(member => truth.ActiveOn(member.Index).Contains(node)));
+}
