@@ -52,6 +52,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public NodeSet Nodes => lab.Cluster.AllNodes;
 
+    public NodeSet RemoteNodes => lab.Cluster.RemoteNodes;
+
     public int ResourceCount => _resources.Length;
 
     public bool Stable => SwitchesAtWork == 0 && IsWhole();
@@ -144,7 +146,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     {
         _statuses[node.Index] = status;
         _lastLives[node.Index] = status.Incarnation;
-        _views[node.Index] = status.View?.In(lab.Cluster);
+        _views[node.Index] = RemoteNodes.Contains(node) ? null : status.View?.In(lab.Cluster);
         if (_views[node.Index] is { } installed)
             _installed.Add(new InstalledView(node, lab.Nodes[node.Index].Life, installed));
     }
@@ -236,7 +238,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
                 powered += node.Id;
         if (powered.IsEmpty) return true;
         return this.HaveOneView(powered)
-            && ViewOf(powered.Lowest) is { } view && _statuses[view.Coordinator.Index] is { Stable: true };
+            && ViewOf((powered - RemoteNodes).Lowest) is { } view && _statuses[view.Coordinator.Index] is { Stable: true };
     }
 
     private void Forget(NodeId node)

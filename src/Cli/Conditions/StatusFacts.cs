@@ -30,6 +30,8 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
 
     public NodeSet Nodes => Cluster.AllNodes;
 
+    public NodeSet RemoteNodes => Cluster.RemoteNodes;
+
     public int ResourceCount => Cluster.Resources.Count;
 
     /// <summary>The coordinator knows. Any other node knows it only where everything runs.</summary>
@@ -48,9 +50,9 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
 
     public bool HasPower(NodeId node) => IsUp(node);
 
-    public bool IsUp(NodeId node) => TheView?.Contains(node) == true;
+    public bool IsUp(NodeId node) => TheView?.WithRemotes().Contains(node) == true;
 
-    public View? ViewOf(NodeId node) => IsUp(node) ? TheView : null;
+    public View? ViewOf(NodeId node) => TheView?.Contains(node) == true ? TheView : null;
 
     public bool Quorate(NodeId node) => IsUp(node) && status.Quorate;
 
@@ -99,7 +101,7 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
     private static ClusterConfiguration ClusterOf(NodeStatus status)
     {
         var nodes = Enumerable.Repeat(NodeConfiguration.Gap, status.Nodes.Max(node => node.Number) + 1).ToArray();
-        foreach (var node in status.Nodes) nodes[node.Number] = new NodeConfiguration(node.Name);
+        foreach (var node in status.Nodes) nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.Remote };
         var count = 0;
         var groups = new List<ResourceGroup>();
         foreach (var its in status.Groups)

@@ -59,6 +59,8 @@ internal static class ChangeRules
             if (now.FindNode(name) is { } known && known != node)
                 yield return new Objection(
                     $"'{name}' would get another number; write 'number: {known.Index}' into its settings");
+            else if (now.FindNode(name) == node && now.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
+                yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
             else if (now.AllNodes.Contains(node) && now.NameOf(node) != name)
                 yield return new Objection(
                     $"'{name}' would get the number {node.Index} of '{now.NameOf(node)}'; give it its own 'number'");
@@ -70,7 +72,7 @@ internal static class ChangeRules
     {
         foreach (var name in now.Names.Except(next.Names))
         {
-            if (status.View?.Members.Any(member => member.Node == name) == true)
+            if (status.View?.Has(name) == true)
                 yield return new Objection($"'{name}' is a member; first run: ocf node leave {name}");
             else if (!status.Fencing.KnownOff.Contains(name))
                 yield return new Objection(
@@ -85,7 +87,7 @@ internal static class ChangeRules
         if (now.Quorum.TwoNode || next.Quorum.TwoNode)
         {
             // One node alone can have quorum there, so the other one must not be left with the old rule.
-            if (now.Quorum != next.Quorum && status.View?.Members.Count != now.AllNodes.Count)
+            if (now.Quorum != next.Quorum && status.View?.Members.Count != now.MemberNodes.Count)
                 yield return new Objection("'two-node' changes only while all nodes are members");
         }
         else if (CanSplit(now, next))

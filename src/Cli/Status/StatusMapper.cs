@@ -14,7 +14,7 @@ internal static class StatusMapper
         status.Quorate,
         status.View is { } view ? $"{view.Epoch} by {view.Founder}" : "",
         now,
-        [.. status.Nodes.Select(node => new NodeLine(node.Name, node.Number, StateOf(status, node.Name)))],
+        [.. status.Nodes.Select(node => new NodeLine(node.Name, node.Number, StateOf(status, node.Name), node.Remote))],
         [.. status.Resources.GroupBy(resource => resource.Id).SelectMany(each => Instances(status, [.. each]))],
         [.. status.Resources.Where(one => one.FailCount > 0).Select(one => Failure(status, one))],
         [.. Fencing(status)],
@@ -42,7 +42,7 @@ internal static class StatusMapper
     private static NodeState StateOf(NodeStatus status, string name)
     {
         if (status.View is not { } view) return name == status.Node ? NodeState.Pending : NodeState.Offline;
-        if (view.Members.Any(member => member.Node == name))
+        if (view.Has(name))
             return status.Maintenance.Contains(name) ? NodeState.Maintenance
                 : status.Standby.Contains(name) ? NodeState.Standby
                 : NodeState.Online;

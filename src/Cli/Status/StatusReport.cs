@@ -60,7 +60,7 @@ internal enum NodeState
     Unclean,
 }
 
-internal sealed record NodeLine(string Name, int Id, NodeState State);
+internal sealed record NodeLine(string Name, int Id, NodeState State, bool IsRemote = false);
 
 /// <param name="Group">The group that it belongs to; empty if it stands alone.</param>
 /// <param name="State">In Pacemaker's words: <c>Started</c>, <c>Stopped</c>, <c>Starting</c>, <c>Stopping</c>.</param>

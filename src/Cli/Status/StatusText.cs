@@ -136,8 +136,8 @@ internal sealed class StatusText(TextWriter writer)
 
     private void Names(string title, StatusReport status, NodeState state)
     {
-        var names = status.Nodes.Where(node => node.State == state).Select(node => node.Name).ToArray();
-        if (names.Length > 0) Item($"{title}: [ {string.Join(' ', names)} ]");
+        foreach (var same in status.Nodes.Where(node => node.State == state).GroupBy(node => node.IsRemote))
+            Item($"{(same.Key ? "Remote" : "")}{title}: [ {string.Join(' ', same.Select(node => node.Name))} ]");
     }
 
     private static string State(ResourceLine resource)

@@ -56,7 +56,8 @@ internal static partial class StatusXml
         ("maintenance", node.State == NodeState.Maintenance), ("pending", node.State == NodeState.Pending),
         ("unclean", node.State == NodeState.Unclean), ("shutdown", false),
         ("expected_up", node.State != NodeState.Offline), ("is_dc", node.Name == status.Coordinator),
-        ("resources_running", status.Resources.Count(resource => resource.Node == node.Name)), ("type", "member"));
+        ("resources_running", status.Resources.Count(resource => resource.Node == node.Name)),
+        ("type", node.IsRemote ? "remote" : "member"));
 
     /// <param name="members">Of one group, or the instances of a resource that stands alone.</param>
     private static object Group(StatusReport status, IGrouping<string, ResourceLine> members)

@@ -54,10 +54,16 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<NodeConfiguration> Nodes
     {
         get;
-        init => (field, AllNodes) = (value, NumbersOf(value));
+        init => (field, AllNodes, RemoteNodes) = (value, NumbersOf(value), NumbersOf(value, onlyRemote: true));
     } = Nodes;
 
     public NodeSet AllNodes { get; private init; } = NumbersOf(Nodes);
+
+    /// <summary>The nodes that run resources for the cluster, and neither vote nor agree.</summary>
+    public NodeSet RemoteNodes { get; private init; } = NumbersOf(Nodes, onlyRemote: true);
+
+    /// <summary>The nodes that can be members of a view.</summary>
+    public NodeSet MemberNodes => AllNodes - RemoteNodes;
 
     public IReadOnlyList<ResourceGroup> Groups
     {
@@ -147,11 +153,11 @@ public sealed record ClusterConfiguration(
                 .Select(device => new FencingLevel(target, [device]))];
     }
 
-    private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes)
+    private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
     {
         var numbers = NodeSet.Empty;
         for (var i = 0; i < nodes.Count; i++)
-            if (nodes[i] != NodeConfiguration.Gap)
+            if (nodes[i] != NodeConfiguration.Gap && (nodes[i].IsRemote || !onlyRemote))
                 numbers += new NodeId((byte)i);
         return numbers;
     }
@@ -165,6 +171,9 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
 {
     /// <summary>What it has to offer to resources, such as memory.</summary>
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
+
+    /// <summary>See <see cref="ClusterConfiguration.RemoteNodes"/>. Such a node has no votes.</summary>
+    public bool IsRemote { get; init; }
 
     /// <summary>Where a node listens unless its <c>port</c> says otherwise.</summary>
     public const int DefaultPort = 5415;

@@ -131,6 +131,7 @@ public sealed class SettingList
         var path = $"nodes.{node.Name}";
         Vital($"{path}.number", Text(index));
         Vital($"{path}.votes", Text(node.Votes));
+        if (node.IsRemote) Vital($"{path}.remote", Text(true));
         foreach (var (name, amount) in node.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
         if (node.Address == "") return;
         Lesser($"{path}.address", node.Address);

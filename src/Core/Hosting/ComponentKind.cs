@@ -53,6 +53,12 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// </summary>
     public bool HearsLate { get; init; }
 
+    /// <summary>Whether remote nodes have it too. They lack all that agrees with other nodes.</summary>
+    public bool RunsOnRemoteNodes { get; init; }
+
+    /// <summary>Whether a cluster without remote nodes leaves it out.</summary>
+    public bool IsOnlyForRemoteNodes { get; init; }
+
     /// <summary>
     /// What of a configuration it cannot do, in a sentence; null where it can run. The first kind of a role that can is
     /// the default one.
@@ -61,4 +67,7 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
 }
 
 /// <summary>What a component is made from.</summary>
-public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration);
+public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
+{
+    public bool IsRemote => Configuration.RemoteNodes.Contains(Self);
+}

@@ -73,7 +73,7 @@ public sealed class NodeHost
     {
         var last = records.OfType<BootRecord>().SingleOrDefault();
         var configuration = _stack.Context.Configuration;
-        var level = records.OfType<ILevelRecord>().SingleOrDefault()?.Level ?? Speaks.Oldest;
+        var level = records.OfType<ILevelRecord>().Max(each => (int?)each.Level) ?? Speaks.Oldest;
         if (StoreOwner.Objection(last, level, Speaks, Self, configuration) is { Length: > 0 } objection)
         {
             Halt(objection);

@@ -9,7 +9,8 @@ namespace Ocf.Hosting;
 /// </summary>
 /// <param name="session">No two connections of one life of a node have the same.</param>
 /// <param name="access">What the user of the program may do; nothing if it is null.</param>
-public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes)
+/// <param name="isRemote">The program runs on a remote node.</param>
+public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes routes, bool isRemote = false)
 {
     /// <summary>The most calls that one program may have open, unless a request allows more.</summary>
     public const int MaxOpen = ClientRequest.UsuallyOpen;
@@ -80,6 +81,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
             return Refuse(call, ClientStatus.TryAgain, $"{_open.Count} calls are open already");
         if (routes.OwnerOf(request.Tag) < 0)
             return Refuse(call, ClientStatus.Invalid, "no component of this node takes that request");
+        if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
+            return Refuse(call, ClientStatus.Invalid, "this is a remote node, which only runs resources: ask on a member");
         _open.Add(call);
         _hasUsed |= request.Needs >= ClientAccess.Use;
         return request with { Call = new ClientCall(session, call) };

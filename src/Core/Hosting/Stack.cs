@@ -23,6 +23,8 @@ public sealed class Stack
         }
 
         Components = replace is null ? _made : [.. _made.Select((made, index) => replace(routes.Kinds[index], made))];
+        if (context.IsRemote)
+            Components = [.. Components.Select((each, i) => routes.Kinds[i].RunsOnRemoteNodes ? each : new Absent())];
     }
 
     public Routes Routes { get; }
@@ -61,6 +63,14 @@ public sealed class Stack
             if (component is T wanted)
                 return wanted;
         throw new CompositionFault($"no component of this node is a {typeof(T).Name}");
+    }
+
+    /// <summary>In the place of a component that a remote node lacks.</summary>
+    private sealed class Absent : IComponent
+    {
+        public void Step(in Input input, Effects effects)
+        {
+        }
     }
 }
 

@@ -97,7 +97,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             var awaited = NodeSet.Empty;
             if (_term is not { View: var view } || !_configuration.Properties.FencingEnabled) return awaited;
             var off = _fencing?.View == view.Id ? _fencing.KnownOff : NodeSet.Empty;
-            foreach (var node in _configuration.AllNodes - view.Nodes - off)
+            foreach (var node in _configuration.MemberNodes - view.Nodes - off)
                 if (view.LastLifeOf(node) > 0)
                     awaited += node;
             return awaited;

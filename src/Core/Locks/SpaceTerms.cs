@@ -30,7 +30,7 @@ internal readonly record struct SpaceTerms(Payload Content)
     public static SpaceTerms? Of(LockspaceRules rules, ClusterConfiguration cluster)
     {
         var masters = new List<int>();
-        foreach (var node in cluster.AllNodes)
+        foreach (var node in cluster.MemberNodes)
             masters.AddRange(rules.Masters.Where(name => name == cluster.NameOf(node)).Select(_ => (int)node.Index));
         return masters.Count == rules.Masters.Count
             ? Of(rules.ValueLength, rules.IsFair, rules.IsRestricted, masters)

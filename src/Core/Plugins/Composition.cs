@@ -25,6 +25,7 @@ public static class Composition
         Membership.Kind,
         NodeQuorum.Majority,
         NodeQuorum.TwoNode,
+        RemoteAttachment.Kind,
         MembershipWatch.Kind,
         LivenessWatch.Kind,
         GroupMessaging.Kind,
@@ -35,6 +36,7 @@ public static class Composition
         ConfigurationChanges.Kind,
         TransactionMonitor.Kind,
         NodeAttributes.Kind,
+        AttributeRelay.Kind,
         EventService.Kind,
         Fencer.Kind,
         DeviceWatch.Kind,
@@ -74,7 +76,7 @@ public static class Composition
     /// <exception cref="CompositionFault">A component that the cluster names does not fit the others.</exception>
     public static void Check(ClusterConfiguration configuration)
     {
-        var stack = Build(configuration, configuration.AllNodes.Lowest);
+        var stack = Build(configuration, configuration.MemberNodes.Lowest);
         _ = CodecOf(configuration);
         for (var i = 0; i < stack.Kinds.Length; i++)
         {
@@ -96,7 +98,8 @@ public static class Composition
     public static IReadOnlyList<ComponentKind> For(ClusterConfiguration configuration)
     {
         var named = configuration.Components.OfType<ComponentKind>().ToList();
-        var roles = Kinds.Select(kind => kind.Role).Distinct().ToList();
+        var roles = Kinds.Where(kind => !kind.IsOnlyForRemoteNodes || !configuration.RemoteNodes.IsEmpty)
+            .Select(kind => kind.Role).Distinct().ToList();
         return
         [
             .. roles.Select(role => named.Find(kind => kind.Role == role) ?? DefaultOf(role, configuration)),

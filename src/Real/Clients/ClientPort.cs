@@ -37,7 +37,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
-        var session = new ClientSession(this, program, new ProgramCalls(id, access, stack.Routes), onAsked);
+        var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote);
+        var session = new ClientSession(this, program, calls, onAsked);
         _sessions[id] = session;
         try
         {

@@ -75,7 +75,7 @@ public sealed record NodeStatus(
 }
 
 /// <param name="Number">What other nodes know it by.</param>
-public sealed record ConfiguredNode(string Name, int Number);
+public sealed record ConfiguredNode(string Name, int Number, bool Remote = false);
 
 /// <param name="Members">Oldest first; the first coordinates.</param>
 /// <param name="LastSeen">By node index: the newest epoch in which any member agreed to a view with that node.</param>
@@ -83,6 +83,12 @@ public sealed record ConfiguredNode(string Name, int Number);
 public sealed record ViewStatus(
     ulong Epoch, string Founder, IReadOnlyList<MemberStatus> Members, IReadOnlyList<ulong> LastSeen, int Level = 1)
 {
+    /// <summary>The remote nodes that run resources in this view.</summary>
+    public IReadOnlyList<string> Remotes { get => field ?? []; init; }
+
+    /// <summary>Whether that node is a member, or a remote node of this view.</summary>
+    public bool Has(string node) => Members.Any(member => member.Node == node) || Remotes.Contains(node);
+
     /// <summary>The view itself, of the cluster that has these names.</summary>
     public View In(ClusterConfiguration cluster)
     {
@@ -91,7 +97,8 @@ public sealed record ViewStatus(
             new ViewId(Epoch, Find(Founder)),
             [.. Members.Select(member => new Member(Find(member.Node), member.Incarnation, member.Born))],
             LastSeen,
-            Level);
+            Level,
+            Remotes: Remotes.Aggregate(NodeSet.Empty, (all, name) => all + Find(name)));
     }
 }
 

@@ -15,24 +15,25 @@ internal sealed class StatusWriter(RealNode node)
     /// <param name="explained">The group whose places are to be explained; null for none.</param>
     public NodeStatus Take(Stack stack, bool isAsked, int? explained = null)
     {
-        var view = stack.Of<IMembership>().View;
+        var isRemote = stack.Context.IsRemote;
+        var view = isRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
         var manager = stack.Of<IManager>();
-        var knowsAll = manager.KnowsAll && (isAsked || manager.IsCoordinator);
+        var knowsAll = view is not null && manager.KnowsAll && (isAsked || manager.IsCoordinator);
         return new NodeStatus(
             NodeStatus.CurrentFormat,
             _configuration.Name,
             _configuration.NameOf(node.Self),
             ConfiguredNodes(),
-            view?.IncarnationOf(node.Self) ?? 0,
+            view?.WithRemotes().IncarnationOf(node.Self) ?? 0,
             node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
             view is null ? null : Of(view),
-            stack.Of<IQuorum>().IsQuorate,
+            isRemote ? view is not null : stack.Of<IQuorum>().IsQuorate,
             manager.IsCoordinator,
             manager.IsStable,
             knowsAll,
             Names(manager.Standby),
             Fencing(stack.Of<IFencing>()) with { Devices = [.. stack.Of<IFenceDevices>().Health.Select(Device)] },
-            Resources(stack, knowsAll ? view : null),
+            Resources(stack, knowsAll ? view?.WithRemotes() : null),
             [.. _configuration.Groups.Select(group => Group(manager, group, knowsAll))],
             node.Missing,
             Counters())
@@ -63,7 +64,7 @@ internal sealed class StatusWriter(RealNode node)
     {
         var nodes = new List<ConfiguredNode>();
         foreach (var each in _configuration.AllNodes)
-            nodes.Add(new ConfiguredNode(_configuration.NameOf(each), each.Index));
+            nodes.Add(new(_configuration.NameOf(each), each.Index, _configuration.RemoteNodes.Contains(each)));
         return nodes;
     }
 
@@ -90,7 +91,10 @@ internal sealed class StatusWriter(RealNode node)
         [.. view.Members.Select(each =>
             new MemberStatus(_configuration.NameOf(each.Node), each.Incarnation, each.Born))],
         view.LastSeen,
-        view.Level);
+        view.Level)
+    {
+        Remotes = Names(view.Remotes),
+    };
 
     private FencingStatus Fencing(IFencing fencer) => new(
         Names(fencer.KnownOff),

@@ -44,6 +44,11 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var quorum = options.ReadQuorum(cluster.Take("quorum"), nodes);
         var timing = options.ReadTiming(cluster.Take("timing"));
         var properties = options.ReadProperties(cluster.Take("properties"));
+        if (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore && nodes.FirstOrDefault(node => node.IsRemote) is { } remote)
+            values.Diagnostics.Error(
+                remote.Place,
+                Codes.Contradiction,
+                "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
         var fencing = new FencingReader(values, names, properties, quorum, timing);
         var devices = fencing.Read(cluster.Take("fencing"));
         fencing.Check(cluster.Mapping);

@@ -11,7 +11,10 @@ internal sealed record NodeEntry(string Name, Place Place, int Votes, string Add
 
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 
-    public NodeConfiguration Configuration => new(Name, Votes, Address, Port) { Utilization = Utilization };
+    public bool IsRemote { get; init; }
+
+    public NodeConfiguration Configuration =>
+        new(Name, Votes, Address, Port) { Utilization = Utilization, IsRemote = IsRemote };
 }
 
 /// <summary>Reads <c>nodes</c> in its three forms: a list of names, a mapping by name, and a count.</summary>
@@ -103,7 +106,11 @@ internal sealed class NodesReader(ValueReader values)
     {
         var number = values.Number(
             node.Take("number"), "'number'", position % NodeSet.Capacity, 0, NodeSet.Capacity - 1);
-        var votes = values.Number(node.Take("votes"), "'votes'", 1, 0, 255);
+        var isRemote = values.Flag(node.Take("remote"), "'remote'", false);
+        var votes = values.Number(node.Take("votes"), "'votes'", isRemote ? 0 : 1, 0, 255);
+        if (isRemote && votes > 0)
+            values.Diagnostics.Error(
+                name.Place, Codes.Contradiction, $"the remote node '{name.Value}' cannot vote; remove 'votes'");
         var address = values.Scalar(node.Take("address"), "'address'");
         var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, 1, 65535);
         if (address is not null && !IPAddress.TryParse(address.Value, out _))
@@ -119,6 +126,7 @@ internal sealed class NodesReader(ValueReader values)
         {
             Id = new NodeId((byte)number),
             Utilization = utilization,
+            IsRemote = isRemote,
         };
     }
 

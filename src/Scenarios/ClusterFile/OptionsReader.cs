@@ -17,6 +17,7 @@ internal sealed class OptionsReader(ValueReader values)
         var flag = quorum.Take("two-node");
         var twoNode = values.Flag(flag, "'two-node'", false);
         var waitForAll = values.Flag(quorum.Take("wait-for-all"), "'wait-for-all'", twoNode);
+        nodes = [.. nodes.Where(each => !each.IsRemote)];
         if (twoNode && flag is not null && (nodes.Count != 2 || nodes.Any(each => each.Votes != 1)))
             values.Diagnostics.Error(
                 flag.Place,

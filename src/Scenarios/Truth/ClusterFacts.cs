@@ -13,9 +13,9 @@ public static class ClusterFacts
     public static NodeSet Members(this IFacts facts)
     {
         var quorate = false;
-        foreach (var node in facts.Nodes) quorate |= facts.Quorate(node);
+        foreach (var node in facts.Nodes - facts.RemoteNodes) quorate |= facts.Quorate(node);
         View? common = null;
-        foreach (var node in facts.Nodes)
+        foreach (var node in facts.Nodes - facts.RemoteNodes)
         {
             if (quorate ? !facts.Quorate(node) : !facts.IsUp(node)) continue;
             if (facts.ViewOf(node) is not { } view) return NodeSet.Empty;
@@ -30,7 +30,7 @@ public static class ClusterFacts
     public static bool Agreed(this IFacts facts)
     {
         View? common = null;
-        foreach (var node in facts.Nodes)
+        foreach (var node in facts.Nodes - facts.RemoteNodes)
         {
             if (!facts.IsUp(node)) continue;
             if (facts.ViewOf(node) is not { } view || !view.Contains(node)) return false;
@@ -45,10 +45,11 @@ public static class ClusterFacts
     /// <param name="besides">Nodes that may stand in it too.</param>
     public static bool HaveOneView(this IFacts facts, NodeSet nodes, NodeSet besides = default)
     {
-        var first = facts.ViewOf(nodes.Lowest);
-        if (first is null || first.Nodes - besides != nodes) return false;
+        var members = nodes - facts.RemoteNodes;
+        var first = members.IsEmpty ? null : facts.ViewOf(members.Lowest);
+        if (first is null || (first.Nodes | first.Remotes) - besides != nodes) return false;
         foreach (var node in nodes)
-            if (facts.ViewOf(node)?.Id != first.Id)
+            if (members.Contains(node) ? facts.ViewOf(node)?.Id != first.Id : !facts.Quorate(node))
                 return false;
         return true;
     }

@@ -12,6 +12,9 @@ public interface IFacts
     /// <summary>All nodes of the configuration.</summary>
     NodeSet Nodes { get; }
 
+    /// <summary>Those of them that are remote. Such a node has no view, and is quorate while it is attached.</summary>
+    NodeSet RemoteNodes => NodeSet.Empty;
+
     int ResourceCount { get; }
 
     /// <summary>

@@ -67,7 +67,8 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddTime("offset", model.Offset);
         var hasPort = node.Address != "" && node.Port != NodeConfiguration.DefaultPort;
         return new MappingBuilder()
-            .AddUnless(node.Votes == 1, "votes", $"{node.Votes}")
+            .AddFlag("remote", node.IsRemote)
+            .AddUnless(node.Votes == 1 || node.IsRemote, "votes", $"{node.Votes}")
             .AddUnless(node.Address == "", "address", node.Address)
             .AddUnless(!hasPort, "port", $"{node.Port}")
             .AddUnlessEmpty("utilization", Amounts(node.Utilization))

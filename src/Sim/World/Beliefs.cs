@@ -46,6 +46,9 @@ internal sealed class Beliefs(World world)
                 world.Truth.Changed |= Aspect.Views;
                 world.Watcher.Coverage.Count(ManagerProbes.NodeLetGo);
                 break;
+            case QuorumDecided decided when world.Nodes[node.Index].IsRemote:
+                OnAttachmentChanged(node, decided);
+                break;
             case QuorumDecided decided:
                 OnQuorumDecided(node, decided);
                 break;
@@ -70,6 +73,15 @@ internal sealed class Beliefs(World world)
     {
         NewlyInstalled.Clear();
         NewlyRaised.Clear();
+    }
+
+    private void OnAttachmentChanged(NodeId node, QuorumDecided decided)
+    {
+        if (!decided.Quorate && !_quorate[node.Index]) return;
+        _quorate[node.Index] = decided.Quorate;
+        world.Truth.Changed |= Aspect.Views;
+        var member = world.Configuration.NameOf(decided.View.Coordinator);
+        world.Tell(node, new Told("attachment", decided.Quorate ? $"is attached to {member}" : $"has lost {member}"));
     }
 
     private void OnQuorumDecided(NodeId node, QuorumDecided decided)

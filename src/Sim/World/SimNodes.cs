@@ -26,11 +26,12 @@ internal sealed class SimNodes : IEnumerable<SimNode>
     public SimNode this[int number] =>
         _byNumber[number] ?? throw new InvariantViolation($"no node has the number {number}");
 
-    /// <summary>One of the machines whose daemon runs; null if there is none.</summary>
+    /// <summary>One of the members whose daemon runs; null if there is none.</summary>
     public SimNode? DrawRunning(Dice dice)
     {
-        var running = _all.Count(node => node.IsRunning);
-        return running == 0 ? null : _all.Where(node => node.IsRunning).ElementAt((int)dice.Below(running));
+        var running = _all.Count(node => node is { IsRunning: true, IsRemote: false });
+        if (running == 0) return null;
+        return _all.Where(node => node is { IsRunning: true, IsRemote: false }).ElementAt((int)dice.Below(running));
     }
 
     public ReadOnlySpan<SimNode>.Enumerator GetEnumerator() => ((ReadOnlySpan<SimNode>)_all).GetEnumerator();

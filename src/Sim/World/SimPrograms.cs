@@ -25,7 +25,7 @@ internal sealed class SimPrograms : IClients
     public SimConnection Open(World world, SimNode node, ClientAccess? access)
     {
         var routes = node.Stack?.Routes ?? throw new InvariantViolation("no daemon listens on this node");
-        var connection = new SimConnection(world, node, new ProgramCalls(++_last, access, routes));
+        var connection = new SimConnection(world, node, new ProgramCalls(++_last, access, routes, node.IsRemote));
         _connections.Add(_last, connection);
         return connection;
     }

@@ -21,7 +21,7 @@ internal sealed class Watcher(World world)
             return;
         }
 
-        Coverage.Count(view.Nodes == world.Configuration.AllNodes ? MembershipProbes.ViewOfAll
+        Coverage.Count(view.Nodes == world.Configuration.MemberNodes ? MembershipProbes.ViewOfAll
             : view.Members.Count == 1 ? MembershipProbes.ViewOfOne
             : MembershipProbes.ViewOfMany);
         if (before?.Nodes == view.Nodes) Coverage.Count(MembershipProbes.ViewOfSameMembers);

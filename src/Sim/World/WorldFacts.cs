@@ -17,6 +17,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public NodeSet Nodes => world.Configuration.AllNodes;
 
+    public NodeSet RemoteNodes => world.Configuration.RemoteNodes;
+
     public int ResourceCount => world.Truth.ResourceCount;
 
     public StatusSection? StatusOf(NodeId node, string component) =>

@@ -26,6 +26,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     public static ComponentKind Kind { get; } = new("attributes", "replicated", 16)
     {
         Interface = typeof(IAttributes),
+        RunsOnRemoteNodes = true,
         Create = node => new NodeAttributes(node.Self, node.Configuration),
         Messages = [SetAttribute.Wire, AttributeSet.Wire],
         Hears = [typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided)],

@@ -13,9 +13,10 @@ namespace Ocf.Groups;
 /// <remarks>
 /// A node that was away cannot read the state: members with other votes keep it out. Such a node asks each member that
 /// it hears for the change. A new node cannot ask, for it has yet to learn what its cluster understands: the
-/// administrator gives it the present file.
+/// administrator gives it the present file. A remote node has no state, so it asks at every difference.
 /// </remarks>
-public sealed class ConfigurationChanges(ClusterConfiguration configuration) : IComponent, IDescribed
+public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
+    : IComponent, IDescribed
 {
     /// <summary>What the keys of the changes begin with; their numbers follow.</summary>
     public const string Prefix = ClusterEntry.Prefix + "configuration/";
@@ -28,7 +29,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration) : I
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
     {
-        Create = node => new ConfigurationChanges(node.Configuration),
+        RunsOnRemoteNodes = true,
+        Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
         Messages = [ChangeWanted.Wire, ChangeGiven.Wire],
         Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled)],
         Raises = [typeof(ConfigurationAgreed)],
@@ -59,7 +61,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration) : I
                     if (value is not null)
                         Learn(NumberOf(key), value, effects);
                 break;
-            case PeerDiffers { IsKeptOut: true, Release: "" } differs when _canAsk:
+            case PeerDiffers { Release: "" } differs when _canAsk && (differs.IsKeptOut || isRemote):
                 effects.Send(differs.Node, new ChangeWanted(_newest));
                 break;
             case ChangeWanted wanted when configuration.Agreed is { Text: not "" } own && own.Number > wanted.After:

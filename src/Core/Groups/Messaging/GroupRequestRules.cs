@@ -17,13 +17,13 @@ internal static class GroupRequestRules
             else return null;
         if (sets.Count > QuorumSets.MaxSets || sets.Count > 0 != (join.Rules.Quorum == GroupQuorumRule.Sets))
             return null;
-        if (!sets.All(set => configuration.AllNodes.Contains(set) && sets.All(set.Overlaps))) return null;
+        if (!sets.All(set => configuration.MemberNodes.Contains(set) && sets.All(set.Overlaps))) return null;
         // Programs that list the same sets in another order name the same rules.
         var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
         if (rules is { Quorum: GroupQuorumRule.None, NeedsCluster: true })
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
-        return join.Group != "" && configuration.AllNodes.Contains(rules.Voters) ? join with { Rules = rules } : null;
+        return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters) ? join with { Rules = rules } : null;
     }
 
     public static bool IsValid(ActInGroup act) => act.Kind switch

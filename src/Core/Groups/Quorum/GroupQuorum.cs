@@ -144,7 +144,7 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
         var voters = VotersOf(group.Rules);
         var (has, all) = (0, 0);
-        foreach (var node in voters & _configuration.AllNodes)
+        foreach (var node in voters & _configuration.MemberNodes)
         {
             var votes = _configuration.Nodes[node.Index].Votes;
             all += votes;
@@ -154,7 +154,7 @@ public sealed class GroupQuorum : IComponent
         return 2 * has > all;
     }
 
-    private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.AllNodes : rules.Voters;
+    private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;
 
     private void Decide(string group, bool isOwn, Effects effects)
     {

@@ -33,9 +33,9 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     public bool KnowsPast(NodeSet asked, NodeSet behind, View view)
     {
         Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind));
-        return asked == configuration.AllNodes || _majority.IsQuorate(asked - behind)
+        return asked == configuration.MemberNodes || _majority.IsQuorate(asked - behind)
             || (IsTwoNode && asked == view.Nodes && behind.IsEmpty && IsRestOff(view));
     }
 
-    private bool IsRestOff(View view) => (view.Nodes | KnownOff).Contains(configuration.AllNodes);
+    private bool IsRestOff(View view) => (view.Nodes | KnownOff).Contains(configuration.MemberNodes);
 }

@@ -19,6 +19,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
 
     public static ComponentKind Kind { get; } = new("communication", "link", 2)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new Link(node.Self, node.Configuration.AllNodes, node.Configuration.Timing),
         Messages = [Data.Wire, Acknowledge.Wire],
         Hears = [typeof(Outgoing), typeof(ContactsChanged)],

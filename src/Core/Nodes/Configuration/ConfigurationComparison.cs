@@ -18,6 +18,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     public static ComponentKind Kind { get; } = new("configuration", "comparison", 8)
     {
         Interface = typeof(IConfigurationComparison),
+        RunsOnRemoteNodes = true,
         Create = node => new ConfigurationComparison(node.Configuration),
         Messages = [SettingsWanted.Wire, SettingsTold.Wire],
         Hears = [typeof(PeerDiffers), typeof(ContactsChanged)],

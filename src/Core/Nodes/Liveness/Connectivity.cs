@@ -51,6 +51,14 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return ends - node;
     }
 
+    /// <summary>The picture as if there were no other nodes than these.</summary>
+    public Connectivity Among(NodeSet nodes)
+    {
+        Invariant.That(nodes.Contains(Self));
+        var said = Said.Select(each => each with { Hears = each.Hears & nodes, Doubts = each.Doubts & nodes });
+        return new Connectivity(Self, [.. said]) { Returning = Returning & nodes };
+    }
+
     private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> said)
     {
         var reachable = NodeSet.Of(self);

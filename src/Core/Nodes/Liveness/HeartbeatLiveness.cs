@@ -16,6 +16,7 @@ public sealed class HeartbeatLiveness(
 {
     public static ComponentKind Kind { get; } = new("liveness", "heartbeat", 1)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new HeartbeatLiveness(
             node.Self, node.Configuration.AllNodes, node.Configuration.Timing,
             SettingList.Of(node.Configuration).Hash, node.Configuration.NameOf),

@@ -33,14 +33,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(members.Contains(state.Self));
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
-        var lives = new ulong[state.Configured.IndexLimit];
-        foreach (var member in members)
-        {
-            lives[member.Index] = state.LifeOf(member);
-            Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
-        }
-
-        Proposal = new Proposal(new Propose(promise.NextEpoch, members, lives, level));
+        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level));
         promise.Give(Proposal.Propose, state.Self, effects);
         state.Tell(promise.Level, effects);
         SendAccept(NodeSet.Of(state.Self), effects);

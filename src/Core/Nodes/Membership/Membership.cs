@@ -24,6 +24,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
+            typeof(RemotesWanted),
         ],
         Raises = [typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered)],
     };
@@ -96,6 +97,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case PeerStuck stuck:
                 // Its link has dropped what it had, as when contact is lost.
                 _state.IsSpent |= View?.Contains(stuck.Node) == true;
+                return true;
+            case RemotesWanted wanted:
+                _state.Take(wanted);
                 return true;
             case LookDue:
                 return true;

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>"Let us be the members of the next view." Sent by the lowest node of the partition that it sees.</summary>
-/// <param name="Lives">By node index: the life of each member that is meant, zero for the others.</param>
+/// <param name="Lives">By node index: the life of each member and remote node that is meant, else zero.</param>
 /// <param name="Level">The protocol level that is to be in force.</param>
 [Wire(3, 0)]
 public sealed partial record Propose(
@@ -79,6 +79,10 @@ public sealed record ViewInstalled(View View) : Event;
 /// Told by quorum: enough members of that view remember what earlier views agreed on, and have told the newcomers.
 /// </summary>
 public sealed record PastIsKnown(ViewId View) : Event;
+
+/// <summary>Told by the layer above: the remote nodes that this node is to name when it proposes a view.</summary>
+/// <param name="Outdated">A view that names other ones, or has lost messages to one; else none.</param>
+public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated) : Event;
 
 /// <summary>A disk of this node has held up an agreement for longer than a heartbeat, and works again.</summary>
 public sealed record AgreementHeldUp : Event;

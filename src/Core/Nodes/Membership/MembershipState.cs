@@ -6,11 +6,16 @@ namespace Ocf.Nodes;
 /// <summary>What a node holds of membership (paper 4.2.3), and how it sees the nodes around it.</summary>
 internal sealed class MembershipState(NodeId self, ClusterConfiguration configuration)
 {
+    /// <summary>The protocol level since which a view names remote nodes.</summary>
+    public const int RemotesSince = 2;
+
     private (ulong, int, NodeSet) _told;
+    private Connectivity? _withRemotes;
+    private NodeSet _remotes;
 
     public NodeId Self => self;
 
-    public NodeSet Configured => configuration.AllNodes;
+    public NodeSet Configured => configuration.MemberNodes;
 
     public TimingOptions Timing => configuration.Timing;
 
@@ -46,8 +51,33 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(connectivity.Self == self);
         Invariant.That(connectivity.Said.Length >= Configured.IndexLimit);
         Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
-        Connectivity = connectivity;
+        _withRemotes = connectivity;
+        // Remote nodes have no say in which nodes are members.
+        Connectivity = configuration.RemoteNodes.IsEmpty ? connectivity : connectivity.Among(Configured);
         IsSpent |= View is { } view && !connectivity.Reachable.Contains(view.Nodes);
+    }
+
+    public void Take(RemotesWanted wanted)
+    {
+        Invariant.That(configuration.RemoteNodes.Contains(wanted.Nodes));
+        _remotes = wanted.Nodes;
+        IsSpent |= wanted.Outdated == View?.Id;
+    }
+
+    /// <summary>By node index: the lives of these members, and of the remote nodes that could work for them.</summary>
+    public ulong[] LivesWith(NodeSet members)
+    {
+        var lives = new ulong[configuration.AllNodes.IndexLimit];
+        foreach (var member in members)
+        {
+            lives[member.Index] = LifeOf(member);
+            Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
+        }
+
+        if (configuration.Quorum.TwoNode || Contacts.HaveMostVotes(members))
+            foreach (var remote in _remotes)
+                lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
+        return lives;
     }
 
     public void Adopt(View view)
@@ -122,8 +152,12 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </summary>
     public int CommonLevel(NodeSet members)
     {
-        if (members != Configured) return Speaks.Oldest;
+        // No release before that level reads a configuration with remote nodes.
+        var least = configuration.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
+        if (members != Configured) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
+        foreach (var remote in configuration.RemoteNodes)
+            newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said[remote.Index].Newest ?? 0));
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
         Invariant.That(newest >= Speaks.Oldest); // Liveness hears no node whose release does not fit.
         return newest;

@@ -52,6 +52,18 @@ internal sealed class Proposal(Propose propose)
 
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         Invariant.That(ordered.Count == propose.Members.Count);
-        return new View(new ViewId(Epoch, founder), ordered, lastSeen, propose.Level, isNext ? kept : 0);
+        var id = new ViewId(Epoch, founder);
+        return new View(id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen));
+    }
+
+    /// <summary>A remote node may work only in a life that every member has written down, which is the proposed one.</summary>
+    private NodeSet RemotesIn(ulong[] lastSeen)
+    {
+        Invariant.That(lastSeen.Length >= propose.Lives.Count);
+        var named = NodeSet.Empty;
+        for (var i = 0; i < propose.Lives.Count && propose.Level >= MembershipState.RemotesSince; i++)
+            if (propose.Lives[i] > 0 && propose.Lives[i] == lastSeen[i])
+                named += new NodeId((byte)i);
+        return named - propose.Members;
     }
 }

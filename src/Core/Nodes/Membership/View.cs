@@ -56,13 +56,18 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// The view of the founder before this one, as one number, if no member has agreed to another in between. No other view
 /// with quorum can then have come between the two. Else zero.
 /// </param>
+/// <param name="Remotes">
+/// The remote nodes that are to run resources in this view, each in its life in <paramref name="LastSeen"/>. They are
+/// no members.
+/// </param>
 [Wire]
 public sealed partial record View(
     ViewId Id,
     [Max(NodeSet.Capacity)] IReadOnlyList<Member> Members,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     [Max(int.MaxValue)] int Level = 1,
-    [Since(2)] ulong After = 0) : IWireChecked
+    [Since(2)] ulong After = 0,
+    [Since(2)] NodeSet Remotes = default) : IWireChecked
 {
     public NodeSet Nodes { get; } = NodesOf(Members);
 
@@ -83,6 +88,15 @@ public sealed partial record View(
     public NodeId Coordinator => Members[0].Node;
 
     public bool Contains(NodeId node) => Nodes.Contains(node);
+
+    /// <summary>The view as resource management takes it: with the remote nodes as its youngest members.</summary>
+    public View WithRemotes()
+    {
+        if (Nodes.Contains(Remotes)) return this;
+        var all = new List<Member>(Members);
+        foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
+        return new View(Id, all, LastSeen, Level, After, Remotes);
+    }
 
     /// <summary>The life of that node which is a member, or zero.</summary>
     public ulong IncarnationOf(NodeId node)

@@ -94,7 +94,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     {
         Interface = typeof(IQuorum),
         Create = node => new NodeQuorum(
-            node.Configuration.AllNodes,
+            node.Configuration.MemberNodes,
             rule(node.Configuration),
             waitForAll || node.Configuration.Quorum.WaitForAll),
         Messages = [AllSeen.Wire],

@@ -6,7 +6,11 @@ namespace Ocf.Nodes;
 /// Whether this node's view may act. Raised for every installed view, after it, and again when the answer changes
 /// without a new view. The layers above listen to this alone: it carries the view.
 /// </summary>
-public sealed record QuorumDecided(View View, bool Quorate) : Event;
+public sealed record QuorumDecided(View View, bool Quorate) : Event
+{
+    /// <summary>See <see cref="View.WithRemotes"/>.</summary>
+    public QuorumDecided WithRemotes() => View.Remotes.IsEmpty ? this : this with { View = View.WithRemotes() };
+}
 
 /// <summary>
 /// Told by fencing for every view: these nodes are confirmed off (or left cleanly) and were not seen since. "If one

@@ -11,6 +11,7 @@ public sealed class LivenessWatch(NodeSet configured) : IComponent, IDescribed, 
 {
     public static ComponentKind Kind { get; } = new("liveness-watch", "local", 34)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new LivenessWatch(node.Configuration.AllNodes),
         Messages = [WatchLiveness.Wire],
         Hears = [typeof(PeerJudged), typeof(CallEnded)],

@@ -82,12 +82,12 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
         Invariant.That(!_knownOff.Contains(self));
         var members = decided.View.Nodes;
         return decided.Quorate
-            && (_majority.IsQuorate(members) || (members | _knownOff).Contains(configuration.AllNodes));
+            && (_majority.IsQuorate(members) || (members | _knownOff).Contains(configuration.MemberNodes));
     }
 
     private IReadOnlyList<MemberTold> MembersOf(View view)
     {
-        Invariant.That(configuration.AllNodes.Contains(view.Nodes));
+        Invariant.That(configuration.MemberNodes.Contains(view.Nodes));
         if (view.Id.Packed == _current.View) return _current.Members;
         var members = new MemberTold[view.Members.Count];
         for (var i = 0; i < members.Length; i++)

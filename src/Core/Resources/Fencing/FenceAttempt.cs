@@ -39,7 +39,7 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
     {
         Invariant.That(view.Contains(coordinator));
         Invariant.That(levels >= 0);
-        var able = view.Nodes - Target;
+        var able = view.Nodes - view.Remotes - Target;
         if (able.IsEmpty) return null;
         var turn = levels == 0 ? 0 : (Turn / levels + (able.Overlaps(doubters) ? 0 : Turn % levels)) % able.Count;
         foreach (var members in (ReadOnlySpan<NodeSet>)[able - doubters, able & doubters])

@@ -146,7 +146,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff;
         Told = changed;
         effects.Raise(Told);
-        if (isNews) effects.Raise(new NodesKnownOff(knownOff, off.Fenced));
+        var members = configuration.MemberNodes;
+        if (isNews) effects.Raise(new NodesKnownOff(knownOff & members, off.Fenced & members));
     }
 
     private bool IsToGo(NodeId target) =>

@@ -19,6 +19,7 @@ public sealed class Fencer : IFencing, IDescribed
     public static ComponentKind Kind { get; } = new("fencing", "power-off", 5)
     {
         Interface = typeof(IFencing),
+        RunsOnRemoteNodes = true,
         Create = node => new Fencer(node.Self, node.Configuration),
         Messages =
         [
@@ -69,7 +70,7 @@ public sealed class Fencer : IFencing, IDescribed
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _off.Take(decided, effects);
+                _off.Take(decided.WithRemotes(), effects);
                 _attempts.Reconcile(input.Now, effects);
                 break;
             case FenceWanted wanted:

@@ -20,6 +20,7 @@ public sealed class Executor : IInstantiation, IDescribed
     public static ComponentKind Kind { get; } = new("instantiation", "agents", 6)
     {
         Interface = typeof(IInstantiation),
+        RunsOnRemoteNodes = true,
         Create = node => new Executor(node.Configuration, node.Self),
         Messages =
         [
@@ -90,7 +91,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnStarted(started, effects);
                 break;
             case QuorumDecided decided:
-                _resources.Take(decided, effects);
+                _resources.Take(decided.WithRemotes(), effects);
                 _alone.OnQuorumDecided(effects);
                 break;
             case AgentReply reply when _resources.Awaiting(reply) is { } resource:

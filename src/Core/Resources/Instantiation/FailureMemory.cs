@@ -24,6 +24,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
 
     public static ComponentKind Kind { get; } = new("failure-memory", "replicated", 21)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new FailureMemory(node.Configuration.NameOf(node.Self), node.Configuration),
         Hears = [typeof(FailuresChanged), typeof(AttributesChanged)],
         Raises = [typeof(ComponentCommand), typeof(FailuresRecalled)],

@@ -110,7 +110,7 @@ public static class FencingNeed
 
     private static bool MayAct(ClusterConfiguration configuration, NodeSet members) =>
         configuration.Quorum.TwoNode || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-            ? !members.IsEmpty
+            ? members.Overlaps(configuration.MemberNodes)
             : new MajorityRule(configuration.Nodes).IsQuorate(members);
 
     private static string StopFailure(in Situation situation, NodeId node)

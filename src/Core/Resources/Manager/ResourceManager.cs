@@ -20,6 +20,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     public static ComponentKind Kind { get; } = new("manager", "coordinator", 7)
     {
         Interface = typeof(IManager),
+        RunsOnRemoteNodes = true,
         Create = node => new ResourceManager(node.Configuration, node.Self),
         Messages =
         [
@@ -157,7 +158,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.Replan(effects);
                 break;
             case QuorumDecided decided:
-                OnQuorumDecided(decided, effects);
+                OnQuorumDecided(decided.WithRemotes(), effects);
                 break;
             case FencingChanged changed:
                 _coordinator.OnFencingChanged(changed, effects);

@@ -15,6 +15,8 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Converges(ITruth truth) : IChecker
 {
+    private readonly WorkingCore _core = new(truth);
+
     // With shutdown-lock: the nodes that may have left in good order at some time, and so may hold a lock.
     private NodeSet _mayHoldLock;
 
@@ -30,10 +32,12 @@ internal sealed class Converges(ITruth truth) : IChecker
 
     public string? Missing()
     {
-        var core = FindCore();
-        if (core.IsEmpty || !TryFindSick(core, out var sick)) return null;
-        if (!truth.HaveOneView(core, sick)) return $"{truth.Cluster.NamesOf(core)} have not come together in one view";
-        if (MayWaitForAll(core) || MayWaitForMemory(core)) return null;
+        var core = _core.Find();
+        if (core.IsEmpty || !_core.TryFindSick(core, out var sick)) return null;
+        var members = core - truth.RemoteNodes;
+        if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
+            return $"{truth.Cluster.NamesOf(members)} have not come together in one view";
+        if (MayWaitForAll(members) || MayWaitForMemory(members)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
@@ -62,78 +66,11 @@ internal sealed class Converges(ITruth truth) : IChecker
         return null;
     }
 
-    private NodeSet FindCore()
-    {
-        var well = NodeSet.Empty;
-        foreach (var node in truth.Cluster.AllNodes)
-            if (truth.IsWell(node))
-                well += node;
-        var core = NodeSet.Empty;
-        foreach (var node in well)
-        {
-            var group = NodeSet.Of(node);
-            foreach (var other in well)
-                if (other != node && truth.AreInContact(node, other))
-                    group += other;
-            if (!IsClique(group) || !HasMostVotes(group)) continue;
-            if (!core.IsEmpty && core != group) return NodeSet.Empty;
-            core = group;
-        }
-
-        return core;
-    }
-
-    /// <summary>
-    /// The node outside that is up and neither cut off for good nor in order, if there is one. False if more than one
-    /// is, or if one has good links to a part of the core: then it is open with whom it should be.
-    /// </summary>
-    private bool TryFindSick(NodeSet core, out NodeSet sick)
-    {
-        sick = NodeSet.Empty;
-        foreach (var outsider in truth.Cluster.AllNodes - core)
-        {
-            var hampered = NodeSet.Empty;
-            foreach (var node in core)
-                if (truth.IsUp(outsider) && !truth.AreCutForGood(outsider, node)
-                    && !(truth.IsWell(outsider) && truth.AreInContact(outsider, node)))
-                    hampered += node;
-            if (hampered.IsEmpty) continue;
-            if (hampered != core || !sick.IsEmpty) return false;
-            sick += outsider;
-        }
-
-        return true;
-    }
-
-    private bool IsClique(NodeSet group)
-    {
-        foreach (var left in group)
-        foreach (var right in group)
-            if (left.Index < right.Index && !truth.AreInContact(left, right))
-                return false;
-        return true;
-    }
-
-    private bool HasMostVotes(NodeSet group)
-    {
-        if (truth.Cluster.Quorum.TwoNode)
-            return group.Count == 2 || IsAloneWithPower(group) || truth.Quorate(group.Lowest);
-        return MostVotes.Have(group, truth.Cluster);
-    }
-
-    private bool IsAloneWithPower(NodeSet group)
-    {
-        foreach (var node in truth.Cluster.AllNodes - group)
-            if (truth.HasPower(node))
-                return false;
-        return true;
-    }
-
     // A node that is quorate has seen all, or knows the others to be off, and tells that to the nodes that it meets.
     private bool MayWaitForAll(NodeSet core)
     {
         if (!truth.Cluster.Quorum.WaitForAll && !truth.Cluster.Quorum.TwoNode) return false;
-        if (core == truth.Cluster.AllNodes) return false;
+        if (core == truth.Cluster.MemberNodes) return false;
         foreach (var node in core)
             if (truth.Quorate(node))
                 return false;
@@ -233,7 +170,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         if (StuckWith(group.Members, core).IsEmpty) return false;
         var stuck = StuckWith(truth.Cluster.Resources, core);
-        return stuck == core || !HasMostVotes(core - stuck);
+        return stuck == core || !_core.HasMostVotes(core - stuck);
     }
 
     private NodeSet StuckWith(IReadOnlyList<Resource> resources, NodeSet nodes)

@@ -43,7 +43,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
         var hasWaited = truth.Now - since > truth.Cluster.Timing.Patience.Ticks;
         if (truth.Quorate(node)) (_hadQuorum, since) = (_hadQuorum + node, null);
         else if (_hadQuorum.Contains(node)) since ??= truth.Now;
-        return hasWaited || (since is not null && truth.ViewOf(node) is not null);
+        return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
 
     /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>

@@ -42,6 +42,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     public static ComponentKind Kind { get; } = new("unfencing", "storage", 18)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
         Hears = [typeof(ViewInstalled), typeof(StorageUnused)],
         Raises = [typeof(StorageChanged)],

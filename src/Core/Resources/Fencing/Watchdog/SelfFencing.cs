@@ -44,6 +44,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
 
     public static ComponentKind Kind { get; } = new("self-fencing", "watchdog", 15)
     {
+        RunsOnRemoteNodes = true,
         Create = node => new SelfFencing(node.Self, node.Configuration),
         Messages = [LeaseAsked.Wire, LeaseGranted.Wire, ResetYourself.Wire],
         Records = [WatchedBoot.Wire],
@@ -69,7 +70,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 effects.Send(input.From, new LeaseGranted(asked.View, asked.Number));
                 break;
             case QuorumDecided decided:
-                OnQuorumDecided(decided, effects);
+                OnQuorumDecided(decided.WithRemotes(), effects);
                 break;
             case not (LeaseAsked or LeaseGranted) when _watchdog is null:
                 break;

@@ -1,0 +1,152 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Lets remote nodes, which have no copy of the replicated state, read and change attributes (paper 4.4.5). The
+/// coordinator tells them all attributes and gives their commands as its own. <see cref="RemoteAttributes"/> is the
+/// side of a remote node.
+/// </summary>
+/// <remarks>
+/// A former coordinator may bring a command to the log long after the remote node has given newer ones. So each command
+/// also changes a mark of its node, and counts only while that mark is as its coordinator knew it.
+/// </remarks>
+public sealed class AttributeRelay(NodeId self, ClusterConfiguration configuration) : IComponent
+{
+    private const string Marks = ClusterEntry.Prefix + "relayed/";
+    private const int PageBytes = 24_000;
+
+    private readonly SortedDictionary<string, RelayedEntry> _known = new(StringComparer.Ordinal);
+    private readonly ulong[] _sent = new ulong[configuration.Nodes.Count];
+    private readonly ulong[] _taken = new ulong[configuration.Nodes.Count];
+    private NodeSet _readers;
+    private View? _headed;
+    private bool _isCurrent;
+
+    public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", 30)
+    {
+        RunsOnRemoteNodes = true,
+        IsOnlyForRemoteNodes = true,
+        Create = node => node.IsRemote
+            ? new RemoteAttributes(node.Configuration.Timing)
+            : new AttributeRelay(node.Self, node.Configuration),
+        Messages = [AttributesWanted.Wire, AttributesRelayed.Wire, CommandRelayed.Wire, RelayedCommandDone.Wire],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone),
+        ],
+        Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone)],
+    };
+
+    public void Step(in Input input, Effects effects)
+    {
+        var from = input.From;
+        switch (input.Event)
+        {
+            case QuorumDecided decided:
+                _headed = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+                _readers = NodeSet.Empty;
+                Array.Clear(_sent);
+                Array.Clear(_taken);
+                break;
+            case ClusterEntriesChanged changed:
+                OnEntriesChanged(changed, effects);
+                break;
+            case AttributesWanted wanted when IsServed(from, wanted.View) && !_readers.Contains(from):
+                _readers += from;
+                Tell(from, _known.Values, isWhole: true, effects);
+                break;
+            case CommandRelayed asked when IsServed(from, asked.View) && asked.Number > _taken[from.Index]:
+                _taken[from.Index] = asked.Number;
+                Give(from, asked, _known.GetValueOrDefault(MarkOf(from)).Revision, effects);
+                break;
+            case ComponentCommandDone { Purpose: Given given } done when IsServed(given.From, given.Asked.View):
+                OnDone(given, done, effects);
+                break;
+        }
+    }
+
+    /// <summary>What a remote node may have done: one change of one attribute.</summary>
+    internal static bool IsRelayed(StateCommand command) =>
+        command is { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] }
+        && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
+        && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
+
+    private bool IsServed(NodeId node, ViewId view) => _isCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
+
+    private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
+
+    private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
+    {
+        _isCurrent |= changed.IsCurrent;
+        if (changed.IsWhole) _known.Clear();
+        var news = new List<RelayedEntry>();
+        foreach (var (key, value, revision) in changed.Entries)
+        {
+            if (!key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
+                && !key.StartsWith(Marks, StringComparison.Ordinal))
+                continue;
+            news.Add(new RelayedEntry(key, value, revision));
+            if (value is null) _known.Remove(key);
+            else _known[key] = news[^1];
+        }
+
+        if (!changed.IsWhole && news.Count == 0) return;
+        foreach (var node in _readers) Tell(node, news, changed.IsWhole, effects);
+    }
+
+    private void Tell(NodeId node, IEnumerable<RelayedEntry> entries, bool isWhole, Effects effects)
+    {
+        Invariant.That(_headed is not null && _readers.Contains(node));
+        var (page, bytes) = (new List<RelayedEntry>(), 0);
+        foreach (var entry in entries)
+        {
+            if (bytes >= PageBytes)
+            {
+                effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, false, page));
+                (page, bytes) = ([], 0);
+            }
+
+            page.Add(entry);
+            bytes += Encoding.UTF8.GetByteCount(entry.Key + entry.Value) + PageBytes / AttributesRelayed.MaxEntries;
+        }
+
+        effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, true, page));
+    }
+
+    /// <param name="revision">Of the mark of the node.</param>
+    private void Give(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
+    {
+        Invariant.That(_headed is not null);
+        if (!IsRelayed(asked.Command))
+        {
+            effects.Send(from, new RelayedCommandDone(asked.View, asked.Number, new(StateOutcome.Invalid, 0)));
+            return;
+        }
+
+        var mark = string.Create(CultureInfo.InvariantCulture, $"{_headed.LastLifeOf(from)} {asked.Number}");
+        var command = new StateCommand(
+            [.. asked.Command.Conditions, new(MarkOf(from), revision)],
+            [.. asked.Command.Actions, new(StateActionKind.Set, MarkOf(from), mark)]);
+        effects.Raise(new ComponentCommand(command, new Given(from, asked, mark, revision), MarkOf(from)));
+    }
+
+    private void OnDone(Given given, ComponentCommandDone done, Effects effects)
+    {
+        Invariant.That(given.Asked.Number <= _taken[given.From.Index]);
+        var mark = done.Seen.FirstOrDefault(entry => entry.Key == MarkOf(given.From));
+        // An earlier coordinator may have brought the same command to the log first.
+        var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
+        if (result.Outcome != StateOutcome.Done && (mark?.Changed ?? 0) != given.Revision)
+            Give(given.From, given.Asked, mark?.Changed ?? 0, effects);
+        else
+            effects.Send(given.From, new RelayedCommandDone(given.Asked.View, given.Asked.Number, result));
+    }
+
+    private sealed record Given(NodeId From, CommandRelayed Asked, string Mark, ulong Revision);
+}

@@ -1,0 +1,51 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>A remote node wants all attributes from the coordinator of that view, and then each change.</summary>
+[Wire(30, 0), Since(2)]
+public sealed partial record AttributesWanted(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>Attributes for a remote node.</summary>
+/// <param name="Number">Counts from one in each view, so that a gap is noticed.</param>
+/// <param name="IsWhole">This is a part of all attributes, and not a change.</param>
+/// <param name="IsLast">No further part follows.</param>
+[Wire(30, 1), Since(2)]
+public sealed partial record AttributesRelayed(
+    ViewId View,
+    ulong Number,
+    bool IsWhole,
+    bool IsLast,
+    [Max(AttributesRelayed.MaxEntries)] IReadOnlyList<RelayedEntry> Entries) : Message
+{
+    public const int MaxEntries = 1000;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>A <see cref="ClusterEntry"/> on its way to a remote node.</summary>
+[Wire]
+public readonly partial record struct RelayedEntry(
+    [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value, ulong Revision);
+
+/// <summary>A remote node has the coordinator of that view change an attribute.</summary>
+/// <param name="Number">Grows with each command of a life of the node.</param>
+[Wire(30, 2), Since(2)]
+public sealed partial record CommandRelayed(ViewId View, ulong Number, StateCommand Command) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>What became of a <see cref="CommandRelayed"/>.</summary>
+[Wire(30, 3), Since(2)]
+public sealed partial record RelayedCommandDone(ViewId View, ulong Number, StateResult Result) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>Time for a remote node to ask the coordinator of that view again.</summary>
+public sealed record RelayDue(ViewId View) : Alarm;

@@ -1,0 +1,74 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Stands for the replicated state on a remote node, as far as attributes go (paper 4.4.5). Commands go to the
+/// coordinator one at a time, so they keep their order when the coordinator changes.
+/// </summary>
+internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
+{
+    /// <summary>Commands for which no component waits are dropped when so many have yet to be done.</summary>
+    private const int MaxWaiting = 4096;
+
+    private readonly Queue<ComponentCommand> _waiting = new();
+    private List<ClusterEntry> _parts = [];
+    private View? _view;
+    private ulong _received;
+    private ulong _done;
+    private bool _isCurrent;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case QuorumDecided decided:
+                (_view, _received, _parts) = (decided.Quorate ? decided.View : null, 0, []);
+                if (_view is not null) Ask(_view, effects);
+                break;
+            case RelayDue due when due.View == _view?.Id:
+                Ask(_view, effects);
+                break;
+            case AttributesRelayed told when told.View == _view?.Id && told.Number == _received + 1:
+                OnTold(told, effects);
+                break;
+            case ComponentCommand command when AttributeRelay.IsRelayed(command.Command):
+                if (command.Purpose is not null || _waiting.Count < MaxWaiting) _waiting.Enqueue(command);
+                if (_waiting.Count == 1) SendNext(effects);
+                break;
+            case RelayedCommandDone done when done.View == _view?.Id && done.Number == _done + 1 && _waiting.Count > 0:
+                _done++;
+                if (_waiting.Dequeue().Purpose is { } purpose)
+                    effects.Raise(new ComponentCommandDone(purpose, done.Result, []));
+                SendNext(effects);
+                break;
+        }
+    }
+
+    /// <summary>A coordinator that has yet to catch up with the replicated state ignores what it is asked.</summary>
+    private void Ask(View view, Effects effects)
+    {
+        Invariant.That(view == _view);
+        if (_received == 0) effects.Send(view.Coordinator, new AttributesWanted(view.Id));
+        SendNext(effects);
+        effects.After(timing.Heartbeat, new RelayDue(view.Id));
+    }
+
+    private void SendNext(Effects effects)
+    {
+        if (_view is { } view && _waiting.TryPeek(out var next))
+            effects.Send(view.Coordinator, new CommandRelayed(view.Id, _done + 1, next.Command));
+    }
+
+    private void OnTold(AttributesRelayed told, Effects effects)
+    {
+        Invariant.That(_view is not null);
+        _received++;
+        _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
+        if (!told.IsLast) return;
+        effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_isCurrent));
+        (_parts, _isCurrent) = ([], true);
+    }
+}

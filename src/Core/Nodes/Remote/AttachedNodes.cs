@@ -1,0 +1,104 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// The side of a member towards remote nodes (paper 4.2.3). A view names those with which its proposer is in contact,
+/// and its coordinator attaches them. When one comes, goes or loses messages, the coordinator asks for another view.
+/// </summary>
+/// <remarks>
+/// A view costs the members an agreement. In return each of them has the life of a remote node on disk before that life
+/// runs anything, so "known to be off" means for a remote node what it means for a member.
+/// </remarks>
+internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
+{
+    private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
+    private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
+    private Connectivity? _picture;
+    private QuorumDecided? _decided;
+    private bool _isSpent;
+
+    // When the remote nodes of the view must have taken it; null until they were told.
+    private Instant? _deadline;
+    private Instant _mayAskAt;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ConnectivityChanged changed:
+                _picture = changed.Connectivity;
+                break;
+            case PeerStuck stuck:
+                _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;
+                break;
+            case QuorumDecided decided:
+                OnQuorumDecided(decided, effects);
+                break;
+            case Attach attach when input.From == self && attach.View.Id == _decided?.View.Id:
+                _deadline = input.Now + configuration.Timing.Consensus;
+                effects.After(configuration.Timing.Consensus, LookDue.Instance);
+                break;
+        }
+
+        if (_picture is { } picture) Look(input.Now, picture, effects);
+    }
+
+    public void Describe(StateText state)
+    {
+        state.Add("remote nodes in contact", _told.Nodes);
+        state.Add("refuses for a while", _refusals.Nodes);
+    }
+
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        var view = decided.View;
+        Invariant.That(view.Contains(self) && configuration.RemoteNodes.Contains(view.Remotes));
+        if (view.Id != _decided?.View.Id) (_isSpent, _deadline) = (false, null);
+        _decided = decided;
+        // To itself too: the disk of this node may hold the message, and no node is judged before it was asked.
+        if (decided.Quorate && view.Coordinator == self && !view.Remotes.IsEmpty)
+            effects.Send(view.Remotes + self, new Attach(view));
+    }
+
+    private void Look(Instant now, Connectivity picture, Effects effects)
+    {
+        _refusals.Expire(now);
+        var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
+        if (headed is not null) Judge(now, picture, headed, effects);
+        var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes;
+        foreach (var node in nodes)
+            if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node))
+                nodes -= node;
+        var wanted = _told with { Nodes = nodes };
+        var isOutdated = headed is { Level: >= MembershipState.RemotesSince } && (_isSpent || nodes != headed.Remotes);
+        if (isOutdated && headed is not null && headed.Id != _told.Outdated && now >= _mayAskAt)
+        {
+            // The next view may be proposed by a member with other contacts, and be outdated at once.
+            _mayAskAt = now + configuration.Timing.Heartbeat;
+            effects.After(configuration.Timing.Heartbeat, LookDue.Instance);
+            wanted = wanted with { Outdated = headed.Id };
+        }
+
+        if (wanted != _told) effects.Raise(_told = wanted);
+        Invariant.That(!_told.Nodes.Overlaps(configuration.MemberNodes));
+    }
+
+    /// <summary>No plan is made until each remote node of the view has reported, so one that does not is refused.</summary>
+    private void Judge(Instant now, Connectivity picture, View view, Effects effects)
+    {
+        Invariant.That(view.Coordinator == self);
+        foreach (var node in view.Remotes)
+        {
+            var said = picture.Said[node.Index];
+            if (!picture.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
+                || said.Beacon == (view.Id.Packed | ViewId.Spent))
+                _isSpent = true;
+            else if (said.Beacon == view.Id.Packed)
+                _refusals.Forgive(NodeSet.Of(node));
+            else if (now >= _deadline && !_refusals.Nodes.Contains(node))
+                _refusals.Add(node, now, effects);
+        }
+    }
+}

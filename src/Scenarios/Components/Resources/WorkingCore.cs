@@ -1,0 +1,82 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The nodes of which <see cref="Converges"/> demands that they work together.</summary>
+internal sealed class WorkingCore(ITruth truth)
+{
+    /// <summary>Empty if there is none, or more than one could be.</summary>
+    public NodeSet Find()
+    {
+        var well = NodeSet.Empty;
+        foreach (var node in truth.Cluster.MemberNodes)
+            if (truth.IsWell(node))
+                well += node;
+        var core = NodeSet.Empty;
+        foreach (var node in well)
+        {
+            var group = NodeSet.Of(node);
+            foreach (var other in well)
+                if (other != node && truth.AreInContact(node, other))
+                    group += other;
+            if (!IsClique(group) || !HasMostVotes(group)) continue;
+            if (!core.IsEmpty && core != group) return NodeSet.Empty;
+            core = group;
+        }
+
+        // A remote node needs no contact with another one.
+        var members = core;
+        foreach (var remote in members.IsEmpty ? NodeSet.Empty : truth.Cluster.RemoteNodes)
+            if (truth.IsWell(remote) && IsClique(members + remote))
+                core += remote;
+        return core;
+    }
+
+    /// <summary>
+    /// The node outside that is up and neither cut off for good nor in order, if there is one. False if more than one
+    /// is, or if one has good links to a part of the core: then it is open with whom it should be.
+    /// </summary>
+    public bool TryFindSick(NodeSet core, out NodeSet sick)
+    {
+        sick = NodeSet.Empty;
+        foreach (var outsider in truth.Cluster.AllNodes - core)
+        {
+            var hampered = NodeSet.Empty;
+            foreach (var node in core - truth.RemoteNodes)
+                if (truth.IsUp(outsider) && !truth.AreCutForGood(outsider, node)
+                    && !(truth.IsWell(outsider) && truth.AreInContact(outsider, node)))
+                    hampered += node;
+            if (hampered.IsEmpty) continue;
+            if (hampered != core - truth.RemoteNodes || !sick.IsEmpty) return false;
+            sick += outsider;
+        }
+
+        return true;
+    }
+
+    private bool IsClique(NodeSet group)
+    {
+        foreach (var left in group)
+        foreach (var right in group)
+            if (left.Index < right.Index && !truth.AreInContact(left, right))
+                return false;
+        return true;
+    }
+
+    public bool HasMostVotes(NodeSet group)
+    {
+        group -= truth.RemoteNodes;
+        if (group.IsEmpty) return false;
+        if (truth.Cluster.Quorum.TwoNode)
+            return group.Count == 2 || IsAloneWithPower(group) || truth.Quorate(group.Lowest);
+        return MostVotes.Have(group, truth.Cluster);
+    }
+
+    private bool IsAloneWithPower(NodeSet group)
+    {
+        foreach (var node in truth.Cluster.MemberNodes - group)
+            if (truth.HasPower(node))
+                return false;
+        return true;
+    }
+}
