@@ -3,6 +3,7 @@ ocf: 1
 name: a-lost-remote-node-is-fenced-before-its-resources-move
 summary: A remote node is cut off from all members. They fence it, recover its resource, and attach it again when it is back.
 tags: [remote, fencing]
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}}
@@ -13,7 +14,7 @@ cluster:
 
 steps:
   - {when: "owner(web) == edge and stable", id: cut, for: 20s, partition: [[n1, n2, n3], [edge]]}
-  - {after: cut, id: back, power-on: edge}
+  - {at: 35s, id: back, power-on: edge}
 
 expect:
   always:
@@ -21,3 +22,5 @@ expect:
   eventually:
     - {id: recovered, that: "fenced(edge) and running(web)", within: 30s}
     - {id: returns, that: "owner(web) == edge", after: back, within: 1m, hold: 5s}
+  sometimes:
+    - {id: taken-over, that: "takeover(web)"}

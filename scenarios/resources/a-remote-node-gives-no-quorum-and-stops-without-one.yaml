@@ -3,6 +3,7 @@ ocf: 1
 name: a-remote-node-gives-no-quorum-and-stops-without-one
 summary: One member of three and a remote node are no majority. The remote node stops its resource, and starts it again later.
 tags: [remote, quorum]
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}}
@@ -16,6 +17,10 @@ steps:
   - {at: 40s, id: back, power-on: n2}
 
 expect:
+  always:
+    - {id: spared, that: "not fenced(edge)"}
   eventually:
     - {id: stops, that: "active(web) == 0 and not quorate(n1) and up(edge)", after: loss, within: 15s, hold: 10s}
     - {id: returns, that: "owner(web) == edge", after: back, within: 1m, hold: 5s}
+  sometimes:
+    - {id: detached, that: "active(web) == 0 and done(loss) and not quorate(edge)"}

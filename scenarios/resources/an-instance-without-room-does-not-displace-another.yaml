@@ -3,6 +3,7 @@ ocf: 1
 name: an-instance-without-room-does-not-displace-another
 summary: Each node has its one replica of a bundle. The replica of a lost node waits until that node is back.
 tags: [bundle]
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
@@ -20,7 +21,9 @@ steps:
 
 expect:
   always:
-    - {id: untouched, that: "running(site-1) and running(site-2)", after: loss}
+    - {id: untouched, that: "running(site-1) and running(site-2)", from: loss}
   eventually:
     - {id: waits, that: "active(site-0) == 0 and fenced(any)", after: loss, within: 15s, hold: 10s}
     - {id: returns, that: "running(site-0) and active(site) == 3", after: back, within: 1m, hold: 10s}
+  sometimes:
+    - {id: short-of-one, that: "active(site) == 2 and fenced(any)"}

@@ -3,7 +3,7 @@ ocf: 1
 name: remote-nodes-survive-random-faults
 summary: Three members and two remote nodes run a group, a clone with roles and a unique clone through random faults.
 tags: [remote, chaos]
-seeds: 1..30
+seeds: 1..50
 limit: 20m
 
 cluster:
@@ -19,6 +19,8 @@ steps:
   - {at: 10s, id: swarm, for: 60s, chaos: {mean-gap: 4s, then: heal-core}}
 
 expect:
+  always:
+    - {id: once, that: "active(web) <= 1 and promoted(db) <= 1"}
   eventually:
     - {id: over, that: done(swarm), after: swarm, within: 2m, hold: 10s}
   sometimes:

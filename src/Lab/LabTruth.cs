@@ -238,7 +238,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
                 powered += node.Id;
         if (powered.IsEmpty) return true;
         return this.HaveOneView(powered)
-            && ViewOf((powered - RemoteNodes).Lowest) is { } view && _statuses[view.Coordinator.Index] is { Stable: true };
+            && ViewOf((powered - RemoteNodes).Lowest) is { } view
+            && _statuses[view.Coordinator.Index] is { Stable: true };
     }
 
     private void Forget(NodeId node)

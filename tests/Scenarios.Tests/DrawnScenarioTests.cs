@@ -10,11 +10,14 @@ public sealed class DrawnScenarioTests
 
     private static readonly Scenario[] Drawn = [.. Enumerable.Range(1, Seeds).Select(seed => Read().For((ulong)seed))];
 
+    private static readonly Scenario[] WithAllObjects =
+        [.. Enumerable.Range(1, 300).Select(seed => Sample.Read(Text("1..9, all-objects: true")).For((ulong)seed))];
+
     /// <summary>As a file of its own, so that a shrunk run is a plain scenario.</summary>
     [Fact]
     public void Every_drawn_cluster_can_be_written_and_read_without_a_complaint()
     {
-        foreach (var scenario in Drawn)
+        foreach (var scenario in Drawn.Concat(WithAllObjects))
         {
             var text = YamlWriter.Write(ScenarioWriter.Tree(scenario));
             Assert.DoesNotContain("drawn", text);
@@ -62,6 +65,21 @@ public sealed class DrawnScenarioTests
     [Fact]
     public void The_rest_of_the_file_must_fit_the_largest_cluster_too() =>
         Assert.Contains("n3", Sample.ErrorOf(Text("2..3", "{at: 1s, partition: [[n1], [n2]]}")));
+
+    [Fact]
+    public void The_seeds_draw_all_objects_of_the_resource_manager()
+    {
+        var clusters = WithAllObjects.Select(scenario => scenario.Cluster).ToList();
+        var resources = clusters.SelectMany(each => each.Resources).ToList();
+        Assert.Contains(clusters, each => each.RemoteNodes.Count == 2);
+        Assert.Contains(clusters, each => each.Tickets.Count > 0);
+        Assert.Contains(clusters, each => each.Locations.Any(location => location.Rules.Count > 0));
+        Assert.Contains(clusters, each => each.Orders.Any(order => order.Sets.Count > 0));
+        Assert.Contains(resources, each => each.CloneOptions is { Notifies: true, IsPromotable: true });
+        Assert.Contains(resources, each => each.Instance is { Owner: { IsBundle: false, NodeMax: 2 } });
+        Assert.Contains(resources, each => each.Instance is { Owner.IsBundle: true });
+        Assert.Contains(resources, each => each.AllowsMigration);
+    }
 
     private static Scenario Read() => Sample.Read(Text("1..9"));
 

@@ -101,7 +101,8 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
     private static ClusterConfiguration ClusterOf(NodeStatus status)
     {
         var nodes = Enumerable.Repeat(NodeConfiguration.Gap, status.Nodes.Max(node => node.Number) + 1).ToArray();
-        foreach (var node in status.Nodes) nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.Remote };
+        foreach (var node in status.Nodes)
+            nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.Remote };
         var count = 0;
         var groups = new List<ResourceGroup>();
         foreach (var its in status.Groups)

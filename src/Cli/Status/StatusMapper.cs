@@ -73,6 +73,7 @@ internal static class StatusMapper
             group?.Obstacle ?? "")
         {
             IsManaged = group is not { Unmanaged: true } && !status.Maintenance.Contains(active?.Node ?? ""),
+            InClone = group?.InClone,
         };
     }
 
@@ -103,7 +104,7 @@ internal static class StatusMapper
             foreach (var warning in section.Warnings)
                 yield return $"{status.Node} {warning}";
         foreach (var one in status.Resources)
-            if (one.Reason.StartsWith(Ocf.Resources.ResourceStatus.Degraded, StringComparison.Ordinal))
+            if (one.Degraded)
                 yield return $"{one.Id} on {one.Node} is {one.Reason}";
         foreach (var missing in status.Missing) yield return $"{status.Node} cannot run {missing}";
         foreach (var stranger in status.Strangers) yield return $"{status.Node}: {stranger}";

@@ -80,6 +80,8 @@ internal sealed record ResourceLine(
 {
     /// <summary>Whether the cluster starts and stops it there.</summary>
     public bool IsManaged { get; init; } = true;
+
+    public CloneStatus? InClone { get; init; }
 }
 
 /// <param name="Threshold">Failures after which the resource leaves the node; zero for never.</param>

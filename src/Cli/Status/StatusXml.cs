@@ -26,8 +26,9 @@ internal static partial class StatusXml
             status.Warnings.Select(warning => new XComment($" warning: {Printable(warning)} ")),
             Summary(status),
             Element("nodes", status.Nodes.Select(node => Node(status, node))),
-            Element("resources", status.Resources.GroupBy(each => each.Group == "" ? each.Id : each.Group)
-                .Select(members => Group(status, members))),
+            Element("resources", status.Resources.GroupBy(each => each.InClone?.Id ?? NameOf(each))
+                .Select(lines =>
+                    lines.First().InClone is { } clone ? Clone(status, clone, lines) : Group(status, lines))),
             Element("node_history", status.Failures.GroupBy(failure => failure.Node).Select(FailCounts)),
             Element("failures", status.Failures.Select(Failure)),
             Element("fence_history", status.Fencing.Select(FenceEvent)),
@@ -59,6 +60,22 @@ internal static partial class StatusXml
         ("resources_running", status.Resources.Count(resource => resource.Node == node.Name)),
         ("type", node.IsRemote ? "remote" : "member"));
 
+    private static string NameOf(ResourceLine line) => line.Group == "" ? line.Id : line.Group;
+
+    /// <summary>Of an anonymous clone of a group, the members on one node are one instance.</summary>
+    private static XElement Clone(StatusReport status, CloneStatus clone, IEnumerable<ResourceLine> lines)
+    {
+        var instances = clone.Unique
+            ? lines.GroupBy(NameOf)
+            : lines.GroupBy(each => each.Node).SelectMany(
+                (onNode, number) => onNode.GroupBy(each => $"{NameOf(each)}:{number}"));
+        return Element(
+            "clone", ("id", clone.Id), ("multi_state", clone.Promotable), ("unique", clone.Unique),
+            ("managed", lines.All(each => each.IsManaged)), ("disabled", lines.All(each => each.IsDisabled)),
+            ("failed", lines.Any(each => each.IsFailed)), ("failure_ignored", false),
+            instances.Select(members => Group(status, members)));
+    }
+
     /// <param name="members">Of one group, or the instances of a resource that stands alone.</param>
     private static object Group(StatusReport status, IGrouping<string, ResourceLine> members)
     {
@@ -69,7 +86,8 @@ internal static partial class StatusXml
     }
 
     private static XElement Resource(StatusReport status, ResourceLine resource) => Element(
-        "resource", ("id", resource.Id), ("resource_agent", resource.Agent), ("role", resource.State),
+        "resource", ("id", resource.Id), ("resource_agent", resource.Agent),
+        ("role", resource is { State: "Started", InClone.Promotable: true } ? "Unpromoted" : resource.State),
         ("target_role", resource.IsDisabled ? "Stopped" : "Started"), ("active", resource.Node != ""),
         ("orphaned", false), ("blocked", resource.IsBlocked), ("managed", resource.IsManaged),
         ("failed", resource.IsFailed), ("failure_ignored", false), ("nodes_running_on", resource.Node == "" ? 0 : 1),

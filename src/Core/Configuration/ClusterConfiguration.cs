@@ -122,7 +122,7 @@ public sealed record ClusterConfiguration(
 
     /// <summary>The instances of the globally unique clone or bundle with that id; else none.</summary>
     public IReadOnlyList<ResourceGroup> InstancesOf(string id) =>
-        [.. Groups.Where(group => group.Instance?.Clone.Id == id)];
+        [.. Groups.Where(group => group.Instance?.Owner.Id == id)];
 
     /// <summary>
     /// The nodes that never look for the group (<c>resource-discovery</c>). None of them may start the group, because

@@ -178,7 +178,7 @@ public sealed class SettingList
             Vital($"{path}.clone.ordered", Text(clone.IsOrdered));
         }
 
-        if (group.Instance is { Clone: var unique })
+        if (group.Instance is { Owner: var unique })
         {
             Vital($"{path}.instance-of", $"{(unique.IsBundle ? "bundle" : "clone")} {unique.Id}");
             Vital($"{path}.clone.clone-node-max", Text(unique.NodeMax));

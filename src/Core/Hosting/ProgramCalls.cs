@@ -82,7 +82,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (routes.OwnerOf(request.Tag) < 0)
             return Refuse(call, ClientStatus.Invalid, "no component of this node takes that request");
         if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
-            return Refuse(call, ClientStatus.Invalid, "this is a remote node, which only runs resources: ask on a member");
+            return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
         _open.Add(call);
         _hasUsed |= request.Needs >= ClientAccess.Use;
         return request with { Call = new ClientCall(session, call) };

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -29,7 +30,8 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var own in Own) options.Take(own);
         var properties = Properties(options, defaults);
         var resources = new ResourceImport(nodes, properties, defaults, remarks);
-        foreach (var definition in _input.Resources) resources.Add(definition);
+        foreach (var definition in _input.Resources.Except(Connections)) resources.Add(definition);
+        foreach (var connection in Connections) Names[connection.Id] = PlainName.Of(connection.Id);
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
         foreach (var node in _input.Nodes.Where(each => each.Kind == NodeKind.Member))
             Names[node.Name] = PlainName.Of(node.Name);
@@ -40,7 +42,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var colocation in _input.Colocations) constraints.Add(colocation);
         foreach (var order in _input.Orders) constraints.Add(order);
         foreach (var ticket in _input.TicketConstraints) constraints.Add(ticket);
-        var twoNode = corosync?.Section("quorum")?["two_node"] == "1" && nodes.Count == 2;
+        var twoNode = corosync?.Section("quorum")?["two_node"] == "1" && nodes.Count(node => !node.IsRemote) == 2;
         return new ClusterConfiguration(
             PlainName.Of(name), nodes, new QuorumOptions(twoNode, WaitsForAll(twoNode)), Timing(), properties,
             resources.Devices, constraints.Groups)
@@ -86,7 +88,8 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         {
             if (node.Kind != NodeKind.Member)
             {
-                remarks.Add(node.Name, $"the remote node {node.Name} is left out: Ocf has none yet");
+                if (!Connections.Any(each => each.Id == node.Name))
+                    remarks.Add(node.Name, $"the remote node {node.Name} is left out: no ocf:pacemaker:remote has it");
                 continue;
             }
 
@@ -107,7 +110,33 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             });
         }
 
+        foreach (var connection in Connections) nodes.Add(RemoteNode(connection, nodes.Count + 1));
         return nodes;
+    }
+
+    /// <summary>The resources by which Pacemaker connects to its remote nodes. Ocf needs none.</summary>
+    private IEnumerable<ResourceDefinition> Connections =>
+        _input.Resources.Where(each => each is { Class: "ocf", Provider: "pacemaker", Type: "remote" });
+
+    private NodeConfiguration RemoteNode(ResourceDefinition connection, int number)
+    {
+        var (name, parameters) = (connection.Id, new Attributes(connection.Id, connection.Parameters, remarks));
+        var address = parameters.Take("server");
+        parameters.Refuse("the parameter", remarks);
+        if (connection.Operations.Count + connection.Meta.Count > 0)
+            remarks.Add(name, $"the operations and attributes of {name} are left out: heartbeats watch a remote node");
+        if (!IPAddress.TryParse(address, out _))
+        {
+            address = $"192.0.2.{number}";
+            remarks.Add(name, $"the address of {name} is not known: replace {address}");
+        }
+
+        var capacity = _input.Nodes.FirstOrDefault(each => each.Name == name)?.Utilization ?? [];
+        return new NodeConfiguration(PlainName.Of(name), 0, address, NodeConfiguration.DefaultPort)
+        {
+            IsRemote = true,
+            Utilization = new Attributes(name, capacity, remarks).Amounts,
+        };
     }
 
     private bool WaitsForAll(bool twoNode) =>

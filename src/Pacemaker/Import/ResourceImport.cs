@@ -34,7 +34,8 @@ internal sealed class ResourceImport(
     public void Add(ResourceDefinition definition)
     {
         if (definition.Class == "stonith") AddDevice(definition);
-        else if (definition.Kind == ResourceKind.Bundle) Refuse(definition, "bundles are left out: Ocf has none yet");
+        else if (definition.Kind == ResourceKind.Bundle)
+            Refuse(definition, "this bundle is left out: a bundle of Ocf starts no container by itself");
         else if (definition.Kind == ResourceKind.Clone) AddClone(definition);
         else AddGroup(definition, null, definition.Id);
     }
@@ -51,6 +52,8 @@ internal sealed class ResourceImport(
             Notifies = meta.Flag("notify", false),
             Min = meta.Score("clone-min", 0),
         };
+        if (meta.Flag("globally-unique", false))
+            remarks.Add(clone.Id, $"{clone.Id} became anonymous: add 'globally-unique: true' to its 'clone'");
         // An instance on each node is what Ocf has anyway.
         if (meta.Take("clone-node-max") is { } most && most != "1")
             remarks.Add(clone.Id, $"{clone.Id} has one instance on a node here, not {most}");

@@ -51,13 +51,13 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("interval", Milliseconds(call.Interval));
         yield return ("on_node", Node);
         // IPaddr2 would share one address among the replicas of a bundle if it took them for such instances.
-        var unique = call.UniqueInstance is { Clone.IsBundle: false } instance ? instance : null;
+        var unique = call.UniqueInstance is { Owner.IsBundle: false } instance ? instance : null;
         yield return ("globally_unique", unique is null ? "false" : "true");
         if (unique is not null)
         {
             yield return ("clone", Number(unique.Number));
-            yield return ("clone_max", Number(unique.Clone.Max));
-            yield return ("clone_node_max", Number(unique.Clone.NodeMax));
+            yield return ("clone_max", Number(unique.Owner.Max));
+            yield return ("clone_node_max", Number(unique.Owner.NodeMax));
         }
 
         if (call.InClone is { } clone)

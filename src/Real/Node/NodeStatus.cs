@@ -135,6 +135,9 @@ public sealed record LocalResourceStatus(
 {
     /// <summary>Failures on one node after which the resource leaves it; zero for never.</summary>
     public int MigrationThreshold { get; init; }
+
+    /// <summary>It runs, but not as it should; the reason says how.</summary>
+    public bool Degraded { get; init; }
 }
 
 /// <param name="Obstacle">What keeps it from being as operators want it, in a clause; else empty.</param>
@@ -142,7 +145,14 @@ public sealed record GroupStatus(string Id, bool Disabled, string Obstacle)
 {
     /// <summary>The cluster neither starts nor stops it.</summary>
     public bool Unmanaged { get; init; }
+
+    /// <summary>Null if the group is no clone, and no instance of one.</summary>
+    public CloneStatus? InClone { get; init; }
 }
+
+/// <param name="Id">As Pacemaker would call the clone.</param>
+/// <param name="Unique">Each instance is a group of its own.</param>
+public sealed record CloneStatus(string Id, bool Unique, bool Promotable);
 
 /// <param name="Text">Such as "could run it" or "is in standby".</param>
 /// <param name="Score">How much the resource wants to be there; null where that does not matter.</param>

@@ -58,6 +58,9 @@ internal sealed class StatusWriter(RealNode node)
         group.Id, manager.IsDisabled(group.Index), knowsAll ? manager.WhyNotAsWanted(group.Index) : "")
     {
         Unmanaged = !manager.IsManaged(group.Index),
+        InClone = group.CloneOptions is { } clone ? new($"{group.Id}-clone", false, clone.IsPromotable)
+            : group.Instance is { Owner: var owner } ? new(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, false)
+            : null,
     };
 
     private List<ConfiguredNode> ConfiguredNodes()
@@ -132,14 +135,18 @@ internal sealed class StatusWriter(RealNode node)
                 all.Add(new LocalResourceStatus(
                     resource.Id, name, resource.Agent, _configuration.NameOf(node.Self),
                     Word(executor.StateOf(resource.Index)), executor.FailCountOf(resource.Index),
-                    executor.ReasonOf(resource.Index)) { MigrationThreshold = resource.MigrationThreshold });
+                    executor.ReasonOf(resource.Index))
+                {
+                    MigrationThreshold = resource.MigrationThreshold,
+                    Degraded = executor.IsDegraded(resource.Index),
+                });
                 if (view is null) continue;
                 foreach (var other in view.Nodes - node.Self)
                 {
                     var status = manager.StatusOf(other, resource.Index);
                     all.Add(new LocalResourceStatus(
                         resource.Id, name, resource.Agent, _configuration.NameOf(other),
-                        Word(status.State), status.FailCount, status.Reason ?? ""));
+                        Word(status.State), status.FailCount, status.Reason ?? "") { Degraded = status.IsDegraded });
                 }
             }
         }

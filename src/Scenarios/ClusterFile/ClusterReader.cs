@@ -44,11 +44,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         var quorum = options.ReadQuorum(cluster.Take("quorum"), nodes);
         var timing = options.ReadTiming(cluster.Take("timing"));
         var properties = options.ReadProperties(cluster.Take("properties"));
-        if (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore && nodes.FirstOrDefault(node => node.IsRemote) is { } remote)
-            values.Diagnostics.Error(
-                remote.Place,
-                Codes.Contradiction,
-                "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
+        CheckRemoteNodes(nodes, properties);
         var fencing = new FencingReader(values, names, properties, quorum, timing);
         var devices = fencing.Read(cluster.Take("fencing"));
         fencing.Check(cluster.Mapping);
@@ -103,11 +99,21 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         sets.ReadTags(
             cluster.Take("tags"), [
                 .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
-                .. groups.Select(each => each.Instance?.Clone.Id).OfType<string>(),
+                .. groups.Select(each => each.Instance?.Owner.Id).OfType<string>(),
             ]);
         var constraints = new ConstraintsReader(values, groups, sets, names, resources.Admitted);
         constraints.Read(cluster.Take("constraints"));
         return (groups, constraints);
+    }
+
+    private void CheckRemoteNodes(IReadOnlyList<NodeEntry> nodes, ClusterProperties properties)
+    {
+        if (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+            && nodes.FirstOrDefault(node => node.IsRemote) is { } remote)
+            values.Diagnostics.Error(
+                remote.Place,
+                Codes.Contradiction,
+                "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
     }
 
     private static T[] ByNumber<T>(NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T gap)

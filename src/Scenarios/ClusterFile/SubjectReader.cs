@@ -19,7 +19,7 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
         values.Diagnostics.Error(text.Place, Codes.UnknownWord, $"'{text.Value}' is not a constraint: {cure}");
 
     private IEnumerable<string> InstancesOrItself(string id) =>
-        groups.Where(each => each.Instance?.Clone.Id == id).Select(each => each.Id).DefaultIfEmpty(id);
+        groups.Where(each => each.Instance?.Owner.Id == id).Select(each => each.Id).DefaultIfEmpty(id);
 
     /// <summary>A resource, and perhaps a word before it that says in which role or by which action.</summary>
     private Subject? ReadSubject(YamlScalar text, string[] words, string[] known)

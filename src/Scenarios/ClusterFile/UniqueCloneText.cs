@@ -49,7 +49,8 @@ public static class UniqueCloneText
         foreach (var key in (string[])["promotable", "promoted-max", "notify", "interleave", "clone-min"])
             if (clone.Take(key) is { } given and not YamlScalar { Value: "false" })
                 values.Diagnostics.Error(
-                    given.Place, Codes.Contradiction, $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");
+                    given.Place, Codes.Contradiction,
+                    $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");
         clone.Finish();
         return new UniqueClone(pattern, max, nodeMax) { IsOrdered = isOrdered };
     }
@@ -99,7 +100,8 @@ public static class UniqueCloneText
             .AddUnlessEmpty("network", network).Mapping);
     }
 
-    private static KeyValuePair<string, string> Fill(KeyValuePair<string, string> parameter, int number, string? address)
+    private static KeyValuePair<string, string> Fill(
+        KeyValuePair<string, string> parameter, int number, string? address)
     {
         var value = parameter.Value.Replace("${instance}", $"{number}", StringComparison.Ordinal);
         return new(parameter.Key, value.Replace("${address}", address ?? "${address}", StringComparison.Ordinal));
@@ -125,6 +127,7 @@ public static class UniqueCloneText
             return null;
         var bytes = first.GetAddressBytes();
         var sum = (new BigInteger(bytes, isUnsigned: true, isBigEndian: true) + number).ToByteArray(true, true);
-        return sum.Length > bytes.Length ? null : new IPAddress([.. new byte[bytes.Length - sum.Length], .. sum]).ToString();
+        if (sum.Length > bytes.Length) return null;
+        return new IPAddress([.. new byte[bytes.Length - sum.Length], .. sum]).ToString();
     }
 }

@@ -2,7 +2,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>What a file says of a cluster that each seed draws anew: <c>cluster: {drawn: {nodes: 1..9}}</c>.</summary>
 /// <param name="HasDependencies">Whether clones and constraints are drawn too.</param>
-public sealed record ClusterDraw(int LeastNodes, int MostNodes, bool HasDependencies = false)
+/// <param name="HasAllObjects">Whether every other kind of object and option is drawn as well.</param>
+public sealed record ClusterDraw(
+    int LeastNodes, int MostNodes, bool HasDependencies = false, bool HasAllObjects = false)
 {
     /// <summary>As many as a run can simulate in a fraction of a second.</summary>
     internal const int MaxNodes = 9;
@@ -18,6 +20,7 @@ public sealed record ClusterDraw(int LeastNodes, int MostNodes, bool HasDependen
         .Add(Key, new MappingBuilder()
             .Add("nodes", $"{LeastNodes}..{MostNodes}")
             .AddFlag("dependencies", HasDependencies)
+            .AddFlag("all-objects", HasAllObjects)
             .Mapping)
         .Mapping;
 
@@ -31,12 +34,13 @@ public sealed record ClusterDraw(int LeastNodes, int MostNodes, bool HasDependen
         if (drawn is null) return Usual;
         var nodes = values.Scalar(drawn.Take("nodes"), "'nodes'");
         var hasDependencies = values.Flag(drawn.Take("dependencies"), "'dependencies'", false);
+        var hasAll = values.Flag(drawn.Take("all-objects"), "'all-objects'", false);
         drawn.Finish();
-        if (nodes is null) return Usual with { HasDependencies = hasDependencies };
+        if (nodes is null) return Usual with { HasDependencies = hasDependencies, HasAllObjects = hasAll };
         var ends = nodes.Value.Split("..");
         if (ends.Length <= 2 && int.TryParse(ends[0], out var least) && int.TryParse(ends[^1], out var most)
             && least >= 1 && least <= most && most <= MaxNodes)
-            return new ClusterDraw(least, most, hasDependencies);
+            return new ClusterDraw(least, most, hasDependencies, hasAll);
         values.Diagnostics.Error(
             nodes.Place, Codes.BadNumber,
             $"'{nodes.Value}' is no number of nodes to draw; write one such as 5, or a range from 1..{MaxNodes}");

@@ -22,8 +22,11 @@ internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
             .AddUnlessEmpty("quorum", Quorum(isTwoNode))
             .AddUnlessEmpty("timing", Timing())
             .AddUnlessEmpty("properties", Properties());
+        var objects = draw.HasAllObjects ? new ObjectsDrawer(choices, names) : null;
+        if (objects is not null) names = objects.Nodes;
         cluster.Add("fencing", new FencingDrawer(choices, names, isTwoNode).Draw());
         var resources = new ResourcesDrawer(choices, names).Draw();
+        if (objects is not null) return objects.Complete(cluster.Mapping, new DependenciesDrawer(choices, resources));
         if (!draw.HasDependencies) return cluster.Add("resources", resources).Mapping;
         var dependencies = new DependenciesDrawer(choices, resources);
         return cluster

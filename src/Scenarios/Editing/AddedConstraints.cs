@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -37,9 +38,9 @@ public static class AddedConstraints
     private static IEnumerable<string[]> ByNode(string[] words)
     {
         if (words is not ["location", var id, "prefers" or "avoids", _, ..]) return [words];
-        var sign = words[2] == "avoids" ? "-" : "";
-        return
-            from parts in words.Skip(3).Select(each => each.Split('=', 2))
-            select new[] { "location", id, "on", parts[0], $"score={sign}{parts.ElementAtOrDefault(1) ?? "INFINITY"}" };
+        return from parts in words.Skip(3).Select(each => each.Split('=', 2))
+               let given = parts.ElementAtOrDefault(1) ?? "INFINITY"
+               let score = words[2] == "avoids" && Score.Parse(given) is { } number ? ScoreText.Write(-number) : given
+               select new[] { "location", id, "on", parts[0], $"score={score}" };
     }
 }

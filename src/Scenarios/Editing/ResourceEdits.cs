@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>Adds a resource to a cluster file.</summary>
@@ -43,7 +45,12 @@ public sealed record DeleteResource(string Id) : FileEdit
     internal override EditFault? Change(ref YamlMapping file)
     {
         if (ResourceTree.Replace(file, Id, _ => null) is not { } changed) return ResourceTree.Unknown(file, Id);
-        string[] gone = [.. ResourceTree.IdsOf(file).Except(ResourceTree.IdsOf(changed))];
+        // Constraints and tags may name the instances of a globally unique clone or a bundle.
+        var instances =
+            from id in ResourceTree.IdsOf(file).Except(ResourceTree.IdsOf(changed)).Append($"{Id}-ip")
+            from number in Enumerable.Range(0, UniqueClone.MostInstances)
+            select $"{id}-{number}";
+        string[] gone = [.. ResourceTree.IdsOf(file).Concat(instances).Except(ResourceTree.IdsOf(changed))];
         file = ConstraintTree.Without(changed, gone);
         if (file.Find("tags") is not YamlMapping tags) return null;
         foreach (var (tag, members) in tags.Entries)

@@ -90,7 +90,7 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
 
     /// <summary>These can go on without the others.</summary>
     private bool IsEnough(NodeSet nodes) => _stage.Cluster.Quorum.TwoNode
-        
+
         ? nodes.Overlaps(_stage.Cluster.MemberNodes)
         : MostVotes.Have(nodes, _stage.Cluster);
 

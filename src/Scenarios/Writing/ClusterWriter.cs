@@ -155,7 +155,7 @@ internal sealed class ClusterWriter(Scenario scenario)
 
     private YamlMapping Group(ResourceGroup group)
     {
-        if (group.Instance is { Clone: var unique } && UniqueCloneText.Write(unique) is var (key, value))
+        if (group.Instance is { Owner: var unique } && UniqueCloneText.Write(unique) is var (key, value))
             return Group(unique.Pattern).Put(key, value);
         var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
         var meta = new MappingBuilder()

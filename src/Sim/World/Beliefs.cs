@@ -46,7 +46,7 @@ internal sealed class Beliefs(World world)
                 world.Truth.Changed |= Aspect.Views;
                 world.Watcher.Coverage.Count(ManagerProbes.NodeLetGo);
                 break;
-            case QuorumDecided decided when world.Nodes[node.Index].IsRemote:
+            case QuorumDecided decided when world.Configuration.RemoteNodes.Contains(node):
                 OnAttachmentChanged(node, decided);
                 break;
             case QuorumDecided decided:

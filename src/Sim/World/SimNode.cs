@@ -41,8 +41,6 @@ internal sealed class SimNode : IWorldPart, IClock
 
     public bool IsNode => true;
 
-    public bool IsRemote => _world.Configuration.RemoteNodes.Contains(Id);
-
     public NodeClock Clock { get; }
 
     public SimDisk Disk { get; }

@@ -29,9 +29,8 @@ internal sealed class SimNodes : IEnumerable<SimNode>
     /// <summary>One of the members whose daemon runs; null if there is none.</summary>
     public SimNode? DrawRunning(Dice dice)
     {
-        var running = _all.Count(node => node is { IsRunning: true, IsRemote: false });
-        if (running == 0) return null;
-        return _all.Where(node => node is { IsRunning: true, IsRemote: false }).ElementAt((int)dice.Below(running));
+        var running = _all.Count(IsRunningMember);
+        return running == 0 ? null : _all.Where(IsRunningMember).ElementAt((int)dice.Below(running));
     }
 
     public ReadOnlySpan<SimNode>.Enumerator GetEnumerator() => ((ReadOnlySpan<SimNode>)_all).GetEnumerator();
@@ -39,4 +38,6 @@ internal sealed class SimNodes : IEnumerable<SimNode>
     IEnumerator<SimNode> IEnumerable<SimNode>.GetEnumerator() => ((IEnumerable<SimNode>)_all).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => _all.GetEnumerator();
+
+    private static bool IsRunningMember(SimNode node) => node.Stack is { Context.IsRemote: false };
 }

@@ -25,7 +25,8 @@ internal sealed class SimPrograms : IClients
     public SimConnection Open(World world, SimNode node, ClientAccess? access)
     {
         var routes = node.Stack?.Routes ?? throw new InvariantViolation("no daemon listens on this node");
-        var connection = new SimConnection(world, node, new ProgramCalls(++_last, access, routes, node.IsRemote));
+        var isRemote = world.Configuration.RemoteNodes.Contains(node.Id);
+        var connection = new SimConnection(world, node, new ProgramCalls(++_last, access, routes, isRemote));
         _connections.Add(_last, connection);
         return connection;
     }

@@ -32,7 +32,8 @@ public sealed class ImportTests
                       </op>
                     </operations>
                   </primitive>
-                  <bundle id="box"><podman image="x"/></bundle>
+                  <bundle id="box"><podman image="x"/></bundle><primitive id="edge" class="ocf"
+                    provider="pacemaker" type="remote"/>
                 </resources>
                 <constraints>
                   <rsc_order id="lost" first="nginx" then="a"/>

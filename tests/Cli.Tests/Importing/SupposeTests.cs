@@ -62,6 +62,8 @@ public sealed class SupposeTests : IDisposable
         var run = await ProgramRun.Of(
             "simulate", _file, "--constraint", "location Disk avoids A C", "--constraint", "colocation Web with Disks");
         Assert.Contains("* Web: Started B", run.Output);
+        var drawn = await ProgramRun.Of("simulate", _file, "--constraint", "location Web avoids C=-5000");
+        Assert.Contains("* Web: Started C", drawn.Output);
         var wrong = await ProgramRun.Of("simulate", _file, "--constraint", "order Disks then Wbe");
         Assert.Equal(ExitCode.Usage, wrong.ExitCode);
         Assert.Contains("--constraint: unknown resource 'Wbe'", wrong.Error);

@@ -87,7 +87,7 @@ public sealed class StatusTests
             Fencing = [new FencingLine("bob", "alice", "pdu", "unknown", "no answer")],
             Warnings = ["use --force -"],
         };
-        foreach (var status in new[] { Healthy, Troubled, odd })
+        foreach (var status in new[] { Healthy, Troubled, odd, WithClones })
             Assert.Equal("- validates\n", Validate(Bytes(stream => StatusXml.Write(status, stream))));
     }
 
@@ -125,6 +125,34 @@ public sealed class StatusTests
         lint.StandardInput.Close();
         return lint.StandardError.ReadToEnd();
     }
+
+    [Fact]
+    public void Xml_has_clones_and_remote_nodes()
+    {
+        var xml = System.Xml.Linq.XDocument.Parse(Bytes(stream => StatusXml.Write(WithClones, stream)));
+        Assert.Equal(
+            ["db-clone false: db Promoted, db Unpromoted", "site true: web-0 Started, web-1 Stopped"],
+            xml.Descendants("clone").Select(clone =>
+                $"{clone.Attribute("id")?.Value} {clone.Attribute("unique")?.Value}: "
+                + string.Join(", ", clone.Descendants("resource").Select(
+                    each => $"{each.Attribute("id")?.Value} {each.Attribute("role")?.Value}"))));
+        Assert.Single(xml.Descendants("node"), node => node.Attribute("type")?.Value == "remote");
+    }
+
+    private static StatusReport WithClones => Healthy with
+    {
+        Nodes = [Healthy.Nodes[0], Healthy.Nodes[1] with { IsRemote = true }],
+        Resources =
+        [
+            Instance("db", "", "Promoted", "alice", new("db-clone", false, true)),
+            Instance("db", "", "Started", "bob", new("db-clone", false, true)),
+            Instance("web-0", "site-0", "Started", "bob", new("site", true, false)),
+            Instance("web-1", "site-1", "Stopped", "", new("site", true, false)),
+        ],
+    };
+
+    private static ResourceLine Instance(string id, string group, string state, string node, Real.CloneStatus clone) =>
+        new(id, group, "ocf:heartbeat:Dummy", state, node, false, false, false, "") { InClone = clone };
 
     private static string Text(StatusReport status)
     {

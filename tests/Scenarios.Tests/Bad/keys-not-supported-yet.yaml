@@ -10,7 +10,7 @@ cluster:
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}
   resources:
-    - {id: vip, agent: "ocf:heartbeat:Dummy", clone: {globally-unique: true}, start-after: {}}
+    - {id: vip, agent: "ocf:heartbeat:Dummy", with: db, start-after: {}}
 steps:
   - at: 30s
     id: cut

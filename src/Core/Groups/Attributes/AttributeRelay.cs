@@ -38,7 +38,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         Messages = [AttributesWanted.Wire, AttributesRelayed.Wire, CommandRelayed.Wire, RelayedCommandDone.Wire],
         Hears =
         [
-            typeof(QuorumDecided), typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone),
+            typeof(QuorumDecided), typeof(ClusterEntriesChanged), typeof(ComponentCommand),
+            typeof(ComponentCommandDone),
         ],
         Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone)],
     };
@@ -77,7 +78,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
         && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
 
-    private bool IsServed(NodeId node, ViewId view) => _isCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
+    private bool IsServed(NodeId node, ViewId view) =>
+        _isCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
 
     private string MarkOf(NodeId node) => Marks + configuration.NameOf(node);
 

@@ -23,7 +23,9 @@ internal static class GroupRequestRules
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
         if (rules is { Quorum: GroupQuorumRule.None, NeedsCluster: true })
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
-        return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters) ? join with { Rules = rules } : null;
+        return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
+            ? join with { Rules = rules }
+            : null;
     }
 
     public static bool IsValid(ActInGroup act) => act.Kind switch

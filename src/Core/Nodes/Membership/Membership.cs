@@ -139,14 +139,20 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 _state.Phase = MembershipPhase.Departed;
                 return false;
             case Started started:
-                _state.Incarnation = started.Incarnation;
-                _state.Speaks = started.Speaks;
-                _promise.Restore(started);
-                effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
+                OnStarted(started, effects);
                 return false;
             default:
                 return false;
         }
+    }
+
+    private void OnStarted(Started started, Effects effects)
+    {
+        Invariant.That(View is null);
+        _state.Incarnation = started.Incarnation;
+        _state.Speaks = started.Speaks;
+        _promise.Restore(started);
+        effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
     }
 
     /// <summary>Compares the group that this node should be in with its view, and does what is missing.</summary>

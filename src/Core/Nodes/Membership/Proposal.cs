@@ -56,7 +56,7 @@ internal sealed class Proposal(Propose propose)
         return new View(id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen));
     }
 
-    /// <summary>A remote node may work only in a life that every member has written down, which is the proposed one.</summary>
+    /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>
     private NodeSet RemotesIn(ulong[] lastSeen)
     {
         Invariant.That(lastSeen.Length >= propose.Lives.Count);

@@ -85,7 +85,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(!_told.Nodes.Overlaps(configuration.MemberNodes));
     }
 
-    /// <summary>No plan is made until each remote node of the view has reported, so one that does not is refused.</summary>
+    /// <summary>No plan is made until each remote node has reported, so one that does not is refused.</summary>
     private void Judge(Instant now, Connectivity picture, View view, Effects effects)
     {
         Invariant.That(view.Coordinator == self);

@@ -5,14 +5,15 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// What a remote node has in the place of membership and quorum (paper 4.2.3): it takes the newest view with quorum that
-/// names its present life, and obeys the coordinator of that view. The node promises nothing, and no member waits for
-/// its vote. <see cref="AttachedNodes"/> is the side of the members.
+/// What a remote node has in the place of membership and quorum (paper 4.2.3): it takes the newest view with quorum
+/// that names its present life, and obeys the coordinator of that view. The node promises nothing, and no member waits
+/// for its vote. <see cref="AttachedNodes"/> is the side of the members.
 /// </summary>
 /// <remarks>
 /// No safety rests on the time after which a node without a coordinator stops its resources: the members fence it.
 /// </remarks>
-public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed, IReported
+public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configuration)
+    : IComponent, IDescribed, IReported
 {
     private Started? _started;
     private Connectivity? _picture;
@@ -32,7 +33,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Hears = [typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked)],
         Raises =
         [
-            typeof(RemotesWanted), typeof(BeaconSet), typeof(DiskAnswered), typeof(ViewInstalled), typeof(QuorumDecided),
+            typeof(RemotesWanted), typeof(BeaconSet), typeof(DiskAnswered), typeof(ViewInstalled),
+            typeof(QuorumDecided),
         ],
     };
 
@@ -40,9 +42,10 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     public View? View { get; private set; }
 
     public IEnumerable<StatusValue> Status =>
-        View is { } view ? [new("attached to", configuration.NameOf(view.Coordinator))] : [];
+        View is { } view ? [new("attached to", Text: configuration.NameOf(view.Coordinator))] : [];
 
-    public IEnumerable<string> Warnings => View is null ? ["is a remote node that no member with quorum has attached"] : [];
+    public IEnumerable<string> Warnings =>
+        View is null ? ["is a remote node that no member with quorum has attached"] : [];
 
     /// <summary>The last view that it has taken; none before the first.</summary>
     private ViewId Last { get; set; }
@@ -81,7 +84,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     public void Describe(StateText state) => state.Add("attached to", View?.ToString() ?? "none");
 
-    /// <summary>The node begins alone and without quorum, so that what an earlier life has left running is stopped.</summary>
+    /// <summary>The node begins without quorum, so that what an earlier life has left running is stopped.</summary>
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(configuration.RemoteNodes.Contains(self) && _started is null);

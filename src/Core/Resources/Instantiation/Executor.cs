@@ -70,6 +70,8 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public string ReasonOf(int resource) => _resources[resource].Remark;
 
+    public bool IsDegraded(int resource) => _resources[resource].Health?.Concern is not null;
+
     public void Describe(StateText state)
     {
         state.Add("stops everything", _alone.StopsEverything);

@@ -175,7 +175,8 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     }
 
     public ResourceStatus StatusIn(ViewId view) =>
-        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands);
+
+        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, Health?.Concern is not null);
 
     /// <summary>Zero if that view's coordinator has given none.</summary>
     public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;

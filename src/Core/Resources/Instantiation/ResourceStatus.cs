@@ -65,6 +65,7 @@ public enum ResourceBan
 /// <param name="ActionId">The last action of the current view's coordinator that the node has taken up.</param>
 /// <param name="Reason">Why it failed last, for people.</param>
 /// <param name="Demands">What its failures ask of the cluster beyond a new start.</param>
+/// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
 [Wire]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
@@ -72,7 +73,8 @@ public readonly partial record struct ResourceStatus(
     ResourceBan Ban,
     long ActionId,
     [Max(ResourceStatus.MaxReason * 4)] string Reason,
-    [Since(2)] OnFail Demands = OnFail.Ignore)
+    [Since(2)] OnFail Demands = OnFail.Ignore,
+    [Since(2)] bool IsDegraded = false)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;

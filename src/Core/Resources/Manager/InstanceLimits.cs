@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -13,7 +14,7 @@ namespace Ocf.Resources;
 /// </remarks>
 internal static class InstanceLimits
 {
-    /// <summary>The members that have no room for the instance. Of too many on a node the lowest numbers stay.</summary>
+    /// <summary>The members without room for the instance. Of too many on a node the lowest numbers stay.</summary>
     public static NodeSet FullFor(ResourceGroup group, in Situation situation)
     {
         if (group.Instance is not { } instance) return NodeSet.Empty;
@@ -22,19 +23,30 @@ internal static class InstanceLimits
         {
             var others = 0;
             foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
-                if (NodesOf(other, situation.Table).Contains(node) && (!own.Contains(node) || other.Index < group.Index))
+                if (NodesOf(other, situation.Table).Contains(node)
+                    && (!own.Contains(node) || other.Index < group.Index))
                     others++;
-            if (others >= instance.Clone.NodeMax) full += node;
+            if (others >= instance.Owner.NodeMax) full += node;
         }
 
         Invariant.That(situation.Members.Contains(full));
         return full;
     }
 
+    /// <summary>
+    /// An instance has no say in the place of what it runs with. Else it would draw that resource away from each node
+    /// that other instances have filled, for ever (instances-do-not-chase-the-resource-that-they-run-with).
+    /// </summary>
+    public static bool? InfluenceOf(ColocationConstraint colocation, ClusterConfiguration configuration) =>
+        configuration.FindGroupWith(colocation.Dependent) is >= 0 and var group
+        && configuration.Groups[group].Instance is not null
+            ? false
+            : colocation.Influence;
+
     /// <summary>Of <c>ordered</c> clones. No instance needs another one, so the orders are optional.</summary>
     public static IEnumerable<OrderConstraint> Orders(IReadOnlyList<ResourceGroup> groups) =>
         from later in groups
-        where later.Instance is { Clone.IsOrdered: true }
+        where later.Instance is { Owner.IsOrdered: true }
         from first in later.SiblingsIn(groups)
         where first.Index < later.Index
         select new OrderConstraint("", first.Id, "start", later.Id, "start", OrderKind.Optional, true, true, []);

@@ -17,6 +17,7 @@ internal sealed class OperatorDecisions
 
     // Members of this view that are known to hold the state; kept by the coordinator.
     private NodeSet _holders;
+    private bool _isPruned;
 
     public OperatorDecisions(ManagerView view)
     {
@@ -57,7 +58,7 @@ internal sealed class OperatorDecisions
         }
     }
 
-    public void Begin() => _holders = NodeSet.Empty;
+    public void Begin() => (_holders, _isPruned) = (NodeSet.Empty, false);
 
     public void OnChosen(NodeId from, OperatorStateChosen chosen, Effects effects)
     {
@@ -123,8 +124,15 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>Has the members that are behind keep the state; true if there are any.</summary>
+    /// <remarks>
+    /// The coordinator first drops the orders about what was deleted: they would take room for ever, and hold for the
+    /// next resource of that name.
+    /// </remarks>
     public bool Spread(View view, Effects effects)
     {
+        if (_view.IsCoordinator && !_isPruned && State.WithoutDeleted(_view.Configuration) is { } pruned)
+            Keep(pruned.Numbered(view.Id.Packed, ""), effects);
+        _isPruned |= _view.IsCoordinator;
         if (Behind.IsEmpty) return false;
         Invariant.That(_view.IsHead);
         effects.Send(Behind, new OperatorStateChosen(view.Id, State));

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -109,6 +110,27 @@ public sealed partial record OperatorState(
         foreach (var over in Lifetimes.Where(each => each.Until <= date))
             next = next.Overriding(over.End(next.WordOn(over.Group)));
         return next;
+    }
+
+    /// <summary>Without the orders about deleted groups and nodes; null if there are none.</summary>
+    internal OperatorState? WithoutDeleted(ClusterConfiguration configuration)
+    {
+        var nodes = configuration.AllNodes;
+        var next = this with
+        {
+            Standby = Standby & nodes,
+            Maintenance = Maintenance & nodes,
+            Overrides =
+            [
+                .. from word in Overrides
+                   where configuration.FindGroup(word.Group) >= 0
+                   let moved = word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null
+                   select word with { Preferred = moved, Banned = word.Banned & nodes },
+            ],
+            Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
+        };
+        Invariant.That(next.Overrides.Count <= Overrides.Count);
+        return next == this ? null : next;
     }
 
     /// <summary>What operators have said about a group.</summary>

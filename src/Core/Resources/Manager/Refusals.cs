@@ -48,7 +48,7 @@ public static class Refusals
         if (situation.LockOn(group) is { } held && held.Forbids(situation))
             return $"is ruled out by {(held.Node is null ? "multiple-active" : "shutdown-lock")}";
         if (InstanceLimits.FullFor(group, situation).Contains(node))
-            return $"has as many instances of {group.Instance?.Clone.Id} as one node may";
+            return $"has as many instances of {group.Instance?.Owner.Id} as one node may";
         if (MissingTicket(situation, group) is { } ticket) return $"may run it only with the ticket {ticket}";
         foreach (var member in group.Members)
         {

@@ -68,6 +68,7 @@ internal sealed class SchedulerModel
             {
                 Dependent = NameOf(configuration, each.Dependent),
                 Primary = NameOf(configuration, each.Primary),
+                Influence = InstanceLimits.InfluenceOf(each, configuration),
             })],
             Orders =
             [

@@ -136,10 +136,11 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         if (group.Instance is not { } instance) return true;
         var admitted = _instances ??= [];
         var others = group.SiblingsIn(situation.Configuration.Groups).Count(other => other.Index != group.Index
-            && (admitted.Contains((other.Index, node)) || other.Members.Any(one => NotStopped(one.Index).Contains(node))));
-        Invariant.That(others < instance.Clone.Max);
-        if (others < instance.Clone.NodeMax) admitted.Add((group.Index, node));
-        return others < instance.Clone.NodeMax;
+            && (admitted.Contains((other.Index, node))
+                || other.Members.Any(one => NotStopped(one.Index).Contains(node))));
+        Invariant.That(others < instance.Owner.Max);
+        if (others < instance.Owner.NodeMax) admitted.Add((group.Index, node));
+        return others < instance.Owner.NodeMax;
     }
 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>

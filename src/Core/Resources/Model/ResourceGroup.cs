@@ -34,7 +34,7 @@ public sealed record ResourceGroup(
 
     /// <summary>The instances of the same clone, this one included; none if the group is no instance.</summary>
     public IEnumerable<ResourceGroup> SiblingsIn(IReadOnlyList<ResourceGroup> groups) =>
-        Instance is { } own ? groups.Skip(Index - own.Number).Take(own.Clone.Max) : [];
+        Instance is { } own ? groups.Skip(Index - own.Number).Take(own.Owner.Max) : [];
 
     /// <summary>Why a member cannot move alive although it has <c>allow-migrate</c>; null if all such can.</summary>
     public string? MigrationObstacle => this switch

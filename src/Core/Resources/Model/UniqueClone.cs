@@ -26,4 +26,4 @@ public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
 
 /// <summary>Which instance of which clone a resource is part of.</summary>
 /// <param name="Number">From zero.</param>
-public sealed record CloneInstance(UniqueClone Clone, int Number);
+public sealed record CloneInstance(UniqueClone Owner, int Number);

@@ -99,7 +99,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
-        // Attributes may leave it no node, the cluster may lack its ticket, and the scheduler says which groups get room.
+        // Attributes may leave it no node, its ticket may be missing, and the scheduler says which groups get room.
         if ((Placers.Of(truth.Cluster, group) & (PlacedBy.Attributes | PlacedBy.Ticket | PlacedBy.OwnNeeds)) != 0)
             return false;
         return !MayBeStuckForGood(group, core);
@@ -118,14 +118,15 @@ internal sealed class Converges(ITruth truth) : IChecker
         var nodes = NodeSet.Empty;
         foreach (var node in core)
             if (NamedNodes.Admit(truth.Cluster, group, node) && !truth.MayBeStandby(node) && MayRunOn(group, node)
-                && !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Clone.NodeMax))
+                && !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax))
                 nodes += node;
         foreach (var colocation in truth.Cluster.Colocations)
         {
             if (!group.Has(colocation.Dependent)) continue;
             var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
             if (MayBeStuckForGood(primary, core)) return NodeSet.Empty;
-            if (colocation.Score >= Score.Infinity) nodes &= Places(colocation.Primary, colocation.PrimaryRole);
+            if (colocation.Score >= Score.Infinity)
+                nodes &= Places(LastOf(colocation.Primary), colocation.PrimaryRole);
             if (colocation.Score > Score.MinusInfinity) continue;
             if (MayWaitInPlace(primary)) return NodeSet.Empty;
             nodes -= Places(colocation.Primary, colocation.PrimaryRole);
@@ -135,7 +136,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         {
             if (!group.Has(order.Then) || order.Kind != OrderKind.Mandatory) continue;
             var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
-            var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(id, role));
+            var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(LastOf(id), role));
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
             if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core)) return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.
@@ -154,6 +155,10 @@ internal sealed class Converges(ITruth truth) : IChecker
         && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
 
     private static string Words(int nodes) => nodes == 1 ? "exactly one node" : $"{nodes} nodes";
+
+    /// <summary>What needs a group needs all of it, and a lost ticket may freeze a group that runs in part.</summary>
+    private string LastOf(string id) =>
+        truth.Cluster.FindGroup(id) is >= 0 and var group ? truth.Cluster.Groups[group].Members[^1].Id : id;
 
     private NodeSet Places(string id, Role role)
     {

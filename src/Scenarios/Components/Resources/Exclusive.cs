@@ -22,7 +22,7 @@ internal sealed class Exclusive(ITruth truth) : IChecker
         }
 
         for (var i = 0; i < truth.Cluster.Groups.Count; i++)
-            if (truth.Cluster.Groups[i].Instance is { Number: 0, Clone: var clone })
+            if (truth.Cluster.Groups[i].Instance is { Number: 0, Owner: var clone })
                 foreach (var node in truth.Cluster.AllNodes)
                     if (Placers.InstancesOn(node, truth.Cluster.Groups[i], truth) > clone.NodeMax)
                         return $"{clone.Id} has more than {clone.NodeMax} instances on {truth.Cluster.NameOf(node)}";

@@ -88,6 +88,34 @@ public sealed class CrashEverywhereTests
         StrikeEverywhere(cluster, victim, blow);
     }
 
+    /// <summary>Two instances of a group of two, which stands for a replica with its address as well.</summary>
+    [Theory]
+    [InlineData(Blow.ProcessDies)]
+    [InlineData(Blow.CableIsPulled)]
+    public void No_instance_of_a_unique_clone_runs_twice_wherever_the_coordinator_is_struck(Blow blow)
+    {
+        var owner = new UniqueClone(TestResources.Cluster(3, 2).Groups[0], 2, 1);
+        var cluster = TestResources.Cluster(
+            3, ClusterProperties.Default, each => each with { Instance = new CloneInstance(owner, each.Index / 2) },
+            group => group with { Scores = [30, 20, 10] }, 2, 2);
+        StrikeEverywhere(cluster, victim: 0, blow);
+    }
+
+    /// <summary>The victim is the coordinator, or the remote node. One group prefers each of them.</summary>
+    [Theory]
+    [InlineData(0, Blow.ProcessDies)]
+    [InlineData(0, Blow.CableIsPulled)]
+    [InlineData(2, Blow.ProcessDies)]
+    [InlineData(2, Blow.CableIsPulled)]
+    public void Nothing_runs_twice_wherever_it_strikes_a_cluster_with_a_remote_node(int victim, Blow blow)
+    {
+        var cluster = TestResources.Cluster(
+            4, ClusterProperties.Default, each => each,
+            group => group with { Scores = [20 * group.Index, 0, 10, 0] }, 1, 1);
+        var nodes = cluster.Nodes.Select((node, i) => i == 2 ? node with { Votes = 0, IsRemote = true } : node);
+        StrikeEverywhere(cluster with { Nodes = [.. nodes] }, victim, blow);
+    }
+
     private static void StrikeEverywhere(
         ClusterConfiguration configuration, int victim, Blow blow, bool movesLate = false)
     {

@@ -1,0 +1,113 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Adds to a drawn cluster what else the resource manager knows: remote nodes, capacities, policies, templates, tags,
+/// tickets, rules and sets. Each is rare enough that most groups are still judged by L1 and L2.
+/// </summary>
+internal sealed class ObjectsDrawer
+{
+    private readonly Dice _dice;
+    private readonly string[] _remotes;
+
+    public ObjectsDrawer(IChoices choices, string[] members)
+    {
+        _dice = new Dice(choices, "cluster", "objects");
+        _remotes = [.. Enumerable.Range(1, _dice.OneOf(0, 0, 1, 2)).Select(number => $"x{number}")];
+        Nodes = [.. members, .. _remotes];
+    }
+
+    /// <summary>The members, and then the remote nodes.</summary>
+    public string[] Nodes { get; }
+
+    public YamlMapping Complete(YamlMapping cluster, DependenciesDrawer dependencies)
+    {
+        var options = new ResourceOptionsDrawer(_dice, Nodes.Length);
+        List<YamlNode> resources = [.. dependencies.Resources.Items.OfType<YamlMapping>().Select(options.Vary)];
+        string[] groups = [.. resources.OfType<YamlMapping>().Select(each => each.TextOf("id"))];
+        // The earlier constraints could not name these: nothing may follow all instances to their nodes.
+        if (OneIn(3)) resources.Add(options.UniqueClone("u"));
+        if (OneIn(4)) resources.Add(options.Bundle("b"));
+        if (OneIn(4))
+        {
+            cluster = cluster.PutItems("templates", [Mapping(("id", "t"), ("agent", "ocf:heartbeat:Dummy"))]);
+            resources.AddRange([Mapping(("id", "t1"), ("template", "t")), Mapping(("id", "t2"), ("template", "t"))]);
+        }
+
+        string[] later = [.. resources.OfType<YamlMapping>().Skip(groups.Length).Select(each => each.TextOf("id"))];
+        return Properties(cluster)
+            .Put("nodes", NodesOf(cluster))
+            .PutItems("resources", resources)
+            .Put("tags", new MappingBuilder().Add("tag", MappingBuilder.Words(groups.Take(2))).Mapping)
+            .PutItems(
+                "constraints",
+                [.. dependencies.Constraints.Items, .. groups.Concat(later).SelectMany(Place), .. Sets(groups, later)]);
+    }
+
+    private static YamlMapping Mapping(params (string Key, string Value)[] entries) =>
+        entries.Aggregate(new MappingBuilder(), (all, each) => all.Add(each.Key, each.Value)).Mapping;
+
+    private bool OneIn(int count) => _dice.Below(count) == 0;
+
+    private YamlMapping NodesOf(YamlMapping cluster)
+    {
+        var nodes = cluster.Find("nodes") as YamlMapping ?? Mapping();
+        // Above the numbers of all members.
+        foreach (var name in _remotes)
+            nodes = nodes.Put(name, Mapping(("remote", "true"), ("number", $"{NumberAfter(nodes)}")));
+        foreach (var name in Nodes)
+            if (nodes.Find(name) is YamlMapping node)
+                nodes = nodes.Put(name, node.Put("utilization", "cpu", _dice.OneOf("2", "4", "16")));
+        return nodes;
+    }
+
+    private static int NumberAfter(YamlMapping nodes) =>
+        nodes.Entries.Select((each, place) =>
+            int.TryParse((each.Value as YamlMapping)?.TextOf("number"), out var number) ? number : place).Max() + 1;
+
+    private YamlMapping Properties(YamlMapping cluster)
+    {
+        (string Key, int Rarity, string[] Values)[] all =
+        [
+            ("no-quorum-policy", 6, ["demote"]),
+            ("placement-strategy", 8, ["utilization", "balanced", "minimal"]),
+            ("node-health-strategy", 10, ["migrate-on-red", "only-green"]),
+            ("start-failure-is-fatal", 6, ["false"]),
+            ("shutdown-lock", 10, ["true"]),
+            ("batch-limit", 6, ["1", "3"]),
+            ("node-action-limit", 6, ["1", "2"]),
+            ("migration-limit", 6, ["1"]),
+        ];
+        foreach (var (key, rarity, values) in all)
+            if (OneIn(rarity))
+                cluster = cluster.Put("properties", key, _dice.OneOf<string>(values));
+        return cluster;
+    }
+
+    private IEnumerable<YamlNode> Place(string id)
+    {
+        if (OneIn(8))
+            yield return Mapping(
+                ("ticket", $"{id} needs site"), ("loss-policy", _dice.OneOf("stop", "demote", "freeze", "fence")));
+        if (OneIn(8))
+            yield return Mapping(
+                ("location", $"{id} if {_dice.OneOf("defined weak", "weak gt 1", "date-spec seconds=20-39")}"),
+                ("score", _dice.OneOf("-INFINITY", "-50", "200")));
+        if (Nodes.Length > 1 && OneIn(8))
+            yield return Mapping(
+                ("location", $"{id} on {_dice.OneOf<string>(Nodes.AsSpan(1))}"), ("score", "-INFINITY"),
+                ("resource-discovery", _dice.OneOf("always", "never")));
+    }
+
+    /// <summary>Later resources depend on earlier ones only, so no order is a circle.</summary>
+    private IEnumerable<YamlNode> Sets(string[] groups, string[] later)
+    {
+        if (later.Contains("t1"))
+            yield return Mapping(("colocation", "t with t"), ("score", _dice.OneOf("-100", "-INFINITY")));
+        foreach (var id in later)
+        {
+            var first = _dice.OneOf("", "", "tag", groups[^1], groups.Length > 1 ? $"g1 or {groups[^1]}" : "g1");
+            if (first != "") yield return Mapping(("order", $"{first} then {id}"));
+            if (OneIn(5)) yield return Mapping(("colocation", $"{id} with {_dice.OneOf<string>(groups)}"));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+namespace Ocf.Tests;
+
+/// <summary>RM1, RM7: an administrator of a cluster with a remote node and a globally unique clone.</summary>
+public sealed class RemoteNodeTests : ChangingCluster
+{
+    /// <summary>Another one than that of the tests that run at the same time.</summary>
+    private const int Network = 170;
+
+    [Fact]
+    public async Task A_remote_node_takes_up_a_new_configuration_and_runs_the_instances_of_a_clone()
+    {
+        var text = Text("a edge", "web", Network).Replace("edge: {", "edge: {remote: true, ");
+        (await OcfProgram.RunAsync(20, "node", "keygen", Folder.At("key"))).Dispose();
+        Folder.Script("fence/fence_test", "exit 0");
+        await StartNodeAsync("a", text);
+        await StartNodeAsync("edge", text);
+        await UntilStatusSaysAsync("RemoteOnline: [ edge ]");
+        await RunAsync(
+            "resource", "create", "ip", "ocf:test:still", "state=ip${instance}", "clone", "globally-unique=true",
+            "clone-node-max=2");
+        await UntilStatusSaysAsync("RemoteOnline: [ edge ]");
+        await RunAsync("resource", "ban", "ip", "a");
+        await UntilStatusSaysAsync("* ip-0\t(ocf:test:still):\t Started edge");
+        await UntilStatusSaysAsync("* ip-1\t(ocf:test:still):\t Started edge");
+        Assert.True(File.Exists(Folder.At("edge/running-ip1")));
+        using var refused = await OcfProgram.RunAsync(20, "state", "get", "x", "--socket", Folder.At("edge.sock"));
+        Assert.Contains("ask on a member", refused.Error);
+        await LeaveAsync("edge");
+        await UntilStatusSaysAsync("RemoteOFFLINE: [ edge ]");
+        Assert.False(File.Exists(Folder.At("edge/running-ip1")));
+    }
+}
