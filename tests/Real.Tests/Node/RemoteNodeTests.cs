@@ -15,9 +15,15 @@ public sealed class RemoteNodeTests : ChangingCluster
         await StartNodeAsync("a", text);
         await StartNodeAsync("edge", text);
         await UntilStatusSaysAsync("RemoteOnline: [ edge ]");
-        await RunAsync(
-            "resource", "create", "ip", "ocf:test:still", "state=ip${instance}", "clone", "globally-unique=true",
-            "clone-node-max=2");
+        const string Clone = """
+              - id: ip
+                agent: "ocf:test:still"
+                params: {state: "ip${instance}"}
+                clone: {globally-unique: true, clone-node-max: 2}
+
+            """;
+        await File.WriteAllTextAsync(Folder.At("a/next.yaml"), text + Clone);
+        await RunAsync("config", "apply", Folder.At("a/next.yaml"));
         await UntilStatusSaysAsync("RemoteOnline: [ edge ]");
         await RunAsync("resource", "ban", "ip", "a");
         await UntilStatusSaysAsync("* ip-0\t(ocf:test:still):\t Started edge");

@@ -14,7 +14,8 @@ public sealed class RemoteNodeBugTests
     public void A_lost_remote_node_that_counts_as_off_breaks_the_promise_of_one_copy() => Assert.Contains(
         Failed(
             "a-lost-remote-node-is-fenced-before-its-resources-move",
-            Planting.Hears<FencingChanged>("manager", changed => changed with { KnownOff = changed.KnownOff | Edge })),
+            Planting.In("manager", site => Edge.Contains(site.Self) ? site.Sound : Planting.Deaf<FencingChanged>(
+                site.Sound, changed => changed with { KnownOff = changed.KnownOff | Edge }))),
         id => id is "S1" or "S2");
 
     [Fact]
