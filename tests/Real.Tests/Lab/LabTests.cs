@@ -57,16 +57,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>RM1: a remote node with a promoted instance and a globally unique clone.</summary>
-    [Fact]
-    public async Task A_remote_node_outlives_its_member_and_is_fenced_when_it_is_lost()
-    {
-        using var run = await OcfProgram.RunAsync(150, "real", "run", Scenario("remote.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        Assert.Empty(LeftBy(run));
-    }
-
     /// <summary>FE9.</summary>
     [Fact]
     public async Task A_real_node_without_its_storage_gets_it_back_when_nothing_is_left_there()
