@@ -120,7 +120,7 @@ public sealed record AgentCall(long Id, int Resource, AgentAction Action, TimeSp
     /// <summary>Of a monitor: how thorough it is (<c>OCF_CHECK_LEVEL</c>).</summary>
     public int Depth { get; init; }
 
-    /// <summary>Of <see cref="AgentAction.Notify"/>.</summary>
+    /// <summary>Of <see cref="AgentAction.Notify"/>, and of the action that the peers were told of.</summary>
     public PeerNews? News { get; init; }
 
     /// <summary>Of a live migration: the node at its other end.</summary>

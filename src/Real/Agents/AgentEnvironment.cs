@@ -84,8 +84,12 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         }
 
         if (call.Notification is not { } told) yield break;
-        yield return ("notify_type", told.IsBefore ? "pre" : "post");
-        yield return ("notify_operation", told.Operation);
+        if (call.Action == "notify")
+        {
+            yield return ("notify_type", told.IsBefore ? "pre" : "post");
+            yield return ("notify_operation", told.Operation);
+        }
+
         yield return ("notify_all_uname", string.Join(' ', told.Instances.Select(each => each.Node)));
         foreach (var (name, which) in Parts(told))
         {

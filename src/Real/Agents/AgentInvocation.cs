@@ -24,6 +24,7 @@ public sealed record AgentInvocation(AgentName Agent, string Instance, string Ac
     /// <summary>Of a globally unique clone or a bundle.</summary>
     public CloneInstance? UniqueInstance { get; init; }
 
+    /// <summary>Of a notification, and of the action that it announced.</summary>
     public AgentNotification? Notification { get; init; }
 
     /// <summary>The name of the node at the other end of a live migration; null if it is none.</summary>

@@ -129,7 +129,7 @@ internal sealed class PhysicalTruth
 
     public void ActionBegins(AgentCall call, NodeId node)
     {
-        if (call.News is { } news) _words[call.Resource]?.Hears(node, news);
+        if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote)) return;

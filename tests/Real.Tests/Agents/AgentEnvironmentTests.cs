@@ -43,6 +43,7 @@ public sealed class AgentEnvironmentTests
     [Fact]
     public void A_notification_names_the_peers_by_what_they_are_and_by_what_happens() => Assert.Equal(
         """
+        name=notify
         notify_type=pre
         notify_operation=promote
         notify_all_uname=n1 n2 n3
@@ -69,6 +70,7 @@ public sealed class AgentEnvironmentTests
         """,
         Added(Monitor with
         {
+            Action = "notify",
             Notification = new AgentNotification(IsBefore: true, "promote",
             [
                 new("db", "n1", IsActive: true, IsPromoted: true, IsSubject: false),
@@ -76,6 +78,15 @@ public sealed class AgentEnvironmentTests
                 new("db", "n3", IsActive: false, IsPromoted: false, IsSubject: false),
             ]),
         }));
+
+    [Fact]
+    public void RA10_An_action_is_told_of_the_peers_but_is_no_notification()
+    {
+        NotifiedInstance primary = new("db", "n2", IsActive: true, IsPromoted: true, IsSubject: false);
+        var told = Added(Monitor with { Action = "start", Notification = new(IsBefore: true, "start", [primary]) });
+        Assert.Contains("notify_master_uname=n2", told);
+        Assert.DoesNotContain("notify_type", told);
+    }
 
     private static List<string> ToldTo(AgentInvocation call) =>
         new AgentEnvironment("/usr/lib/ocf", "n1", "/commands").For(call);

@@ -40,11 +40,12 @@ internal sealed class AgentCalls(LocalResources resources)
     }
 
     /// <param name="how">By a start, or by taking over what comes alive from another node.</param>
-    public void BeginStart(LocalResource resource, Effects effects, AgentAction how = AgentAction.Start)
+    public void BeginStart(
+        LocalResource resource, Effects effects, AgentAction how = AgentAction.Start, PeerNews? news = null)
     {
         resources.Enter(resource, ResourceState.Starting, effects);
         var (start, migrate) = (resource.Definition.StartTimeout, resource.Definition.MigrateTimeout);
-        Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects);
+        Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, news);
         Invariant.That(resource.State == ResourceState.Starting);
     }
 
@@ -52,8 +53,9 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Begins to stop, promote or demote what runs. A call that changes no state ends first; what it finds no longer
     /// matters.
     /// </summary>
-    public void Change(LocalResource resource, ResourceState change, Effects effects)
+    public void Change(LocalResource resource, ResourceState change, Effects effects, PeerNews? news = null)
     {
+        resource.NewsOfChange = news;
         resources.Enter(resource, change, effects);
         Invariant.That(resource.CallId == 0 || !resource.CallAction.ChangesState());
         if (resource.CallId == 0) CallChange(resource, effects);
@@ -237,7 +239,7 @@ internal sealed class AgentCalls(LocalResources resources)
             ResourceState.Departing => (AgentAction.MigrateTo, definition.MigrateTimeout),
             _ => (AgentAction.Stop, definition.StopTimeout),
         };
-        Call(resource, action, TimeSpan.Zero, timeout, effects);
+        Call(resource, action, TimeSpan.Zero, timeout, effects, resource.NewsOfChange);
     }
 
     public void Call(

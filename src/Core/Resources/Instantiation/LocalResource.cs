@@ -50,6 +50,9 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     /// <summary>The last order of which the agent was told, or is being told.</summary>
     public RunAction? Told { get; set; }
 
+    /// <summary>What came with the order to stop, promote or demote; the call may have to wait for another.</summary>
+    public PeerNews? NewsOfChange { get; set; }
+
     /// <summary>Its agent has yet to take up changed parameters.</summary>
     public bool IsToReload { get; set; }
 

@@ -55,20 +55,20 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
             case AgentAction.Start when resources.MayStart(resource):
                 Invariant.That(!alone.StopsEverything);
                 resource.Token = action.Token;
-                calls.BeginStart(resource, effects);
+                calls.BeginStart(resource, effects, news: action.News);
                 break;
             case AgentAction.Stop when LocalResources.MayStop(resource):
-                calls.Change(resource, ResourceState.Stopping, effects);
+                calls.Change(resource, ResourceState.Stopping, effects, action.News);
                 break;
             case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
                 resources.Report(resource, effects);
                 break;
             case AgentAction.Promote when resources.MayPromote(resource):
                 resource.Token = action.Token;
-                calls.Change(resource, ResourceState.Promoting, effects);
+                calls.Change(resource, ResourceState.Promoting, effects, action.News);
                 break;
             case AgentAction.Demote when resource.State == ResourceState.Promoted:
-                calls.Change(resource, ResourceState.Demoting, effects);
+                calls.Change(resource, ResourceState.Demoting, effects, action.News);
                 break;
             case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
                 when _moves.TryObey(resource, action, effects):

@@ -42,7 +42,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         if (!actions.TakeBack(order)) return false;
         var resource = view.Configuration.FindResource(order.Resource);
         Invariant.That(resource >= 0);
-        if (order.News is not null && _rounds[resource] is { } round) round.ToTell = Active(resource);
+        if (order.Action == AgentAction.Notify && _rounds[resource] is { } round) round.ToTell = Active(resource);
         return true;
     }
 
@@ -63,6 +63,12 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         round.HasBegun |= isMeant;
         return isMeant;
     }
+
+    /// <summary>
+    /// What goes with the action that may begin; null if the agents are not told. A replica that starts learns from it
+    /// where its primary is.
+    /// </summary>
+    public PeerNews? NewsOf(int resource) => _rounds[resource] is { } round ? NewsOf(resource, round) : null;
 
     /// <summary>Ends what is done, and has the agents told of it.</summary>
     public void GoOn(Plan plan, Effects effects)
@@ -147,8 +153,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         foreach (var node in round.ToTell)
         {
             if (actions.HasOn(resource, node)) continue;
-            var promoted = reports.Table.In(resource, ResourceState.Promoted) & view.Members;
-            var news = new PeerNews(!round.IsAfter, round.Action, round.Subjects, Active(resource), promoted);
+            var news = NewsOf(resource, round);
             if (actions.TryOrder(new PlannedAction(resource, node, AgentAction.Notify), effects, news))
                 round.ToTell -= node;
         }
@@ -156,6 +161,10 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         var isActing = round is { HasBegun: true, IsAfter: false };
         return round.ToTell.IsEmpty && (isActing || IsQuiet(resource));
     }
+
+    private PeerNews NewsOf(int resource, Round round) => new(
+        !round.IsAfter, round.Action, round.Subjects, Active(resource),
+        reports.Table.In(resource, ResourceState.Promoted) & view.Members);
 
     private NodeSet Active(int resource)
     {

@@ -154,7 +154,8 @@ public sealed class CrashEverywhereTests
         var told = NodeSet.Empty;
         foreach (var (node, call) in agents.Calls)
         {
-            if (call.News is { IsBefore: true, Action: AgentAction.Promote }) told += node;
+            if (call is { Action: AgentAction.Notify, News: { IsBefore: true, Action: AgentAction.Promote } })
+                told += node;
             if (call.Action == AgentAction.Promote) Assert.True(told.Contains(node), $"{node} was not told");
             if (call.Action.ChangesInstance()) told -= node;
         }

@@ -23,9 +23,22 @@ public sealed class PeerNewsTests
             ["notify 0", "notify 1", "notify 2", "stop 1", "notify 0", "notify 2"],
             calls.Select(each => $"{each.Call.Action} {each.Node.Index}".ToLowerInvariant()));
         PeerNews before = new(true, AgentAction.Stop, Set(1), Set(0, 1, 2), NodeSet.Empty);
-        Assert.All(calls.Take(3), each => Assert.Equal(before, each.Call.News));
+        Assert.All(calls.Take(4), each => Assert.Equal(before, each.Call.News));
         Assert.All(calls.Skip(4), each => Assert.Equal(
             before with { IsBefore = false, Active = Set(0, 2) }, each.Call.News));
+    }
+
+    /// <summary>The agents of MySQL and Redis start a replica without a primary otherwise.</summary>
+    [Fact]
+    public void An_instance_that_starts_late_is_told_of_the_others()
+    {
+        Up();
+        _cluster.Nodes[0].Raise(new OperatorCommand(OperatorAction.Standby, new NodeId(1), 0));
+        _cluster.RunSeconds(5);
+        _cluster.Nodes[0].Raise(new OperatorCommand(OperatorAction.Unstandby, new NodeId(1), 0));
+        Assert.Equal(
+            new PeerNews(true, AgentAction.Start, Set(1), Set(0, 2), NodeSet.Empty),
+            CallsWithin(5).Single(each => each.Call.Action == AgentAction.Start).Call.News);
     }
 
     [Fact]
