@@ -250,7 +250,9 @@ tell_cluster() {
     for promoted in "$home/attributes/reboot/"*/promoted-*; do
         read_value "$promoted" || continue
         member=${promoted%/*} resource=${promoted##*/promoted-}
-        echo "    <resource id=\"$resource\" resource_agent=\"$known\" role=\"Promoted\" active=\"true\">"
+        # The agent of Redis follows a primary only if its line has all these.
+        echo "    <resource id=\"$resource\" resource_agent=\"$known\" role=\"Promoted\" active=\"true\"" \
+            'orphaned="false" blocked="false" managed="true" failed="false">'
         echo "      <node name=\"${member##*/}\"/>"
         echo '    </resource>'
     done
