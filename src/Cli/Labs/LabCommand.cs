@@ -11,6 +11,7 @@ internal static class LabCommand
     {
         Run(terminal),
         FailoverCommand.Create(terminal),
+        RecoverySpeedCommand.Create(terminal),
         RequestsCommand.Create(terminal),
         LockSpeedCommand.Create(terminal),
         Inside(terminal),

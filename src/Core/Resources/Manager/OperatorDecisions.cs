@@ -18,6 +18,7 @@ internal sealed class OperatorDecisions
     // Members of this view that are known to hold the state; kept by the coordinator.
     private NodeSet _holders;
     private bool _isPruned;
+    private CareChanged _care;
 
     public OperatorDecisions(ManagerView view)
     {
@@ -27,6 +28,7 @@ internal sealed class OperatorDecisions
         _preferred = new NodeId?[view.Configuration.Groups.Count];
         _banned = new NodeSet[view.Configuration.Groups.Count];
         Take(OperatorState.Initial);
+        _care = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
     }
 
     public OperatorState State { get; private set; } = OperatorState.Initial;
@@ -167,7 +169,11 @@ internal sealed class OperatorDecisions
     {
         Invariant.That(_view.Configuration.AllNodes.Contains(_view.Self));
         var isLeftAlone = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
-        effects.Raise(new CareChanged([.. _isManaged], isLeftAlone));
+        // The executor waits for the write that causes what it hears, and so would every move
+        // (a-move-waits-for-the-disk-of-the-coordinator-only).
+        if (isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)) return;
+        _care = new CareChanged([.. _isManaged], isLeftAlone);
+        effects.Raise(_care);
     }
 
     private void Take(OperatorState state)

@@ -1,0 +1,64 @@
+using System.CommandLine;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf real moves</c>: what the cluster adds to the time of its agents.</summary>
+internal static class RecoverySpeedCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var times = new Option<int>("--times")
+        {
+            Description = "How often the resource is moved, and how often it fails",
+            HelpName = "N",
+            DefaultValueFactory = _ => 100,
+        };
+        var folder = new Option<string>("--to")
+        {
+            Description = "Where moves.md goes",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "reports",
+        };
+        var command = new Command("moves", "Measure what a planned move and a restart cost beyond their agents")
+        {
+            times, folder,
+        };
+        command.SetAction(async (parsed, stop) =>
+        {
+            var count = parsed.GetValue(times);
+            if (count < 1) throw new CommandFailure(ExitCode.Usage, "--times needs a number of at least 1");
+            using var cluster = new TimedCluster();
+            await cluster.StartAsync(stop);
+            var (moves, restarts) = (new List<TimeSpan>(), new List<TimeSpan>());
+            for (var i = 0; i < count; i++) moves.Add(await cluster.MoveAsync(stop));
+            for (var i = 0; i < count; i++) restarts.Add(await cluster.FailAsync(stop));
+            var table = $"""
+                | beyond the agents' own time | p50 | p99 | max |
+                |---|---|---|---|
+                {Row("a planned move", moves)}
+                {Row("a restart after a failure, beyond one monitor interval too", restarts)}
+                """;
+            terminal.Output.WriteLine(table);
+            TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "moves.md"), page => page.WriteLine($"""
+                # What a move and a restart cost
+
+                Made by `ocf real moves`: {Words.Count(count, "move")} and as many failures of one resource. Three real
+                nodes and their agents share one core and one disk. The agent notes when it begins and ends, so the
+                time to start its shell counts against the cluster. A move lasts from the call of a program until the
+                resource runs on the next node. A failure counts from the end of the last good monitor, which is the
+                worst moment for it. The aim is 30 ms for each.
+
+                {table}
+                """));
+        });
+        return command;
+    }
+
+    private static string Row(string name, List<TimeSpan> spans)
+    {
+        long[] sorted = [.. spans.Select(span => span.Ticks).Order()];
+        string Cell(int percentile) => Words.Span(new TimeSpan(LimitJudge.Percentile(sorted, percentile)));
+        return $"| {name} | {Cell(50)} | {Cell(99)} | {Cell(100)} |";
+    }
+}

@@ -1,0 +1,122 @@
+using System.Globalization;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>Three real nodes with one resource, whose agent notes when each of its actions begins and ends.</summary>
+internal sealed class TimedCluster : IDisposable
+{
+    private const int Nodes = 3;
+
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-moves-");
+    private readonly List<PinnedProcess> _nodes = [];
+    private int _turn;
+
+    private string Agent => $"""
+        #!/bin/bash
+        began=$EPOCHREALTIME node=$OCF_RESKEY_CRM_meta_on_node code=0
+        cd '{_folder.FullName}'
+        case $1 in
+            start) echo runs > $node.state ;;
+            stop) : > $node.state ;;
+            monitor) [ -s $node.state ] || code=7 ;;
+            *) exit 3 ;;
+        esac
+        echo "$1 $code $node $began $EPOCHREALTIME" >> actions
+        exit $code
+
+        """;
+
+    public async Task StartAsync(CancellationToken stop)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        ClusterKey.Create(At("key"));
+        Directory.CreateDirectory(At("resource.d/lab"));
+        await File.WriteAllTextAsync(At("resource.d/lab/timed"), Agent, stop);
+        File.SetUnixFileMode(At("resource.d/lab/timed"), UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        await File.WriteAllTextAsync(At("actions"), "", stop);
+        var members = Enumerable.Range(1, Nodes).Select(i => $"n{i}: {{address: 127.64.0.{i}}}");
+        await File.WriteAllTextAsync(At("cluster.yaml"), $$"""
+            name: moves
+            key-file: key
+            nodes: { {{string.Join(", ", members)}} }
+            properties: {fencing-enabled: false, resource-stickiness: 100}
+            resources: [{id: app, agent: "ocf:lab:timed", monitor: {{Interval.Milliseconds}}ms}]
+            """, stop);
+        for (var i = 1; i <= Nodes; i++)
+            _nodes.Add(new PinnedProcess(
+                At($"s{i}"), "node", "run", "--config", At("cluster.yaml"), "--node", $"n{i}", "--data", At($"d{i}"),
+                "--socket", At($"s{i}"), "--agents", _folder.FullName, "--no-realtime"));
+        await UntilAsync(all => all.Any(each => each.Action == "start"), stop);
+        await UntilAsync(all => all.DistinctBy(each => each.Node).Count() == Nodes, stop);
+        await Task.Delay(TimeSpan.FromSeconds(2), stop);
+        // The first use of the code takes longer.
+        for (var i = 0; i < Nodes; i++) await MoveAsync(stop);
+    }
+
+    /// <summary>Moves the resource to the next node. The nodes take turns in giving the order.</summary>
+    /// <returns>How long that took beyond the time of the agent.</returns>
+    public async Task<TimeSpan> MoveAsync(CancellationToken stop)
+    {
+        var target = $"n{(Read().Last(each => each.Action == "start").Node[^1] - '0') % Nodes + 1}";
+        var orders = new Cluster(At($"s{_turn++ / Nodes % Nodes + 1}")).Orders;
+        await Task.Delay(Interval * (1 + Random.Shared.NextDouble()), stop);
+        var began = DateTime.UtcNow;
+        await orders.MoveAsync("app", target, stop);
+        return await UntilStartedAsync(began, stop);
+    }
+
+    /// <returns>How long the restart took beyond one interval and the time of the agent.</returns>
+    public async Task<TimeSpan> FailAsync(CancellationToken stop)
+    {
+        if (_turn++ % 10 == 0) await MoveAsync(stop);
+        var node = (await UntilAsync(all => all[^1].Action == "monitor", stop))[^1].Node;
+        var failed = DateTime.UtcNow;
+        await File.WriteAllTextAsync(At($"{node}.state"), "", stop);
+        var actions = await UntilAsync(all => all.Any(each => each.Action == "start" && each.Began > failed), stop);
+        var noticed = Array.FindLastIndex(actions, each => each.Code == "7");
+        return await UntilStartedAsync(actions[noticed - 1].Ended, stop) - Interval;
+    }
+
+    public void Dispose()
+    {
+        foreach (var node in _nodes) node.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    private string At(string name) => Path.Combine(_folder.FullName, name);
+
+    /// <summary>The time from that moment to the end of the next start, in which no agent ran.</summary>
+    private async Task<TimeSpan> UntilStartedAsync(DateTime since, CancellationToken stop)
+    {
+        bool IsNext(Run run) => run.Action == "start" && run.Began > since;
+        var actions = await UntilAsync(all => all.Any(IsNext), stop);
+        var end = actions.First(IsNext).Ended;
+        return actions.Where(each => each.Ended > since && each.Ended <= end)
+            .Aggregate(end - since, (rest, each) => rest - (each.Ended - (each.Began > since ? each.Began : since)));
+    }
+
+    private async Task<Run[]> UntilAsync(Func<Run[], bool> holds, CancellationToken stop)
+    {
+        for (var end = DateTime.UtcNow + Patience; DateTime.UtcNow < end; await Task.Delay(Interval / 4, stop))
+            if (Read() is var all && holds(all))
+                return all;
+        throw new CommandFailure(ExitCode.ClaimFailed, "the resource was not started within a minute");
+    }
+
+    private Run[] Read() =>
+    [
+        .. from line in File.ReadAllText(At("actions")).Split('\n').SkipLast(1)
+           let words = line.Split(' ')
+           select new Run(words[0], words[1], words[2], DateOf(words[3]), DateOf(words[4])),
+    ];
+
+    private static DateTime DateOf(string seconds) => DateTime.UnixEpoch.AddTicks(
+        (long)(decimal.Parse(seconds, CultureInfo.InvariantCulture) * TimeSpan.TicksPerSecond));
+
+    private sealed record Run(string Action, string Code, string Node, DateTime Began, DateTime Ended);
+}
