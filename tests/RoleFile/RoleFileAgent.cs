@@ -4,7 +4,8 @@ namespace Ocf.Samples;
 
 /// <summary>A whole resource agent. Its resource is a file that tells other programs the role of their node.</summary>
 internal sealed class RoleFileAgent()
-    : ResourceAgent("A file with the role of this node", Place, Score), IPromotableAgent, IReloadableAgent
+    : ResourceAgent("A file with the role of this node", Place, Score),
+        IPromotableAgent, IReloadableAgent, INotifiedAgent, IMigratingAgent
 {
     private static readonly ResourceParameter Place = new("file", "Where the role is written", IsUnique: true);
     private static readonly ResourceParameter Score = new("score", "The promotion score", "5", IsReloadable: true);
@@ -20,6 +21,23 @@ internal sealed class RoleFileAgent()
         : throw new AgentException(AgentError.NotConfigured, "'score' is a whole number");
 
     public Task ReloadAsync(AgentContext context) => ValidateAsync(context);
+
+    // What an agent prints is shown by 'ocf resource trace --follow'.
+    public Task NotifyAsync(AgentContext context, PeerChange change) => Console.Out.WriteLineAsync(
+        $"{(change.IsBefore ? "before" : "after")} {change.Action} on {string.Join(' ', change.Nodes)}, "
+        + $"led by {string.Join(' ', context.PromotedNodes)}");
+
+    public Task MigrateToAsync(AgentContext context, string target)
+    {
+        Console.WriteLine($"to {target}");
+        return StopAsync(context);
+    }
+
+    public Task MigrateFromAsync(AgentContext context, string source)
+    {
+        Console.WriteLine($"from {source}");
+        return StartAsync(context);
+    }
 
     protected override Task ValidateAsync(AgentContext context) => ScoreAsync(context);
 

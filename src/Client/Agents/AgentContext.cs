@@ -28,10 +28,30 @@ public sealed class AgentContext
     /// <summary>How thorough a monitor is to be: 0, or by custom 10 or 20.</summary>
     public int Depth { get; } = int.CreateSaturating(NumberOf("OCF_CHECK_LEVEL"));
 
+    /// <summary>The nodes with a running instance. Known with <c>notify: true</c>, but not to a monitor.</summary>
+    public IReadOnlyList<string> ActiveNodes { get; } = NodesOf("active");
+
+    /// <summary>Those of <see cref="ActiveNodes"/> whose instance is promoted.</summary>
+    public IReadOnlyList<string> PromotedNodes { get; } = NodesOf("promoted");
+
+    /// <summary>The version of the RA API that the manager follows; null if a person calls the agent.</summary>
+    public Version? Standard { get; } =
+        Version.TryParse($"{Find("OCF_RA_VERSION_MAJOR")}.{Find("OCF_RA_VERSION_MINOR") ?? "0"}", out var version)
+            ? version
+            : null;
+
     /// <summary>The value of a parameter, or its default.</summary>
     /// <exception cref="AgentException">The parameter is required, and not set.</exception>
     public string this[ResourceParameter parameter] => Find($"OCF_RESKEY_{parameter.Name}") ?? parameter.Default
         ?? throw new AgentException(AgentError.NotConfigured, $"the parameter '{parameter.Name}' is required");
+
+    internal static PeerChange Change =>
+        new(Meta("notify_type") == "pre", Meta("notify_operation"), NodesOf(Meta("notify_operation")));
+
+    internal static string Meta(string name) => Find($"OCF_RESKEY_CRM_meta_{name}") ?? "";
+
+    private static string[] NodesOf(string part) =>
+        Meta($"notify_{part}_uname").Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     private static string? Find(string name) =>
         Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;

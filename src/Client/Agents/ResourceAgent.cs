@@ -59,13 +59,15 @@ public abstract class ResourceAgent(string description, params ResourceParameter
             return 0;
         }
 
+        if (context.Standard is { Major: not 1 } other)
+            throw new AgentException(AgentError.NotInstalled, $"the manager follows RA API {other}, and the agent 1.1");
         var state = InstanceState.Running;
         if (action == "monitor") state = await MonitorAsync(context).ConfigureAwait(false);
         else if (actions.TryGetValue(action, out var run)) await run(context).ConfigureAwait(false);
         else throw new AgentException(AgentError.Unimplemented, $"the actions are {string.Join(", ", names)}");
         if (this is IPromotableAgent roles && action != "validate-all")
         {
-            var runs = action != "stop" && state != InstanceState.Stopped;
+            var runs = action is not ("stop" or "migrate_to") && state != InstanceState.Stopped;
             TellScore(runs ? await roles.ScoreAsync(context).ConfigureAwait(false) : null);
         }
 
@@ -81,6 +83,13 @@ public abstract class ResourceAgent(string description, params ResourceParameter
             ["validate-all"] = ValidateAllAsync,
         };
         if (this is IReloadableAgent reloadable) actions["reload-agent"] = reloadable.ReloadAsync;
+        if (this is INotifiedAgent peer) actions["notify"] = context => peer.NotifyAsync(context, AgentContext.Change);
+        if (this is IMigratingAgent moves)
+        {
+            actions["migrate_to"] = context => moves.MigrateToAsync(context, AgentContext.Meta("migrate_target"));
+            actions["migrate_from"] = context => moves.MigrateFromAsync(context, AgentContext.Meta("migrate_source"));
+        }
+
         if (this is not IPromotableAgent roles) return actions;
         actions["promote"] = roles.PromoteAsync;
         actions["demote"] = roles.DemoteAsync;
