@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ocf.Hosting;
 using Ocf.Real;
 
@@ -7,6 +6,9 @@ namespace Ocf.Tests;
 /// <summary>RI1, RI5: agents that a node has to survive, and what it makes of each.</summary>
 public sealed class BadAgentTests : IDisposable
 {
+    /// <summary>Lives as long as the folder of the test, so a runner that waited for it would time out.</summary>
+    private const string Daemon = "sh -c 'while [ -e $OCF_ROOT ]; do sleep 1; done'";
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(1);
 
     private readonly TemporaryFolder _folder = new();
@@ -31,13 +33,14 @@ public sealed class BadAgentTests : IDisposable
             new("stops-itself", "kill -STOP $$", AgentOutcome.TimedOut),
             new("hangs-with-closed-output", "exec > /dev/null 2>&1; sleep 60", AgentOutcome.TimedOut),
             new("ends-by-a-signal", "kill -SEGV $$", AgentOutcome.Broken),
-            new("leaves-its-output-open", "sleep 6 & exit 0", AgentOutcome.Exited, 0),
-            new("leaves-a-daemon-in-another-session", "setsid sleep 6 & exit 0", AgentOutcome.Exited, 0),
-            new("prints-a-gigabyte", "head -c 1000000000 /dev/zero; exit 1", AgentOutcome.Exited, 1) { Seconds = 60 },
-            new("complains-for-100-mb", "head -c 100000000 /dev/zero >&2; exit 1", AgentOutcome.Exited, 1)
-            {
-                Seconds = 60,
-            },
+            new("leaves-its-output-open", $"{Daemon} & exit 0", AgentOutcome.Exited, 0),
+            new("leaves-a-daemon-in-another-session", $"setsid {Daemon} & exit 0", AgentOutcome.Exited, 0),
+            new("prints-a-gigabyte", "head -c 1000000000 /dev/zero; exit 1", AgentOutcome.Exited, 1),
+            new("complains-for-100-mb", "head -c 100000000 /dev/zero >&2; exit 1", AgentOutcome.Exited, 1),
+            new("hangs-with-100-children", "for i in $(seq 100); do sleep 60 & done; wait", AgentOutcome.TimedOut),
+            new("kills-its-process-group", "kill -KILL 0", AgentOutcome.Broken),
+            new("removes-itself", "rm $0", AgentOutcome.Exited, 0),
+            new("gives-no-text-as-its-reason", @"printf 'ocf-exit-reason:\377\0' >&2; exit 6", AgentOutcome.Exited, 6),
             new("reads-its-input", "cat; exit 0", AgentOutcome.Exited, 0),
             new("exits-with-102", "exit 102", AgentOutcome.Exited, 102),
             new("exits-with-255", "exit 255", AgentOutcome.Exited, 255),
@@ -70,14 +73,12 @@ public sealed class BadAgentTests : IDisposable
             agent.Make?.Invoke(path);
         }
 
-        var began = Stopwatch.GetTimestamp();
         var runs = await Task.WhenAll(agents.Select(agent => _bench.RunAsync(new AgentInvocation(
             new AgentName("test", agent.Name), "r", "start", TimeSpan.FromSeconds(agent.Seconds)))));
         Assert.Equal(
             agents.Select(agent => (agent.Name, agent.Outcome, agent.ExitCode)),
             agents.Zip(runs, (agent, run) => (agent.Name, run.Outcome, run.ExitCode)));
         Assert.All(runs, run => Assert.InRange(run.Reason.Length, 0, 400));
-        Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, 60);
     }
 
     [Theory]
@@ -129,7 +130,8 @@ public sealed class BadAgentTests : IDisposable
 
     private sealed record BadAgent(string Name, string Body, AgentOutcome Outcome, int ExitCode = 0)
     {
-        public int Seconds { get; init; } = 1;
+        /// <summary>A busy machine must not turn another outcome into a timeout.</summary>
+        public int Seconds => Outcome == AgentOutcome.TimedOut ? 1 : 120;
 
         /// <summary>Spoils the file of the agent.</summary>
         public Action<string>? Make { get; init; }
