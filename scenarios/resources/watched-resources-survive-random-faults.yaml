@@ -24,6 +24,9 @@ cluster:
         failures: 2
         jitter: 200ms
         pid-file: /run/db.pid
+        cgroup: /system.slice/db.service
+        port: 5432
+        file: /run/db.socket
       clone: {clone-max: 2, promotable: true, notify: true}
 
 steps:

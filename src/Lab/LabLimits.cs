@@ -23,7 +23,7 @@ public static class LabLimits
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
         foreach (var resource in scenario.Cluster.Resources)
-            if (resource.Watch.PidFile != "" || resource.Watch.HeartbeatLimit > TimeSpan.Zero)
+            if (resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero)
                 refused.Add(
                     $"{scenario.FileName}: 'watch' of '{resource.Id}' {NotForReal}: the resources of a lab have no "
                     + "process that could end or send heartbeats");

@@ -35,11 +35,11 @@ internal static class AgentArguments
                     ExitCode.Usage, $"'{word}' may be {string.Join(" or ", named.Select(each => $"'{each}'"))}");
             agent = named.FirstOrDefault();
         }
-        else if (agent is null or { IsService: true })
+        else if (agent is null)
         {
             throw new CommandFailure(
                 ExitCode.Usage,
-                $"'{word}' is no OCF resource agent; write ocf:PROVIDER:TYPE, such as ocf:heartbeat:Dummy");
+                $"'{word}' is no agent; write ocf:PROVIDER:TYPE such as ocf:heartbeat:Dummy, systemd:NAME or lsb:NAME");
         }
 
         if (agent is not null && bench.WhyNotRunnable(agent) is null) return await bench.DescribeAsync(agent, timeout);
@@ -71,7 +71,8 @@ internal static class AgentArguments
         DescribedAgent agent, IReadOnlyList<KeyValuePair<string, string>> given, Terminal terminal)
     {
         if (agent.Description is not { } description) return;
-        foreach (var doubt in ParameterCheck.DoubtsOf(description, given))
+        var doubts = ParameterCheck.DoubtsOf(description, given);
+        foreach (var doubt in doubts.Concat(ParameterCheck.DeprecatedOf(description, given)))
             terminal.Error.WriteLine($"{agent.Agent}: warning: {doubt}");
         string[] faults = [.. ParameterCheck.FaultsOf(description, given, Spelling.Nearest)];
         if (faults.Length == 0) return;

@@ -29,9 +29,10 @@ internal static class AgentMeasureCommand
             Description = "Add what was measured to this file, for 'ocf rehearse --agent-times FILE'",
             HelpName = "FILE",
         };
+        var promote = new Option<bool>("--promote") { Description = "Promote and demote the resource each time" };
         var command = new Command("measure", "Start and stop a resource of this agent again and again, and time it")
         {
-            agent, parameters, times, to, root,
+            agent, parameters, times, promote, to, root,
         };
         command.SetAction(async parsed =>
         {
@@ -39,10 +40,12 @@ internal static class AgentMeasureCommand
             var described = await AgentArguments.DescribeAsync(bench, parsed.GetRequiredValue(agent));
             var given = AgentArguments.Read(parsed.GetValue(parameters));
             AgentArguments.Check(described, given, terminal);
+            if (parsed.GetValue(promote) && described.Description is not { IsPromotable: true })
+                throw new CommandFailure(ExitCode.Usage, $"{described.Agent} has no roles; leave --promote out");
             var path = parsed.GetValue(to);
             var models = path is not null && File.Exists(path) ? ReadModels(path, terminal) : new AgentModels();
             using var signals = new HeldSignals(terminal, "stopping the resource first");
-            var watch = new AgentStopwatch(bench, described, given);
+            var watch = new AgentStopwatch(bench, described, given) { HasRoles = parsed.GetValue(promote) };
             await watch.RunAsync(parsed.GetValue(times), signals.First);
             Write(watch, terminal);
             models.Set($"{described.Agent}", watch.Model);
@@ -70,7 +73,7 @@ internal static class AgentMeasureCommand
     private static void Write(AgentStopwatch watch, Terminal terminal)
     {
         terminal.Output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
-        foreach (var times in (ActionTimes[])[watch.Start, watch.Monitor, watch.Stop])
+        foreach (var times in watch.All)
             terminal.Output.WriteLine(
                 $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
                 $"{Words.Span(times.Tail),9}{(times.Failures == 0 ? "" : $"  {times.LastFailure}")}");

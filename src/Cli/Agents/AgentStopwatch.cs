@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Ocf.Real;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -24,15 +25,29 @@ internal sealed class AgentStopwatch(
 
     public ActionTimes Stop { get; } = new("stop");
 
+    /// <summary>The resource is an instance of a promotable clone, and is promoted and demoted each time.</summary>
+    public bool HasRoles { get; init; }
+
+    public ActionTimes Promote { get; } = new("promote");
+
+    public ActionTimes Demote { get; } = new("demote");
+
+    public ActionTimes[] All => HasRoles ? [Start, Monitor, Promote, Demote, Stop] : [Start, Monitor, Stop];
+
     /// <summary>For how long after a start a monitor did not find the resource; zero if each did at once.</summary>
     public TimeSpan Unseen { get; private set; }
 
-    private int Runs => Start.Count + Monitor.Count + Stop.Count;
+    /// <summary>Agents name their files after it, and several may be measured at once.</summary>
+    private string Instance => $"ocf-test-{agent.Agent.Type}";
 
-    private int Failures => Start.Failures + Monitor.Failures + Stop.Failures;
+    private int Runs => All.Sum(each => each.Count);
+
+    private int Failures => All.Sum(each => each.Failures);
 
     public AgentModel Model => new(Start.Distribution, Stop.Distribution, Monitor.Distribution)
     {
+        Promote = HasRoles ? Promote.Distribution : null,
+        Demote = HasRoles ? Demote.Distribution : null,
         Fails = new Probability((int)(1_000_000L * Failures / Math.Max(Runs, 1))),
     };
 
@@ -48,8 +63,10 @@ internal sealed class AgentStopwatch(
             await SettleAsync();
             for (var watched = 0; watched < MonitorsOfEach; watched++)
                 Monitor.Add(await CallAsync("monitor", MonitorInterval));
+            foreach (var role in HasRoles ? [Promote, Demote] : Array.Empty<ActionTimes>())
+                role.Add(await CallAsync(role.Action, TimeSpan.Zero));
             Stop.Add(await CallAsync("stop", TimeSpan.Zero));
-            await Task.Delay(Pause, CancellationToken.None);
+            if (i + 1 < times) await Task.Delay(Pause, CancellationToken.None);
         }
     }
 
@@ -62,10 +79,11 @@ internal sealed class AgentStopwatch(
     }
 
     private Task<AgentRun> CallAsync(string action, TimeSpan interval) => bench.RunAsync(new AgentInvocation(
-        agent.Agent, "ocf-test", action, agent.Description?.TimeoutOf(action) ?? AgentBench.UsualTimeout)
+        agent.Agent, Instance, action, agent.Description?.TimeoutOf(action) ?? AgentBench.UsualTimeout)
     {
         Parameters = parameters,
         Interval = interval,
+        InClone = HasRoles ? new CloneOptions(Max: 1, PromotedMax: 1, false, false) { Notifies = true } : null,
     });
 }
 

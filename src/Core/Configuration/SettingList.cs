@@ -239,6 +239,7 @@ public sealed class SettingList
         if (resource.Process.User != "") Vital($"{path}.process.user", resource.Process.User);
         foreach (var (name, limit) in resource.Process.Limits) Lesser($"{path}.process.limits.{name}", limit);
         if (resource.Process.HasCgroup) Lesser($"{path}.process.cgroup", Text(true));
+        if (resource.Process.AtOnce > 0) Lesser($"{path}.process.at-once", Text(resource.Process.AtOnce));
         AddWatch($"{path}.watch", resource.Watch);
     }
 
@@ -255,6 +256,9 @@ public sealed class SettingList
         if (watch.HeartbeatWarning > TimeSpan.Zero) Lesser($"{path}.heartbeat-warning", Text(watch.HeartbeatWarning));
         if (watch.HeartbeatTimeout > TimeSpan.Zero) Lesser($"{path}.heartbeat-timeout", Text(watch.HeartbeatTimeout));
         if (watch.PidFile != "") Lesser($"{path}.pid-file", watch.PidFile);
+        if (watch.Cgroup != "") Lesser($"{path}.cgroup", watch.Cgroup);
+        if (watch.Port != 0) Lesser($"{path}.port", Text(watch.Port));
+        if (watch.File != "") Lesser($"{path}.file", watch.File);
     }
 
     private string Names(NodeSet nodes)

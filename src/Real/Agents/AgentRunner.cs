@@ -45,7 +45,8 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     /// Parameters of the configuration that an agent does not know, or that it lacks, in sentences. A misspelt one is
     /// better found now than by the failover that needs it.
     /// </summary>
-    public async Task<IReadOnlyList<string>> FindWrongParametersAsync()
+    /// <param name="doubt">Hears of what may work all the same.</param>
+    public async Task<IReadOnlyList<string>> FindWrongParametersAsync(Action<string> doubt)
     {
         var faults = new List<string>();
         foreach (var resources in configuration.Resources.GroupBy(resource => resource.Agent))
@@ -54,11 +55,23 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var agent = await host.DescribeAsync(name, AgentHost.UsualTimeout);
             if (agent.Description is not { } description) continue;
             foreach (var resource in resources)
+            {
+                var subject = $"resource agent {resource.Agent}, of {resource.Id}";
                 foreach (var fault in ParameterCheck.FaultsOf(description, resource.Parameters))
-                    faults.Add($"resource agent {resource.Agent}, of {resource.Id}: {fault}");
+                    faults.Add($"{subject}: {fault}");
+                foreach (var each in ParameterCheck.DeprecatedOf(description, resource.Parameters))
+                    doubt($"{subject}: {each}");
+                if (resources.TakeWhile(other => other.Index < resource.Index)
+                        .SelectMany(other => ClashesOf(description, resource, other)).FirstOrDefault() is { } clash)
+                    doubt($"{subject}: {clash}");
+            }
         }
 
         return faults;
+
+        static IEnumerable<string> ClashesOf(AgentDescription agent, Resource one, Resource other) =>
+            ParameterCheck.ClashesOf(agent, one.Parameters, other.Parameters)
+                .Select(names => $"{other.Id} has the same {names}, which the agent wants unique");
     }
 
     /// <summary>

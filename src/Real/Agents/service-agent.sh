@@ -6,6 +6,24 @@ if [ "$class" = service ]; then
     if [ -d /run/systemd/system ]; then class=systemd; else class=lsb; fi
 fi
 
+if [ "$1" = meta-data ]; then
+    cat << END
+<resource-agent name="$class">
+  <version>1.1</version>
+  <longdesc lang="en">A service of the system. Its own files have its settings.</longdesc>
+  <shortdesc lang="en">A service of the system ($class)</shortdesc>
+  <parameters/>
+  <actions>
+    <action name="start" timeout="100s"/>
+    <action name="stop" timeout="100s"/>
+    <action name="monitor" timeout="100s" interval="60s"/>
+    <action name="meta-data" timeout="5s"/>
+  </actions>
+</resource-agent>
+END
+    exit
+fi
+
 missing() {
     # What is not there cannot run, so there is nothing to stop.
     [ "$1" = stop ] && exit 0
@@ -27,8 +45,12 @@ if [ "$class" = systemd ]; then
         # A service that starts or stops still runs.
         case $(systemctl is-active "$name") in
         active | reloading | activating | deactivating) exit 0 ;;
-        *) exit 7 ;;
+        inactive | failed | unknown) exit 7 ;;
         esac
+        [ -d /run/systemd/system ] || missing "$1" "systemd does not run"
+        # The service may run, and must not be started elsewhere.
+        echo "ocf-exit-reason:systemd does not tell how $name is" >&2
+        exit 1
         ;;
     esac
     exit 3

@@ -167,9 +167,9 @@ internal sealed class RealNode : IDisposable
     /// Asks the agents whether they know the parameters of the configuration. That takes a while, so the node runs
     /// already. Returns what is new.
     /// </summary>
-    public async Task<IReadOnlyList<string>> CheckParametersAsync()
+    public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> doubt)
     {
-        var faults = await _agents.FindWrongParametersAsync().ConfigureAwait(false);
+        var faults = await _agents.FindWrongParametersAsync(doubt).ConfigureAwait(false);
         Missing = [.. Missing, .. faults];
         return faults;
     }

@@ -81,8 +81,10 @@ internal sealed class NodeLife(
 
     private async Task CheckParametersAsync(RealNode node, NodeLog log)
     {
-        var faults = await node.CheckParametersAsync().ConfigureAwait(false);
+        var doubts = new List<string>();
+        var faults = await node.CheckParametersAsync(doubts.Add).ConfigureAwait(false);
         if (_ended.Task.IsCompleted) return;
+        foreach (var doubt in doubts) log.Notice("agents", doubt);
         foreach (var fault in faults) log.Error("agents", fault);
     }
 

@@ -3,8 +3,14 @@ namespace Ocf.Real;
 /// <summary>A control group of version 2. A process that leaves its session is still in its control group.</summary>
 internal sealed record Cgroup(string Folder)
 {
+    private static readonly string? Mount = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
+        .FirstOrDefault(fields => fields is [_, _, "cgroup2", ..])?[1];
+
     /// <summary>The group of this process; null if the machine has none.</summary>
     public static Cgroup? Own { get; } = FindOwn();
+
+    /// <summary>A group as <c>/proc/PID/cgroup</c> names it; null if the machine has none.</summary>
+    public static Cgroup? Named(string name) => Mount is null ? null : new Cgroup(Mount + name);
 
     public Cgroup Below(string name) => new(Path.Combine(Folder, name));
 
@@ -30,11 +36,9 @@ internal sealed record Cgroup(string Folder)
     private static Cgroup? FindOwn()
     {
         const string groups = "/proc/self/cgroup";
-        var mount = File.ReadLines("/proc/self/mounts").Select(line => line.Split(' '))
-            .FirstOrDefault(fields => fields is [_, _, "cgroup2", ..]);
-        if (mount is null) return null;
+        if (Mount is null) return null;
         var own = File.ReadLines(groups).FirstOrDefault(line => line.StartsWith("0::", StringComparison.Ordinal));
-        var folder = mount[1] + own?[3..];
+        var folder = Mount + own?[3..];
         return File.Exists($"{folder}/cgroup.procs") ? new Cgroup(folder) : null;
     }
 

@@ -6,39 +6,20 @@ namespace Ocf.Real;
 /// Waits for the end of the process that a pid file names (paper 4.4.2). The kernel tells of it at once, through a
 /// descriptor that no later process with the same id shares.
 /// </summary>
-internal sealed class ProcessWatch : IDisposable
+internal sealed class ProcessWatch(string pidFile) : PassiveWatch
 {
-    private const int PauseMilliseconds = 200;
-    private const int StackBytes = 256 << 10;
-
-    private readonly string _pidFile;
-    private volatile bool _isOver;
-
-    /// <param name="ended">Called at most once, on a thread of the watch.</param>
-    public ProcessWatch(string pidFile, Action ended)
-    {
-        _pidFile = pidFile;
-        new Thread(() => Run(ended), StackBytes) { Name = "pid-file", IsBackground = true }.Start();
-    }
-
-    public bool IsOver => _isOver;
-
-    public void Dispose() => _isOver = true;
-
-    private void Run(Action ended)
+    protected override void Wait()
     {
         int process;
         // A daemon may write its file a moment after its agent has ended.
-        while ((process = Open()) < 0 && !_isOver) Thread.Sleep(PauseMilliseconds);
+        while ((process = Open()) < 0 && !IsOver) Thread.Sleep(PauseMilliseconds);
         while (process >= 0)
         {
-            if (!_isOver && !HasEnded(process, PauseMilliseconds)) continue;
+            if (!IsOver && !HasEnded(process, PauseMilliseconds)) continue;
             _ = Libc.Close(process);
             // A daemon that hands over to its successor has not failed.
-            process = _isOver ? -1 : Open();
+            process = IsOver ? -1 : Open();
         }
-
-        if (!Interlocked.Exchange(ref _isOver, true)) ended();
     }
 
     /// <summary>The descriptor of the process; negative if the file names no live one.</summary>
@@ -46,7 +27,7 @@ internal sealed class ProcessWatch : IDisposable
     {
         // The service owns the file, so the file may be anything: endless, a pipe without a writer, or a link to a
         // watchdog, which resets the machine once root has opened and closed it.
-        var file = Libc.Open(_pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.NoFollow | Libc.CloseOnExec);
+        var file = Libc.Open(pidFile, Libc.ReadOnly | Libc.NonBlocking | Libc.NoFollow | Libc.CloseOnExec);
         if (file < 0) return -1;
         Span<byte> text = stackalloc byte[32];
         text = text[..(int)Math.Max(0, Libc.Read(file, text, (nuint)text.Length))];

@@ -11,13 +11,21 @@ public sealed record AgentModel(SpanDistribution Start, SpanDistribution Stop, S
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(50), TimeSpan.FromMilliseconds(300)),
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(50)));
 
+    /// <summary>Null if a promotion takes as long as a start.</summary>
+    public SpanDistribution? Promote { get; init; }
+
+    /// <summary>Null if a demotion takes as long as a stop.</summary>
+    public SpanDistribution? Demote { get; init; }
+
     public Probability Fails { get; init; }
 
     /// <summary>How long that action takes.</summary>
     public SpanDistribution Of(AgentAction action) => action switch
     {
-        AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo => Start,
-        AgentAction.Stop or AgentAction.Demote => Stop,
+        AgentAction.Start or AgentAction.MigrateTo => Start,
+        AgentAction.Stop => Stop,
+        AgentAction.Promote => Promote ?? Start,
+        AgentAction.Demote => Demote ?? Stop,
         _ => Monitor,
     };
 }

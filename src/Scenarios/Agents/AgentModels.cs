@@ -56,6 +56,8 @@ public sealed class AgentModels(AgentModel? usual = null)
                 values.Span(agent.Take("stop"), "'stop'") ?? usual.Stop,
                 values.Span(agent.Take("monitor"), "'monitor'") ?? usual.Monitor)
             {
+                Promote = values.Span(agent.Take("promote"), "'promote'"),
+                Demote = values.Span(agent.Take("demote"), "'demote'"),
                 Fails = values.Percent(agent.Take("fails"), "'fails'") ?? Probability.Never,
             };
             agent.Finish();

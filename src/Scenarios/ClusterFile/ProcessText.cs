@@ -13,7 +13,10 @@ internal static class ProcessText
         var options = new ProcessOptions(
             values.Scalar(text.Take("user"), "'user'")?.Value ?? "",
             [.. ReadLimits(values, text.Take("limits"))],
-            values.Flag(text.Take("cgroup"), "'cgroup'", false));
+            values.Flag(text.Take("cgroup"), "'cgroup'", false))
+        {
+            AtOnce = values.Number(text.Take("at-once"), "'at-once'", 0, 1, int.MaxValue),
+        };
         text.Finish();
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
             values.Diagnostics.Error(
@@ -26,7 +29,8 @@ internal static class ProcessText
         .AddUnless(options.User == "", "user", options.User)
         .AddUnlessEmpty(
             "limits", options.Limits.Aggregate(new MappingBuilder(), (text, each) => text.Add(each.Key, each.Value)))
-        .AddFlag("cgroup", options.HasCgroup);
+        .AddFlag("cgroup", options.HasCgroup)
+        .AddUnless(options.AtOnce == 0, "at-once", $"{options.AtOnce}");
 
     private static IEnumerable<KeyValuePair<string, string>> ReadLimits(ValueReader values, YamlNode? node)
     {

@@ -29,6 +29,9 @@ internal static class WatchText
             HeartbeatWarning = Time("heartbeat-warning"),
             HeartbeatTimeout = timeout,
             PidFile = values.Scalar(text.Take("pid-file"), "'pid-file'")?.Value ?? "",
+            Cgroup = values.Scalar(text.Take("cgroup"), "'cgroup'")?.Value ?? "",
+            Port = values.Number(text.Take("port"), "'port'", 0, 1, ushort.MaxValue),
+            File = values.Scalar(text.Take("file"), "'file'")?.Value ?? "",
         };
         text.Finish();
         foreach (var (key, fault) in FaultsOf(watch, resource.Monitor))
@@ -57,7 +60,10 @@ internal static class WatchText
             .AddFlag("reports", watch.TakesReports, watch.HeartbeatTimeout > TimeSpan.Zero)
             .AddTime("heartbeat-warning", watch.HeartbeatWarning)
             .AddTime("heartbeat-timeout", watch.HeartbeatTimeout)
-            .AddUnless(watch.PidFile == "", "pid-file", watch.PidFile);
+            .AddUnless(watch.PidFile == "", "pid-file", watch.PidFile)
+            .AddUnless(watch.Cgroup == "", "cgroup", watch.Cgroup)
+            .AddUnless(watch.Port == 0, "port", $"{watch.Port}")
+            .AddUnless(watch.File == "", "file", watch.File);
     }
 
     private static IEnumerable<RecurringMonitor> ReadMonitors(ValueReader values, YamlNode? node, TimeSpan timeout)
@@ -89,6 +95,9 @@ internal static class WatchText
                 warns ? "heartbeat-warning" : "heartbeat-timeout", $"is at least {TimeText.Write(ShortestHeartbeat)}");
         if (watch.HeartbeatTimeout > TimeSpan.Zero && !watch.TakesReports)
             yield return ("reports", "cannot be false beside 'heartbeat-timeout': a heartbeat is a report");
-        if (watch.PidFile is not ("" or ['/', ..])) yield return ("pid-file", "must be a path that begins with '/'");
+        (string, string)[] paths = [("pid-file", watch.PidFile), ("cgroup", watch.Cgroup), ("file", watch.File)];
+        foreach (var (key, path) in paths)
+            if (path is not ("" or ['/', ..]))
+                yield return (key, "must be a path that begins with '/'");
     }
 }

@@ -16,6 +16,8 @@ public static class AgentModelsWriter
         .AddSpan("start", model.Start)
         .AddSpan("stop", model.Stop)
         .AddSpan("monitor", model.Monitor)
+        .AddSpan("promote", model.Promote)
+        .AddSpan("demote", model.Demote)
         .AddPercent("fails", model.Fails == Probability.Never ? null : model.Fails)
         .Mapping;
 }

@@ -17,7 +17,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
     public NodeId? Owner => node.Id;
 
     public static bool IsNeeded(Resource resource) =>
-        resource.Watch.PidFile != "" || resource.Watch.HeartbeatLimit > TimeSpan.Zero;
+        resource.Watch.IsPassive || resource.Watch.HeartbeatLimit > TimeSpan.Zero;
 
     public void AgentEnded(AgentCall call, AgentReply reply)
     {
@@ -34,7 +34,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
     /// <summary>The kernel tells of an end also if a stop was its cause.</summary>
     public void Ended()
     {
-        if (_call != 0 && resource.Watch.PidFile != "")
+        if (_call != 0 && resource.Watch.IsPassive)
             node.Schedule(0, NodeInput.Command, 0, new ResourceProcessEnded(resource.Index, _call));
         _call = 0;
     }

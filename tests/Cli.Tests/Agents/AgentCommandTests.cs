@@ -30,7 +30,7 @@ public sealed partial class AgentCommandTests : IDisposable
     [InlineData("validate-refused", "validate", "model", "file=")]
     [InlineData("no-agent", "info", "modell")]
     [InlineData("no-such-agent", "test", "ocf:tst:model")]
-    [InlineData("no-agent-at-all", "test", "lsb:ssh")]
+    [InlineData("no-agent-at-all", "test", "upstart:ssh")]
     [InlineData("no-parameter", "test", "model", "file")]
     [InlineData("twice", "test", "model", "file=a", "file=b")]
     [InlineData("test", "test", "model", "file=FILE")]

@@ -155,6 +155,48 @@ public sealed class AgentRunnerTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task RA8_A_service_is_not_taken_for_stopped_if_systemd_does_not_answer()
+    {
+        _folder.Script("commands/bin/systemctl", "echo 'Failed to connect to bus' >&2; exit 1");
+        var hasSystemd = Directory.Exists("/run/systemd/system");
+        Assert.Equal((AgentOutcome.Exited, hasSystemd ? 1 : 5), await CodeOf("systemd:nginx", AgentAction.Monitor));
+    }
+
+    [Fact]
+    public async Task RA5_RA7_A_node_tells_of_another_major_version_and_of_doubtful_parameters()
+    {
+        Install("new", """
+            echo '<resource-agent name="new"><version>2.0</version><parameters>
+                <parameter name="host" unique-group="place"/><parameter name="port" unique-group="place"/>
+                <parameter name="old"><deprecated><replaced-with name="host"/></deprecated></parameter>
+                </parameters></resource-agent>'
+            """);
+        string[] given = ["host=a port=1 old=x", "host=a port=2", "host=a port=1"];
+        Resource[] resources =
+        [
+            .. given.Select((text, i) => ResourceOf("ocf:test:new") with
+            {
+                Index = i,
+                Id = $"r{i}",
+                Parameters =
+                    [.. text.Split(' ').Select(each => KeyValuePair.Create(each.Split('=')[0], each.Split('=')[1]))],
+            }),
+        ];
+        var doubts = new List<string>();
+        var faults = await RunnerOf(resources, _folder.Path, _children, (_, _) => { })
+            .FindWrongParametersAsync(doubts.Add);
+        Assert.Contains(
+            "resource agent ocf:test:new, of r0: it follows version 2.0 of the standard, and this program follows 1.1",
+            faults);
+        Assert.Equal(
+            [
+                "resource agent ocf:test:new, of r0: the parameter 'old' is deprecated; use 'host'",
+                "resource agent ocf:test:new, of r2: r0 has the same host and port, which the agent wants unique",
+            ],
+            doubts);
+    }
+
     private void Install(string type, string body) => _folder.Script($"resource.d/test/{type}", body);
 
     private async Task<(AgentOutcome Outcome, int Code)> CodeOf(string agent, AgentAction action, string? root = null)
@@ -167,19 +209,28 @@ public sealed class AgentRunnerTests : IDisposable
         string agent, AgentAction action, int interval = 0, int timeout = 3000, string? root = null,
         ChildRunner? children = null)
     {
-        var span = TimeSpan.FromSeconds(20);
-        var resource = new Resource(
-            0, "r", agent, [KeyValuePair.Create("state", _folder.At("state"))], span, span, span, span, 0,
-            TimeSpan.Zero);
-        var cluster = new ClusterConfiguration(
-            "c", [new NodeConfiguration("n")], new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
-            [], [new ResourceGroup(0, "r", [resource], [0], 0, true)]);
         var answered = new TaskCompletionSource<AgentReply>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var commands = new AgentCommands(_folder.At("commands"), "n", ["n"]);
-        var host = new AgentHost(root ?? _folder.Path, "n", commands, children ?? _children);
-        var runner = new AgentRunner(cluster, host, (_, reply) => answered.SetResult(reply));
+        var runner = RunnerOf(
+            [ResourceOf(agent)], root ?? _folder.Path, children ?? _children, (_, reply) => answered.SetResult(reply));
         var call = new AgentCall(1, 0, action, TimeSpan.FromSeconds(interval), TimeSpan.FromMilliseconds(timeout));
         runner.Ask(0, call);
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
+    }
+
+    private Resource ResourceOf(string agent)
+    {
+        var span = TimeSpan.FromSeconds(20);
+        return new Resource(
+            0, "r", agent, [KeyValuePair.Create("state", _folder.At("state"))], span, span, span, span, 0,
+            TimeSpan.Zero);
+    }
+
+    private AgentRunner RunnerOf(Resource[] resources, string root, ChildRunner children, AgentRunner.Answer answer)
+    {
+        var cluster = new ClusterConfiguration(
+            "c", [new NodeConfiguration("n")], new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default,
+            [], [new ResourceGroup(0, "r", resources, [0], 0, true)]);
+        var commands = new AgentCommands(_folder.At("commands"), "n", ["n"]);
+        return new AgentRunner(cluster, new AgentHost(root, "n", commands, children), answer);
     }
 }

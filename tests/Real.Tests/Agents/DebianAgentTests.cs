@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Xml.Linq;
+using Ocf.Scenarios;
 
 namespace Ocf.Tests;
 
@@ -62,6 +63,11 @@ public sealed class DebianAgentTests : IDisposable
         new("dummypy", "state=/run/1 --other state=/run/2"),
         new("Stateful", ""),
         new("Dummy", ""),
+        new("lsb:rsync", "")
+        {
+            Setup = Files("conf", "RSYNC_ENABLE=true\nRSYNC_CONFIG_FILE=/run/rsyncd.conf") +
+                "; echo port=873 > /run/rsyncd.conf; mount --bind /run/1/conf /etc/default/rsync",
+        },
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -97,26 +103,15 @@ public sealed class DebianAgentTests : IDisposable
                 line.StartsWith($"| {agent.Type} |", StringComparison.Ordinal) && line.Contains(agent.Known));
     }
 
-    /// <summary>
-    /// What the simulator knows of them. With <c>OCF_FIGURES=1</c> it is measured again, one agent after the other.
-    /// </summary>
     [Fact]
-    public async Task Their_times_are_known_to_the_simulator()
+    public async Task A_measurement_has_the_times_of_all_actions()
     {
-        var known = Path.Combine(Root(), "src", "Scenarios", "Agents", "measured-agents.yaml");
-        var isFigure = Environment.GetEnvironmentVariable("OCF_FIGURES") == "1";
-        var path = isFigure ? known : _folder.At("times.yaml");
-        if (isFigure) File.Delete(known);
-        foreach (var agent in isFigure ? Agents : [Agents.First(each => each.Type == "IPaddr2")])
-        {
-            var own = agent.Arguments.Split(" --")[0];
-            using var program = await RunAsync(agent, "measure", own, $"--times {(isFigure ? 12 : 2)} --to {path}");
-            Assert.True(await program.EndAsync(0) == 0, $"{agent.Type}: {program}");
-        }
-
-        Assert.Contains("ocf:heartbeat:IPaddr2", await File.ReadAllTextAsync(path));
-        var measured = await File.ReadAllTextAsync(known);
-        Assert.All(Agents, agent => Assert.Contains($"ocf:heartbeat:{agent.Type}\"", measured));
+        var path = _folder.At("times.yaml");
+        using var program = await RunAsync(new("Stateful", ""), "measure", "", $"--times 2 --promote --to {path}");
+        Assert.True(await program.EndAsync(0) == 0, $"{program}");
+        var model = AgentModels.Read(File.ReadAllText(path), path).Value?.Of("ocf:heartbeat:Stateful");
+        Assert.True(model is { Promote: not null, Demote: not null }, $"{program}");
+        Assert.Equal(Probability.Never, model.Fails);
     }
 
     /// <summary>What the command said, if a rule failed that is not known to fail.</summary>
@@ -138,7 +133,7 @@ public sealed class DebianAgentTests : IDisposable
         await File.WriteAllTextAsync(arguments, parameters.Replace(' ', '\n'));
         var machine = "mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; ip link set lo up; " +
             $"{agent.Setup}; exec {Path.Combine(AppContext.BaseDirectory, "ocf")} agent {verb} " +
-            $"ocf:heartbeat:{agent.Type} @{arguments} {options}";
+            $"{(agent.Type.Contains(':') ? "" : "ocf:heartbeat:")}{agent.Type} @{arguments} {options}";
         var program = new OcfProgram(
             "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--mount", "--fork", "--kill-child",
             "--mount-proc", "--propagation", "private", "sh", "-c", machine);

@@ -55,6 +55,22 @@ public sealed class WatchedServiceTests : IDisposable
         Assert.Equal("its heartbeat has stopped", (await Health.TraceAsync("app", true, Stop).FirstAsync(Stop)).Text);
     }
 
+    /// <summary>The file comes and goes, because the node misses only what it has seen.</summary>
+    [Fact]
+    public async Task RW4_A_service_whose_file_vanishes_is_restarted()
+    {
+        var file = _folder.At("sign");
+        await StartAsync($"file: {file}");
+        for (var turn = 0; Starts.Length < 2; turn++, await Task.Delay(500, Stop))
+        {
+            Assert.InRange(turn, 0, 200);
+            if (turn % 2 == 0) File.WriteAllText(file, "");
+            else File.Delete(file);
+        }
+
+        Assert.Equal("its file has vanished", (await Health.TraceAsync("app", true, Stop).FirstAsync(Stop)).Text);
+    }
+
     private Task StartedAsync(int times) => Patience.UntilAsync(() => Starts.Length >= times, $"start {times}", 60);
 
     private async Task<string> OcfAsync(params string[] arguments)

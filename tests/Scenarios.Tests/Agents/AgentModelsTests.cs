@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -11,6 +12,7 @@ public sealed class AgentModelsTests
             start: 2s
             stop: 1s..3s
             monitor: "normal(100ms, 10ms)"
+            promote: 5s
             fails: 1%
 
         """;
@@ -21,6 +23,9 @@ public sealed class AgentModelsTests
         var models = Read(Slow).Value;
         Assert.NotNull(models);
         Assert.Equal(SpanDistribution.Fixed(TimeSpan.FromSeconds(2)), models.Of("ocf:heartbeat:IPaddr2").Start);
+        var model = models.Of("ocf:heartbeat:IPaddr2");
+        Assert.Equal(SpanDistribution.Fixed(TimeSpan.FromSeconds(5)), model.Of(AgentAction.Promote));
+        Assert.Equal(model.Stop, model.Of(AgentAction.Demote));
         Assert.Equal(AgentModel.Usual, models.Of("ocf:heartbeat:Dummy"));
         var again = Read(AgentModelsWriter.Write(models)).Value;
         Assert.Equal(models.Of("ocf:heartbeat:IPaddr2"), again?.Of("ocf:heartbeat:IPaddr2"));

@@ -32,7 +32,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 OnAlarm(input.Now, resources[alarm.Resource], alarm, effects);
                 break;
             case ResourceProcessEnded ended:
-                OnProcessEnded(input.Now, resources[ended.Resource], ended.Call, effects);
+                OnProcessEnded(input.Now, resources[ended.Resource], ended, effects);
                 break;
             case ReportHealth report:
                 var instance = NameInstance(report.Resource);
@@ -123,11 +123,12 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     }
 
     /// <summary>An agent may end the process on purpose when it stops, demotes or reloads the resource.</summary>
-    private void OnProcessEnded(Instant now, LocalResource resource, long call, Effects effects)
+    private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
-        Invariant.That(resource.Definition.Watch.PidFile != "");
-        if (call < resource.LastChange || !resource.State.IsRunning() || resources.Care.IsUnderMaintenance) return;
-        Notice(now, new FailureNoticed(resource.Definition.Index, "its process has ended"), effects);
+        Invariant.That(resource.Definition.Watch.IsPassive);
+        if (ended.Call < resource.LastChange || !resource.State.IsRunning() || resources.Care.IsUnderMaintenance)
+            return;
+        Notice(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
         GoOn(resource, effects);
     }
 

@@ -46,6 +46,7 @@ internal sealed class OrderedActions
         var limits = _view.Configuration.Properties;
         if (_pendingOn[action.Node.Index] >= limits.NodeActionLimit) return false;
         if (limits.BatchLimit > 0 && Count >= limits.BatchLimit) return false;
+        if (IsClassBusy(action.Resource, action.Node)) return false;
         if (limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
             && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit) return false;
         _pending[place] = new PendingAction(++_lastActionId, action.Node, action.Action, Progress.Ordered)
@@ -106,6 +107,18 @@ internal sealed class OrderedActions
     }
 
     public bool HasOn(int resource, NodeId node) => _pending[PlaceOf(resource, node)]?.Node == node;
+
+    private bool IsClassBusy(int resource, NodeId node)
+    {
+        var resources = _view.Configuration.Resources;
+        var room = resources[resource].Process.AtOnce;
+        if (room == 0) return false;
+        var own = ProcessOptions.ClassOf(resources[resource].Agent);
+        for (var i = 0; i < resources.Count; i++)
+            if (HasOn(i, node) && ProcessOptions.ClassOf(resources[i].Agent).SequenceEqual(own))
+                room--;
+        return room <= 0;
+    }
 
     private int MigrationsOf(NodeId node) =>
         _pending.Count(each => each is { Action: AgentAction.MigrateTo } && (each.Node == node || each.Peer == node));

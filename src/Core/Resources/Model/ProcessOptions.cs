@@ -7,4 +7,11 @@ namespace Ocf.Resources;
 public sealed record ProcessOptions(string User, IReadOnlyList<KeyValuePair<string, string>> Limits, bool HasCgroup)
 {
     public static ProcessOptions None { get; } = new("", [], false);
+
+    /// <summary>An action waits while so many of the same class are under way on its node; zero for no limit.</summary>
+    public int AtOnce { get; init; }
+
+    /// <summary>An OCF agent is a class by itself. All services of systemd are one, and all init scripts.</summary>
+    internal static ReadOnlySpan<char> ClassOf(string agent) =>
+        agent.StartsWith("ocf:", StringComparison.Ordinal) ? agent : agent.AsSpan(0, agent.IndexOf(':') + 1);
 }

@@ -51,6 +51,18 @@ public sealed record WatchOptions
     /// <summary>Names the process whose end is a failure of the resource; empty for none.</summary>
     public string PidFile { get; init; } = "";
 
+    /// <summary>The control group whose last process must not end, as the kernel names it; empty for none.</summary>
+    public string Cgroup { get; init; } = "";
+
+    /// <summary>The TCP port at which a program must go on listening; zero for none.</summary>
+    public int Port { get; init; }
+
+    /// <summary>The file that must not vanish; empty for none.</summary>
+    public string File { get; init; } = "";
+
+    /// <summary>The machine tells of the end of the resource, without its agent.</summary>
+    public bool IsPassive => PidFile != "" || Cgroup != "" || Port != 0 || File != "";
+
     /// <summary>The longest silence that has no consequence; zero if no heartbeat is expected.</summary>
     public TimeSpan HeartbeatLimit => HeartbeatWarning > TimeSpan.Zero ? HeartbeatWarning : HeartbeatTimeout;
 }

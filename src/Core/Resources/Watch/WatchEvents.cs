@@ -15,9 +15,9 @@ public sealed record NoReportDue(int Resource, long Generation) : WatchAlarm(Res
 /// <summary>The <c>start-grace</c> that began in that generation is over.</summary>
 public sealed record StartGraceOver(int Resource, long Generation) : WatchAlarm(Resource);
 
-/// <summary>Told by the machine: the process that the <c>pid-file</c> of a resource names has ended.</summary>
-/// <param name="Call">The last call of the agent after which that process was alive.</param>
-public sealed record ResourceProcessEnded(int Resource, long Call) : Event;
+/// <summary>Told by the machine: a process, control group, port or file that is watched is gone.</summary>
+/// <param name="Call">The last call of the agent after which it was there.</param>
+public sealed record ResourceProcessEnded(int Resource, long Call, string Reason = "its process has ended") : Event;
 
 /// <summary>Told to observers: a resource has failed, and it was not its agent that said so.</summary>
 /// <param name="Evidence">What the reporting program added, such as a stack trace.</param>

@@ -13,6 +13,12 @@ internal static class CompanyRule
     public static async Task RunAsync(
         Trial trial, TestedInstance first, IReadOnlyList<KeyValuePair<string, string>> other)
     {
+        if (trial.IsService)
+        {
+            trial.Note(Id, Text, RuleVerdict.Skipped, "a service of the system is there once");
+            return;
+        }
+
         var second = new TestedInstance(first.Name + "-2", Merged(first.Parameters, other));
         var same = trial.Description.Parameters
             .Where(each => each.UniqueGroup != "" && IsGiven(first, each.Name))

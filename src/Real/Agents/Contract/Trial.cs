@@ -20,6 +20,8 @@ internal sealed class Trial(
     /// <summary>Empty for an agent without one: the rest can be tried all the same, as a manager would.</summary>
     public AgentDescription Description { get; } = agent.Description ?? new AgentDescription("", "", "", [], []);
 
+    public bool IsService => agent.Agent.IsService;
+
     /// <summary>Whether the resource is an instance of a promotable clone.</summary>
     public bool HasRoles => resource.MayHaveRoles && Description.IsPromotable;
 
@@ -70,15 +72,20 @@ internal sealed class Trial(
     {
         var clone = HasRoles ? new CloneOptions(Max: 1, PromotedMax: 1, false, false) { Notifies = true } : null;
         var self = new NotifiedInstance(
-            instance.Name, AgentBench.Node, IsActive: true, IsPromoted: false, IsSubject: true);
-        var notification = new AgentNotification(IsBefore: false, "start", [self]);
+            instance.Name, AgentBench.Node, step.Action != "start", step.Action == "demote", IsSubject: true);
+        var notification = step.Action switch
+        {
+            "notify" => new AgentNotification(IsBefore: false, "start", [self]),
+            "start" or "stop" or "promote" or "demote" when HasRoles => new(IsBefore: true, step.Action, [self]),
+            _ => null,
+        };
         var limit = resource.Timeout ?? Description.TimeoutOf(step.Action) ?? AgentBench.UsualTimeout;
         return new AgentInvocation(agent.Agent, instance.Name, step.Action, limit)
         {
             Parameters = instance.Parameters,
             Interval = step.Interval,
             InClone = clone,
-            Notification = step.Action == "notify" ? notification : null,
+            Notification = notification,
             EndAfter = endAfter,
         };
     }

@@ -10,6 +10,9 @@ public sealed record AgentDescription(
     IReadOnlyList<AgentParameter> Parameters,
     IReadOnlyList<AdvertisedAction> Actions)
 {
+    /// <summary>Why this program cannot work with the agent; null if both follow the same major version.</summary>
+    public string? VersionFault { get; init; }
+
     public bool Offers(string action) => Actions.Any(each => each.Name == action);
 
     /// <summary>Whether its instances have roles, of which one may be promoted.</summary>
@@ -36,7 +39,11 @@ public sealed record AgentParameter(
     bool IsRequired,
     string UniqueGroup,
     bool IsReloadable,
-    bool IsDeprecated);
+    bool IsDeprecated)
+{
+    /// <summary>Of a deprecated parameter: those to use instead.</summary>
+    public IReadOnlyList<string> ReplacedWith { get; init; } = [];
+}
 
 /// <summary>An action that an agent offers, and hints for its use.</summary>
 /// <param name="Depth">Of a monitor: how closely it looks (OCF_CHECK_LEVEL).</param>

@@ -33,12 +33,14 @@ internal static partial class MetaDataReader
         foreach (var twice in parameters.GroupBy(each => Text(each, "name")).Where(group => group.Count() > 1))
             faults.Add(MetaDataSchema.At(twice.Last(), $"the parameter {twice.Key} is there twice"));
         var version = root.Element("version")?.Value.Trim() ?? "1.0";
-        if (version != "1" && !version.StartsWith("1.", StringComparison.Ordinal))
-            faults.Add($"it follows version {version} of the standard, and this program follows 1.1");
+        var foreign = version.Split('.')[0] == "1"
+            ? null
+            : $"it follows version {version} of the standard, and this program follows 1.1";
+        if (foreign is not null) faults.Add(foreign);
         return new AgentDescription(
             Text(root, "version"), OneLine(Told(root, "shortdesc")), Paragraphs(Told(root, "longdesc")),
             [.. parameters.Select(each => ReadParameter(each, faults))],
-            [.. actions.Select(each => ReadAction(each, faults))]);
+            [.. actions.Select(each => ReadAction(each, faults))]) { VersionFault = foreign };
     }
 
     private static XElement? TryParse(string text, List<string> faults)
@@ -74,7 +76,10 @@ internal static partial class MetaDataReader
             IsSet(element, "required"),
             group != "" ? group : IsSet(element, "unique") ? name : "",
             IsSet(element, "reloadable"),
-            element.Element("deprecated") is not null);
+            element.Element("deprecated") is not null)
+        {
+            ReplacedWith = [.. Within(element, "deprecated", "replaced-with").Select(each => Text(each, "name"))],
+        };
     }
 
     private static AdvertisedAction ReadAction(XElement element, List<string> faults)

@@ -14,6 +14,7 @@ public static class ParameterCheck
         IReadOnlyList<KeyValuePair<string, string>> given,
         Func<string, IEnumerable<string>, string?>? nearest = null)
     {
+        if (agent.VersionFault is { } foreign) yield return foreign;
         foreach (var (name, _) in given)
         {
             if (agent.Parameters.Any(each => each.Name == name)) continue;
@@ -38,6 +39,25 @@ public static class ParameterCheck
         let wanted = WantedInsteadOf(each.Value, parameter)
         where wanted is not null
         select $"{each.Key}={each.Value}: the agent wants {wanted}";
+
+    /// <summary>The groups of parameters in which two resources of the agent are alike, and must not be.</summary>
+    public static IEnumerable<string> ClashesOf(
+        AgentDescription agent,
+        IReadOnlyList<KeyValuePair<string, string>> one,
+        IReadOnlyList<KeyValuePair<string, string>> other) =>
+        from parameter in agent.Parameters
+        where parameter.UniqueGroup != ""
+        group parameter.Name by parameter.UniqueGroup into names
+        let own = one.Where(each => names.Contains(each.Key)).ToHashSet()
+        where own.Count > 0 && own.SetEquals(other.Where(each => names.Contains(each.Key)))
+        select string.Join(" and ", names);
+
+    public static IEnumerable<string> DeprecatedOf(
+        AgentDescription agent, IReadOnlyList<KeyValuePair<string, string>> given) =>
+        from parameter in agent.Parameters
+        where parameter.IsDeprecated && given.Any(each => each.Key == parameter.Name)
+        select $"the parameter '{parameter.Name}' is deprecated"
+            + (parameter.ReplacedWith.Count == 0 ? "" : $"; use '{string.Join("', '", parameter.ReplacedWith)}'");
 
     private static string? WantedInsteadOf(string value, AgentParameter parameter) => parameter.Type switch
     {

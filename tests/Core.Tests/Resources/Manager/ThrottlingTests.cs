@@ -32,4 +32,26 @@ public sealed class ThrottlingTests
         cluster.Run(3).AssertAllRun();
         Assert.Equal(expected, most);
     }
+
+    [Theory]
+    [InlineData("ocf:test:same", 2)]
+    [InlineData("systemd:ID", 2)]
+    [InlineData("ocf:test:ID", 5)]
+    public void RI4_No_more_actions_of_a_class_of_agents_are_under_way_than_allowed(string agent, int expected)
+    {
+        var limited = ProcessOptions.None with { AtOnce = 2 };
+        var cluster = new ResourceCluster(TestResources.Cluster(
+            1, ClusterProperties.Default, each => each with { Agent = agent.Replace("ID", each.Id), Process = limited },
+            group => group, [.. Enumerable.Repeat(1, 5)]));
+        var (action, ended, most) = (AgentAction.Start, 0, 0);
+        cluster.Agents.Fault = (_, call) =>
+        {
+            if (call.Action == action)
+                most = Math.Max(most, cluster.Agents.Calls.Count(each => each.Call.Action == action) - ended++);
+            return null;
+        };
+        cluster.World.BootAll();
+        cluster.Run(30).AssertAllRun();
+        Assert.Equal(expected, most);
+    }
 }

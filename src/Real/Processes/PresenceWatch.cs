@@ -1,0 +1,57 @@
+using System.Globalization;
+
+namespace Ocf.Real;
+
+/// <summary>Looks again and again for a control group, a port or a file. No look reaches the service.</summary>
+internal sealed class PresenceWatch(Func<bool> isThere) : PassiveWatch
+{
+    private const string Listens = "0A";
+
+    private volatile bool _wasThere;
+
+    /// <summary>Only then is its absence a failure: a daemon may open its port after its agent has ended.</summary>
+    public bool WasThere => _wasThere;
+
+    public static PresenceWatch OfFile(string path) => new(() => Path.Exists(path));
+
+    public static PresenceWatch OfCgroup(string name) =>
+        new(() => Cgroup.Named(name) is { } group && LinesOf($"{group.Folder}/cgroup.events").Contains("populated 1"));
+
+    public static PresenceWatch OfPort(int port)
+    {
+        var end = $":{port.ToString("X4", CultureInfo.InvariantCulture)}";
+        return new PresenceWatch(() => HasListener("/proc/net/tcp") || HasListener("/proc/net/tcp6"));
+
+        // The kernel lists the listeners first, so the connections of a busy server are not read.
+        bool HasListener(string table) => LinesOf(table).Skip(1)
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .TakeWhile(fields => fields is [_, _, _, Listens, ..])
+            .Any(fields => fields[1].EndsWith(end, StringComparison.Ordinal));
+    }
+
+    protected override void Wait()
+    {
+        for (; !IsOver; Thread.Sleep(PauseMilliseconds))
+        {
+            var look = Look();
+            // A list that changes while it is read may lack an entry, so one miss proves nothing.
+            if (WasThere && look == false && Look() == false) return;
+            _wasThere |= look == true;
+        }
+    }
+
+    private static IEnumerable<string> LinesOf(string path) => File.Exists(path) ? File.ReadLines(path) : [];
+
+    /// <summary>Null if the node cannot tell, for lack of descriptors, say. That is no failure of a resource.</summary>
+    private bool? Look()
+    {
+        try
+        {
+            return isThere();
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}
