@@ -35,7 +35,7 @@ internal static class ScriptedLab
     }
 
     /// <summary>The last lines of each node.</summary>
-    private static string Logs(string folder)
+    public static string Logs(string folder)
     {
         const int last = 60;
         var logs = new DirectoryInfo(Path.Combine(folder, "nodes"));
