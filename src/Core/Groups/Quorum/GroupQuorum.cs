@@ -30,7 +30,7 @@ public sealed class GroupQuorum : IComponent
     private GroupQuorum(NodeId self, ClusterConfiguration configuration)
     {
         (_self, _configuration) = (self, configuration);
-        _forgotten = new ForgottenGroups(self, configuration.AllNodes);
+        _forgotten = new ForgottenGroups(self, configuration.MemberNodes);
     }
 
     public static ComponentKind Kind { get; } = new("group-quorum", "rules", 19)
