@@ -1,5 +1,4 @@
 using System.Xml;
-using System.Xml.Linq;
 
 namespace Ocf.Pacemaker;
 
@@ -7,37 +6,69 @@ namespace Ocf.Pacemaker;
 /// An element of a CIB that remembers what was asked of it. What nobody has asked for is listed as not supported, so
 /// nothing is dropped in silence.
 /// </summary>
-internal sealed class CibElement(XElement element, CibIndex index)
+/// <remarks>An <c>XDocument</c> with lines took twice as long to read, since it makes two objects of an attribute.
+/// </remarks>
+internal sealed class CibElement
 {
-    private readonly List<CibElement> _children = [];
+    private readonly CibAttribute[] _attributes;
+    private readonly int _line;
+    private List<CibElement>? _children;
 
-    /// <summary>A bit for each attribute that was asked for, by its place.</summary>
-    private ulong _asked;
+    /// <summary>An element may stand for another one by <c>id-ref</c>.</summary>
+    private CibElement? _referred;
+    private bool _isAsked;
     private bool _isIgnored;
 
-    public string Name => element.Name.LocalName;
+    private CibElement(XmlReader reader, IXmlLineInfo place)
+    {
+        Name = reader.LocalName;
+        _line = place.LineNumber;
+        _attributes = new CibAttribute[reader.AttributeCount];
+        for (var index = 0; reader.MoveToNextAttribute(); index++)
+            _attributes[index] = new CibAttribute(reader.LocalName, reader.Value, place.LineNumber)
+            {
+                IsAsked = reader.Prefix == "xmlns" || reader.LocalName == "xmlns",
+            };
+    }
+
+    public string Name { get; }
 
     public string Id => this["id"] ?? "";
+
+    public IReadOnlyList<CibElement> All => _children?.ConvertAll(child => child.Ask()) ?? [];
 
     /// <summary>An attribute, or null.</summary>
     public string? this[string name]
     {
         get
         {
-            var place = 0;
-            for (var attribute = element.FirstAttribute; attribute is not null; attribute = attribute.NextAttribute)
-            {
-                if (attribute.Name.LocalName == name)
-                {
-                    _asked |= 1UL << place;
-                    return attribute.Value;
-                }
-
-                place++;
-            }
-
-            return null;
+            if (PlaceOf(name) is not (>= 0 and var place)) return null;
+            _attributes[place].IsAsked = true;
+            return _attributes[place].Value;
         }
+    }
+
+    /// <summary>The root of a document.</summary>
+    /// <exception cref="XmlException">The text is no XML.</exception>
+    public static CibElement Parse(string text)
+    {
+        var settings = new XmlReaderSettings { IgnoreWhitespace = true, DtdProcessing = DtdProcessing.Ignore };
+        using var reader = XmlReader.Create(new StringReader(text), settings);
+        var all = new List<CibElement>();
+        var open = new Stack<CibElement>();
+        while (reader.Read())
+        {
+            if (reader.NodeType == XmlNodeType.EndElement) open.Pop();
+            if (reader.NodeType != XmlNodeType.Element) continue;
+            var isEmpty = reader.IsEmptyElement;
+            var element = new CibElement(reader, (IXmlLineInfo)reader);
+            all.Add(element);
+            if (open.TryPeek(out var parent)) (parent._children ??= []).Add(element);
+            if (!isEmpty) open.Push(element);
+        }
+
+        Resolve(all);
+        return all[0];
     }
 
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
@@ -45,7 +76,8 @@ internal sealed class CibElement(XElement element, CibIndex index)
     /// <summary>These attributes say nothing about what the cluster does.</summary>
     public CibElement Without(params ReadOnlySpan<string> names)
     {
-        foreach (var name in names) _ = this[name];
+        foreach (ref var attribute in _attributes.AsSpan())
+            attribute.IsAsked = attribute.IsAsked || names.Contains(attribute.Name);
         return this;
     }
 
@@ -54,10 +86,11 @@ internal sealed class CibElement(XElement element, CibIndex index)
 
     public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
     {
+        if (_children is null) return [];
         var found = new List<CibElement>();
-        foreach (var child in element.Elements())
-            if (names.Contains(child.Name.LocalName))
-                found.Add(Wrap(child));
+        foreach (var child in _children)
+            if (names.Contains(child.Name))
+                found.Add(child.Ask());
         return found;
     }
 
@@ -66,45 +99,55 @@ internal sealed class CibElement(XElement element, CibIndex index)
     /// <summary>The elements within elements, as in <c>resources/primitive</c>, for the sections of the file.</summary>
     public IEnumerable<CibElement> Section(string name) => Child(name)?.All ?? [];
 
-    public IEnumerable<CibElement> All => element.Elements().Select(Wrap);
-
     public void Report(List<CibRemark> remarks)
     {
         if (_isIgnored) return;
-        var place = 0;
-        foreach (var attribute in element.Attributes())
-            if ((_asked & (1UL << place++)) == 0 && !attribute.IsNamespaceDeclaration)
-                remarks.Add(new CibRemark(Line(attribute), $"{Name} {attribute.Name.LocalName}"));
-        foreach (var child in element.Elements())
-            if (child.Annotation<CibElement>() is null)
-                remarks.Add(new CibRemark(Line(child), child.Name.LocalName));
-        foreach (var child in _children) child.Report(remarks);
+        foreach (var attribute in _attributes)
+            if (!attribute.IsAsked)
+                remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
+        if (_children is null) return;
+        foreach (var child in _children)
+            if (child._isAsked) (child._referred ?? child).Report(remarks);
+            else remarks.Add(new CibRemark(child._line, child.Name));
     }
 
-    /// <summary>An element may stand for another one by <c>id-ref</c>.</summary>
-    private CibElement Wrap(XElement child)
+    /// <summary>The index is made at the first reference: few clusters need it, and a large one has many ids.</summary>
+    private static void Resolve(List<CibElement> all)
     {
-        if (child.Annotation<CibElement>() is { } wrapped) return wrapped;
-        var target = child.Attribute("id-ref") is { } reference ? index.Find(reference.Value) ?? child : child;
-        var made = new CibElement(target, index);
-        child.AddAnnotation(made);
-        _children.Add(made);
-        return made;
+        Dictionary<string, CibElement>? byId = null;
+        foreach (var element in all)
+            if (element.PlaceOf("id-ref") is >= 0 and var place)
+                element._referred = (byId ??= Index(all)).GetValueOrDefault(element._attributes[place].Value);
     }
 
-    private static int Line(IXmlLineInfo place) => place.HasLineInfo() ? place.LineNumber : 0;
+    private static Dictionary<string, CibElement> Index(List<CibElement> all)
+    {
+        var byId = new Dictionary<string, CibElement>(StringComparer.Ordinal);
+        foreach (var element in all)
+            if (element.PlaceOf("id") is >= 0 and var place)
+                byId.TryAdd(element._attributes[place].Value, element);
+        return byId;
+    }
+
+    private CibElement Ask()
+    {
+        _isAsked = true;
+        return _referred ?? this;
+    }
+
+    private int PlaceOf(string name)
+    {
+        for (var place = 0; place < _attributes.Length; place++)
+            if (_attributes[place].Name == name)
+                return place;
+        return -1;
+    }
+
+    private record struct CibAttribute(string Name, string Value, int Line)
+    {
+        public bool IsAsked { get; set; }
+    }
 }
 
 /// <summary>Something in a CIB that is not supported.</summary>
 public sealed record CibRemark(int Line, string What);
-
-/// <summary>Finds elements by their ids. Few clusters need it, and a large one has many ids.</summary>
-internal sealed class CibIndex(XDocument document)
-{
-    private readonly Lazy<Dictionary<string, XElement>> _byId = new(() => document.Descendants()
-        .Where(element => element.Attribute("id") is not null)
-        .GroupBy(element => element.Attribute("id")?.Value ?? "")
-        .ToDictionary(same => same.Key, same => same.First(), StringComparer.Ordinal));
-
-    public XElement? Find(string id) => _byId.Value.GetValueOrDefault(id);
-}

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml;
-using System.Xml.Linq;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -11,10 +10,9 @@ public static class CibReader
     /// <exception cref="XmlException">The text is no XML.</exception>
     public static Cib Read(string text, long now)
     {
-        var document = XDocument.Parse(text, LoadOptions.SetLineInfo);
-        if (document.Root is not { Name.LocalName: "cib" } element)
+        if (CibElement.Parse(text) is not { Name: "cib" } root)
             throw new XmlException("this is no CIB: its root must be <cib>");
-        var root = new CibElement(element, new CibIndex(document)).Without(
+        root.Without(
             "admin_epoch", "epoch", "num_updates", "validate-with", "crm_feature_set", "cib-last-written",
             "update-origin", "update-client", "update-user", "remote-tls-port", "remote-clear-port", "ccm_transition",
             "generated", "num_peers", "cib_feature_revision", "ignore_dtd",

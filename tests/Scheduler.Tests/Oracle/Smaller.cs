@@ -2,46 +2,59 @@ using System.Xml.Linq;
 
 namespace Ocf.Tests;
 
-/// <summary>Takes away from a cluster whatever a difference does not need.</summary>
+/// <summary>
+/// Takes away from a cluster whatever a difference does not need. Each try starts <c>crm_simulate</c>, so large parts
+/// go first, each together with all that refers to it.
+/// </summary>
 internal static class Smaller
 {
+    private static readonly string[] Parts =
+    [
+        "clone", "group", "primitive", "node", "rsc_location", "rsc_order", "rsc_colocation", "rsc_ticket", "nvpair",
+        "lrm_resource",
+    ];
+
     public static string Find(string cluster, Func<string, bool> stillDiffers)
     {
         var document = XDocument.Parse(cluster);
-        var isSmaller = true;
-        while (isSmaller)
+        for (var before = int.MaxValue; PartsOf(document).Count < before;)
         {
-            isSmaller = false;
-            foreach (var element in document.Descendants().Where(each => each.Parent?.Parent is not null).ToList())
+            before = PartsOf(document).Count;
+            for (var index = 0; index < PartsOf(document).Count;)
             {
-                if (IsKept(element)) continue;
-                if (element.Document is null || element.Parent is not { } parent) continue;
-                var next = element.NextNode;
-                element.Remove();
-                if (stillDiffers(document.ToString())) isSmaller = true;
-                else if (next is null) parent.Add(element);
-                else next.AddBeforeSelf(element);
+                var smaller = new XDocument(document);
+                WithReferences(PartsOf(smaller)[index], smaller).Remove();
+                if (stillDiffers(smaller.ToString())) document = smaller;
+                else index++;
             }
         }
 
         return document.ToString();
     }
 
-    /// <summary>
-    /// Without a fence device nothing happens at all, and without some of its operations a history makes no sense.
-    /// </summary>
-    private static bool IsKept(XElement element) => element.Attribute("id")?.Value == "fence"
-        || element.Name.LocalName is "lrm_rsc_op" or "op" or "operations"
-        || element.Elements().Prepend(element).Any(each => each.Attribute("name")?.Value == "promotable")
-        || IsNeededByTheSchema(element);
+    private static List<XElement> PartsOf(XDocument document) =>
+        [.. Parts.SelectMany(name => document.Descendants(name)).Where(part => !IsKept(part))];
 
-    private static bool IsNeededByTheSchema(XElement element) => element.Parent?.Name.LocalName switch
+    /// <summary>
+    /// Without a fence device nothing happens at all, without its record of a probe a node is only asked again, and
+    /// the schema allows no empty group or clone.
+    /// </summary>
+    private static bool IsKept(XElement part) => IdOf(part) == "fence" && part.Name == "primitive"
+        || part.Attribute("name")?.Value is "promotable" or "globally-unique"
+        || (part.Elements("lrm_rsc_op").ToList() is [var only] && only.Attribute("rc-code")?.Value == "7")
+        || (part.Parent is { Name.LocalName: "group" or "clone" } outer && outer.Elements(part.Name).Count() == 1);
+
+    private static IEnumerable<XElement> WithReferences(XElement part, XDocument document)
     {
-        "configuration" => true,
-        "resources" => element.Document?.Descendants("constraints").Descendants().Attributes()
-            .Any(each => each.Value == element.Attribute("id")?.Value) == true,
-        "group" or "clone" or "resource_set" or "rule" or "rsc_location" or "rsc_order" or "rsc_colocation" =>
-            element.Name != "meta_attributes" && element.Parent.Elements(element.Name).Count() == 1,
-        _ => false,
-    };
+        if (part.Name.LocalName is not ("clone" or "group" or "primitive" or "node")) return [part];
+        var ids = part.DescendantsAndSelf().Select(IdOf).ToHashSet();
+        var records = document.Descendants()
+            .Where(each => each.Name.LocalName is "node_state" or "lrm_resource" && ids.Contains(IdOf(each)));
+        var constraints = document.Descendants("constraints").Elements()
+            .Where(each => each.DescendantsAndSelf().Attributes().Any(attribute => ids.Contains(attribute.Value)));
+        return [part, .. records, .. constraints];
+    }
+
+    /// <summary>Without the number of an instance.</summary>
+    private static string IdOf(XElement element) => element.Attribute("id")?.Value.Split(':')[0] ?? "-";
 }
