@@ -52,6 +52,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
 
         foreach (var entry in changed.Removed) Copy(entry, isThere: false);
         foreach (var entry in changed.Written) Copy(entry, isThere: true);
+        if (_waiting.Count == 0) return;
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);
         foreach (var (_, read) in woken) Read(read, effects);

@@ -8,12 +8,13 @@ namespace Ocf.Kernel;
 /// value is zero, false or empty is left out. The buffer is reused; <see cref="Written"/> is valid until
 /// <see cref="Clear"/>.
 /// </summary>
-public sealed class WireWriter
+/// <param name="capacity">The first size of the buffer, which grows.</param>
+public sealed class WireWriter(int capacity = 256)
 {
     /// <summary>The largest encoded message, in bytes; what a datagram carries with its envelope.</summary>
     public const int MaxLength = 60_000;
 
-    private byte[] _buffer = new byte[256];
+    private byte[] _buffer = new byte[Math.Max(1, capacity)];
 
     /// <summary>The protocol level in force: fields that are newer are left out.</summary>
     public int Level { get; set; } = ProtocolLevel.Newest;

@@ -54,7 +54,7 @@ public readonly partial record struct AttributeName(
 
     /// <summary>The attribute of that key; null if it is that of something else.</summary>
     public static AttributeName? Of(string key) =>
-        key.StartsWith(Prefix, StringComparison.Ordinal)
+        key.StartsWith(Prefix, StringComparison.Ordinal) && key.AsSpan(Prefix.Length).Count(StateLimits.Below) == 2
         && key[Prefix.Length..].Split(StateLimits.Below) is [var scope, var owner, var name]
         && IsPlain(scope) && IsPlain(owner) && IsPlain(name)
             ? new AttributeName(scope, owner, name)

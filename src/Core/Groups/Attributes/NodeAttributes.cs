@@ -17,6 +17,7 @@ namespace Ocf.Groups;
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
     private readonly string _self = configuration.NameOf(self);
+    private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
     private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
     private readonly AttributeChanges _changes = new();
     private string _boot = "";
@@ -144,7 +145,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var boot = default(string);
         foreach (var entry in changed.Entries)
         {
-            if (entry.Key == AttributeName.BootKeyOf(_self)) boot = entry.Value;
+            if (entry.Key == _bootKey) boot = entry.Value;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
@@ -155,7 +156,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
         if (!_isBootTold && boot != _boot)
         {
-            var renewal = new StateAction(StateActionKind.Renew, AttributeName.BootKeyOf(_self), _boot);
+            var renewal = new StateAction(StateActionKind.Renew, _bootKey, _boot);
             effects.Raise(new ComponentCommand(StateCommand.Of(renewal)));
         }
 

@@ -8,7 +8,8 @@ internal static class StateData
     public static Payload Pack<T>(this T part)
         where T : IWirePart<T>
     {
-        var writer = new WireWriter();
+        // Most parts are a few numbers.
+        var writer = new WireWriter(capacity: 24);
         part.Encode(writer);
         return new Payload(writer.Written.ToArray());
     }

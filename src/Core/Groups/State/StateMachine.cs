@@ -13,12 +13,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// </summary>
     private const int MaxResults = 1000;
 
-    /// <summary>Sorts behind the rest of any key: the last character, more often than a key has room for it.</summary>
-    private static readonly string Beyond = new(char.MaxValue, StateLimits.Key / 3 + 1);
-
-    private readonly SortedSet<StateEntry> _entries =
-        new(Comparer<StateEntry>.Create((left, right) => string.CompareOrdinal(left.Key, right.Key)));
-
+    private readonly StateEntries _entries = new();
     private readonly ProgramCall[] _callers = new ProgramCall[NodeSet.Capacity];
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
@@ -51,13 +46,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         return null;
     }
 
-    public StateEntry? Find(string key) => _entries.TryGetValue(Probe(key), out var entry) ? entry : null;
+    public StateEntry? Find(string key) => _entries.Find(key);
 
     /// <summary>The entry of that key, or all whose keys begin with it, in the order of their keys.</summary>
     public IEnumerable<StateEntry> Select(string key, bool isPrefix)
     {
         if (!isPrefix) return Find(key) is { } entry ? [entry] : [];
-        return _entries.GetViewBetween(Probe(key), Probe(key + Beyond));
+        return _entries.Below(key);
     }
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>
@@ -68,7 +63,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         if (_held == 0) return [];
         var holders = new StateHolder?[NodeSet.Capacity];
-        foreach (var entry in _entries)
+        foreach (var entry in _entries.All)
         {
             if (entry.Holder is { } holder) Note(holder, entry.IsExclusive);
             foreach (var (caller, _) in entry.Waiting) Note(caller, isExclusive: false);
@@ -116,7 +111,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         var pieces = new List<StatePiece>();
         var entries = new List<StateEntry>();
         var bytes = 0;
-        foreach (var entry in _entries)
+        foreach (var entry in _entries.All)
         {
             entries.Add(entry);
             bytes += entry.CountBytes();
@@ -219,9 +214,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         var isOver = action.Kind == StateActionKind.NodeOver;
         var reason = isOver ? StateChangeReason.NodeOver : StateChangeReason.NodeLeft;
         Invariant.That(action.Life > 0);
-        foreach (var entry in _entries.ToArray())
+        if (_held == 0) return;
+        foreach (var entry in _entries.All.Where(each => each.Holder is not null).ToArray())
         {
-            if (entry.Holder is null) continue;
             // What is exclusive stays until its holder cannot run any more; one that only waits has nothing to lose.
             var isKept = entry.IsExclusive && !isOver;
             Release(
@@ -246,7 +241,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive);
         if (entry.Waiting is not [var next, ..])
         {
-            Take(entry);
+            _entries.Remove(entry.Key);
+            Account(entry, -1);
             _changes.Add(new StateChange(entry.Key, entry, null, reason));
             return;
         }
@@ -260,26 +256,19 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         Invariant.That(entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0));
         Invariant.That(entry.Changed <= At.Position);
-        var known = Find(entry.Key);
-        if (known is not null) Take(known);
-        _entries.Add(entry);
-        if (entry.Holder is not null) _held++;
-        Bytes += entry.CountBytes();
-        Digest ^= StateDigest.Of(entry);
+        var known = _entries.Put(entry);
+        if (known is not null) Account(known, -1);
+        Account(entry, 1);
         _changes.Add(new StateChange(entry.Key, known, entry, reason));
     }
 
-    private void Take(StateEntry entry)
+    private void Account(StateEntry entry, int sign)
     {
-        var isThere = _entries.Remove(entry);
-        if (entry.Holder is not null) _held--;
-        Invariant.That(isThere && _held >= 0);
-        Bytes -= entry.CountBytes();
+        if (entry.Holder is not null) _held += sign;
+        Invariant.That(_held >= 0);
+        Bytes += sign * entry.CountBytes();
         Digest ^= StateDigest.Of(entry);
     }
-
-    /// <summary>What an entry of that key is compared by.</summary>
-    private static StateEntry Probe(string key) => new(key, "", 0, 0, null, false, []);
 
     private void Keep(KeptResult kept)
     {

@@ -27,9 +27,9 @@ internal static class StateNews
         }
 
         List<ClusterEntry>? changed = null;
-        foreach (var change in changes)
-            if (ClusterEntry.IsMeant(change.Key))
-                (changed ??= []).Add(new ClusterEntry(change.Key, change.After?.Value, change.After?.Changed ?? 0));
+        for (var i = 0; i < changes.Count; i++)
+            if (changes[i] is var (key, _, after, _) && ClusterEntry.IsMeant(key))
+                (changed ??= new(changes.Count)).Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
         if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));
     }
 

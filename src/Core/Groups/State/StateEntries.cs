@@ -1,0 +1,66 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The entries of the replicated state in the order of their keys. A sorted dictionary cannot find all keys with a
+/// prefix, and a sorted set of entries would need a new entry for each search.
+/// </summary>
+internal sealed class StateEntries
+{
+    /// <summary>Sorts behind the rest of any key: the last character, more often than a key has room for it.</summary>
+    private static readonly string Beyond = new(char.MaxValue, StateLimits.Key / 3 + 1);
+
+    private static readonly Comparer<Place> ByKey =
+        Comparer<Place>.Create((left, right) => string.CompareOrdinal(left.Key, right.Key));
+
+    private readonly SortedSet<Place> _places = new(ByKey);
+
+    // Stands for the key that is searched, and is never in the set.
+    private readonly Place _searched = new();
+
+    public int Count => _places.Count;
+
+    public IEnumerable<StateEntry> All => EntriesOf(_places);
+
+    public StateEntry? Find(string key) => PlaceOf(key)?.Entry;
+
+    /// <summary>All entries whose keys begin so.</summary>
+    public IEnumerable<StateEntry> Below(string prefix) => prefix == ""
+        ? All
+        : EntriesOf(_places.GetViewBetween(new Place { Key = prefix }, new Place { Key = prefix + Beyond }));
+
+    /// <summary>Returns the entry that had the key until now.</summary>
+    public StateEntry? Put(StateEntry entry)
+    {
+        if (PlaceOf(entry.Key) is not { } place) _places.Add(place = new Place { Key = entry.Key });
+        var known = place.Entry;
+        place.Entry = entry;
+        return known;
+    }
+
+    public void Remove(string key)
+    {
+        _searched.Key = key;
+        var isThere = _places.Remove(_searched);
+        Invariant.That(isThere);
+    }
+
+    public void Clear() => _places.Clear();
+
+    private static IEnumerable<StateEntry> EntriesOf(SortedSet<Place> places) =>
+        places.Select(place => place.Entry).OfType<StateEntry>();
+
+    private Place? PlaceOf(string key)
+    {
+        _searched.Key = key;
+        return _places.TryGetValue(_searched, out var place) ? place : null;
+    }
+
+    private sealed class Place
+    {
+        public string Key { get; set; } = "";
+
+        public StateEntry? Entry { get; set; }
+    }
+}
