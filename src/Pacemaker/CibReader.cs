@@ -26,7 +26,7 @@ public static class CibReader
         var status = new StatusReader(sets, root.Child("status"));
         var input = new SchedulerInput
         {
-            ReplacesSurplus = true,
+            IsOfPacemaker = true,
             Now = now,
             HasQuorum = root["have-quorum"] is not ("0" or "false"),
             HadQuorum = root["no-quorum-panic"] is "1" or "true",

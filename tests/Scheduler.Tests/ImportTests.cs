@@ -16,6 +16,25 @@ public sealed class ImportTests
     }
 
     [Fact]
+    public void An_attribute_that_is_not_supported_is_named_with_its_own_line()
+    {
+        var cib = Pacemaker.CibReader.Read("<cib\n epoch='1'\n moon='full' xmlns:x='y'/>", 1);
+        Assert.Equal(new Pacemaker.CibRemark(3, "cib moon"), Assert.Single(cib.Unsupported));
+    }
+
+    [Fact]
+    public void A_reference_stands_for_an_element_that_may_come_later()
+    {
+        var cib = new SmallCib
+        {
+            Resources = SmallCib.Dummy("A", """<meta_attributes id-ref="m-target-role"/>""")
+                + SmallCib.Dummy("B", SmallCib.Meta("target-role", "Stopped")),
+        };
+        Assert.Equal("", cib.Actions());
+        Assert.Empty(cib.Read().Unsupported);
+    }
+
+    [Fact]
     public void A_sound_cluster_leaves_nothing_over() =>
         Assert.Empty(new SmallCib { Resources = SmallCib.Dummy("A") }.Probed("A").Read().Unsupported);
 

@@ -145,7 +145,7 @@ public sealed class ObservedTests
     public void An_instance_beyond_the_size_of_its_clone_takes_the_place_of_another(bool asPacemaker, string actions) =>
         Assert.Equal(
             actions,
-            new SmallCluster { Nodes = 2, ReplacesSurplus = asPacemaker }.Clone("C", "c", "clone-max=1")
+            new SmallCluster { Nodes = 2, IsOfPacemaker = asPacemaker }.Clone("C", "c", "clone-max=1")
                 .Running("c", "n1", "n2").Prefers("C", "n1", Never).Actions());
 
     [Fact]
@@ -246,4 +246,34 @@ public sealed class ObservedTests
         new SmallCluster { HasQuorum = false }.Option("stonith-enabled", "true").Option("no-quorum-policy", "freeze")
             .Add(SmallCluster.Primitive("switch", "target-role=Stopped") with { Class = "stonith" }).Running("switch")
             .Add("A").Running("A", "n1").Prefers("A", "n2").Lost("n3").Places());
+
+    [Fact]
+    public void Nothing_starts_after_an_unmanaged_resource_on_a_lost_node() => Assert.Equal(
+        "reboot n2",
+        Fenced(2).Add("A", "is-managed=false").Add("B").Order("A", "B").Running("A", "n2").Running("B").Lost("n2")
+            .Actions());
+
+    [Fact]
+    public void A_group_follows_its_member_on_a_node_under_maintenance_to_its_other_node() => Assert.Equal(
+        "a@n3, b@n2+n3",
+        new SmallCluster().Group("G", "a", "b").Running("a").Running("b", "n2", "n3")
+            .Attribute("n2", "maintenance", "true").Places());
+
+    [Fact]
+    public void Where_capacity_counts_the_scores_of_the_company_decide_which_resource_is_placed_first() =>
+        Assert.Equal(
+            "B@n1, C@n1, A@n1",
+            new SmallCluster { Nodes = 2 }.Option("placement-strategy", "utilization").Add("B").Add("C").Add("A")
+                .Together("B", "C").Prefers("C", "n2", -10).Places());
+
+    [Fact]
+    public void Where_capacity_counts_a_group_is_placed_last_if_a_node_rests() => Assert.Equal(
+        "a@n3, b@n3, A@n2",
+        new SmallCluster().Option("placement-strategy", "utilization").Attribute("n1", "standby", "on")
+            .Group("G", "a", "b").Add("A").Places());
+
+    [Fact]
+    public void A_group_whose_copy_failed_on_a_lost_node_has_no_home() => Assert.Equal(
+        "a@n1",
+        Fenced(3).Group("G", "a").Running("a", "n2", "n3").Then("a", "n2", "monitor", 1).Lost("n2").Places());
 }

@@ -22,7 +22,7 @@ internal sealed class SmallCluster
 
     public bool HasQuorum { get; init; } = true;
 
-    public bool ReplacesSurplus { get; init; }
+    public bool IsOfPacemaker { get; init; }
 
     public long Now { get; init; } = 1_000_000;
 
@@ -102,11 +102,13 @@ internal sealed class SmallCluster
         return this;
     }
 
-    public SmallCluster Then(string resource, string node, string task, int code = 0, int expected = 0)
+    public SmallCluster Then(
+        string resource, string node, string task, int code = 0, int expected = 0, int interval = 0)
     {
         var index = _history.FindIndex(each => each.Resource == resource && each.Node == node);
         var (_, _, operations) = _history[index];
-        _history[index] = (resource, node, [.. operations, Operation(task, code, expected)]);
+        var done = Operation(task, code, expected) with { IntervalMs = interval };
+        _history[index] = (resource, node, [.. operations, done]);
         return this;
     }
 
@@ -143,7 +145,7 @@ internal sealed class SmallCluster
     {
         Now = Now,
         HasQuorum = HasQuorum,
-        ReplacesSurplus = ReplacesSurplus,
+        IsOfPacemaker = IsOfPacemaker,
         Options = [Block(_options)],
         Nodes = [.. Names.Select(name => new NodeDefinition(name, name, NodeKind.Member)
         {

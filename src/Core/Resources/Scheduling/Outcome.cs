@@ -40,24 +40,23 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     private PlacedResource After(Instance instance)
     {
         var steps = transition.StepsOf(instance);
-        var nodes = new List<Node>(1);
+        string[] nodes = [];
         foreach (var node in instance.RunningOn)
-            if (!transition.Fencing.WillFence(node) && !steps.Stops.Exists(stop => stop.IsPlanned && stop.Node == node))
-                nodes.Add(node);
+            if (!transition.Fencing.WillFence(node) && steps.StopOn(node) is not { IsPlanned: true })
+                nodes = [.. nodes, node.Name];
         var role = instance.Role;
-        if (steps.Demotes.Exists(demote => demote.IsPlanned)) role = Role.Unpromoted;
+        if (steps.Demotes.Any(demote => demote.IsPlanned)) role = Role.Unpromoted;
         if (steps.Start is { IsPlanned: true, Node: { } entered })
         {
             role = instance.EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
-            if (!nodes.Contains(entered)) nodes.Add(entered);
+            if (!nodes.Contains(entered.Name)) nodes = [.. nodes, entered.Name];
         }
 
         // What is started runs nowhere else: the promise on which all data depends.
-        Invariant.That(steps.Start is not { IsPlanned: true } || nodes.Count == 1);
+        Invariant.That(steps.Start is not { IsPlanned: true } || nodes.Length == 1);
         if (steps.Promote is { IsPlanned: true }) role = Role.Promoted;
-        if (nodes.Count == 0) role = Role.Stopped;
-        Invariant.That(nodes.Count == 0 || role > Role.Stopped);
-        return new PlacedResource(instance.Id, instance.Definition.Id, instance.EnclosingClone?.Id, role,
-            nodes.Count == 1 ? [nodes[0].Name] : [.. nodes.Select(node => node.Name)]);
+        if (nodes.Length == 0) role = Role.Stopped;
+        Invariant.That(nodes.Length == 0 || role > Role.Stopped);
+        return new PlacedResource(instance.Id, instance.Definition.Id, instance.EnclosingClone?.Id, role, nodes);
     }
 }

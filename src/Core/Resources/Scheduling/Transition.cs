@@ -30,22 +30,22 @@ internal sealed class Transition
         var planner = new StepPlanner(_state, _graph, Fencing);
         foreach (var instance in _state.Primitives) _steps.Add(planner.Plan(instance));
         _steps.Sort();
-        new ProbeSteps(_state, _graph, StepsOf).Add();
+        new ProbeSteps(_state, _graph, _steps).Add();
         new UnfencingSteps(_state, _graph).Admit();
         new OrderReader(_state, _graph, _steps).Read();
         AddShutdowns();
         _graph.Settle();
-        new ColocationLimits(_state, _graph, StepsOf).Apply();
+        new ColocationLimits(_state, _graph, _steps).Apply();
         AddReloads();
-        new Cleanup(_state, _graph, StepsOf).Add();
+        new Cleanup(_state, _graph, _steps).Add();
         new MigrationSteps(_graph).Add(_steps.All);
         var monitors = new MonitorSteps(_state, _graph);
         foreach (var steps in _steps.All) monitors.Add(steps);
-        var notifications = new NotificationSteps(_graph, Fencing);
+        var notifications = new NotificationSteps(_graph, Fencing, _steps);
         foreach (var resource in _state.Resources)
         {
-            if (resource.Kind != ResourceKind.Bundle) notifications.Add(resource, StepsOf);
-            else foreach (var clone in resource.Children) notifications.Add(clone, StepsOf);
+            if (resource.Kind != ResourceKind.Bundle) notifications.Add(resource);
+            else foreach (var clone in resource.Children) notifications.Add(clone);
         }
 
         _ordered = ExecutionOrder.Of(_graph);

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>Deletes records that mean nothing any more: of resources that are gone, and of expired failures.</summary>
-internal sealed class Cleanup(ClusterState state, ActionGraph graph, Func<Instance, ResourceSteps> stepsOf)
+internal sealed class Cleanup(ClusterState state, ActionGraph graph, StepTable table)
 {
     private readonly ParameterChanges _changes = new(state);
 
@@ -20,7 +20,7 @@ internal sealed class Cleanup(ClusterState state, ActionGraph graph, Func<Instan
             if (!instance.IsOrphan || instance.Parent is not null || !instance.IsManaged) continue;
             foreach (var node in state.Nodes)
                 if (instance.Records[node.Index] is { } record)
-                    Delete(record.Id, node, stepsOf(instance));
+                    Delete(record.Id, node, table.Of(instance));
         }
 
         Invariant.That(graph.Actions.TrueForAll(action => action.Task != "delete" || action.Node is not null));

@@ -5,8 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// What must run where another resource runs cannot be there if that one does not get to start.
 /// </summary>
-internal sealed class ColocationLimits(
-    ClusterState state, ActionGraph graph, Func<Instance, ResourceSteps> stepsOf)
+internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, StepTable table)
 {
     public void Apply()
     {
@@ -19,15 +18,20 @@ internal sealed class ColocationLimits(
     {
         Invariant.That(primary.IsPrimitive);
         if (primary.Target is not { } node) return false;
-        var steps = stepsOf(primary);
+        var steps = table.Of(primary);
         var starts = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null };
         var promotes = primary.NextRole != Role.Promoted || steps.Promote is not { IsPossible: false };
-        if (starts && promotes) return false;
+        return !(starts && promotes) && Limit(primary, node, starts, promotes);
+    }
+
+    private bool Limit(Instance primary, Node node, bool starts, bool promotes)
+    {
+        Invariant.That(!starts || !promotes);
         var isNew = false;
         foreach (var colocation in primary.Dependents.Concat(primary.EnclosingClone?.Dependents ?? []))
             if (colocation.Score >= Score.Infinity && !(colocation.PrimaryRole == Role.Promoted ? promotes : starts))
                 foreach (var dependent in colocation.Dependent.Primitives.Where(each => each.Target == node))
-                    isNew |= Forbid(stepsOf(dependent), colocation);
+                    isNew |= Forbid(table.Of(dependent), colocation);
         return isNew;
     }
 

@@ -49,8 +49,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
     private static Node? Staying(ResourceSteps steps)
     {
         Invariant.That(steps.Instance.IsPrimitive);
-        if (steps.Stops.Exists(stop => stop.IsRequired && stop.Node == steps.Instance.RunningOn.FirstOrDefault()))
-            return null;
+        if (steps.StopOn(steps.Instance.RunningOn.FirstOrDefault()) is { IsRequired: true }) return null;
         return steps.Instance.RunningOn.FirstOrDefault(node => !node.IsShuttingDown && !node.IsUnclean
             && (node.IsOnline || node is { Kind: NodeKind.Remote, Connection.Target: not null }));
     }
@@ -134,7 +133,7 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
         {
             if (!node.IsOnline || node.IsUnclean || node.IsPending) continue;
             var isRecorded = IsRecorded(instance, node, operation.IntervalMs)
-                && !steps.Stops.Exists(stop => stop.IsPlanned && stop.Node == node);
+                && steps.StopOn(node) is not { IsPlanned: true };
             if (node == active && isRecorded)
                 graph.Add("cancel", instance, node, true, "active there", operation.IntervalMs);
             if (node != active && !isRecorded)

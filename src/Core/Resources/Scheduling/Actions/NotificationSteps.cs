@@ -6,12 +6,12 @@ namespace Ocf.Resources.Scheduling;
 /// Agents of a clone with <c>notify</c> are told before and after their peers change: those that are active before, and
 /// those that are active after.
 /// </summary>
-internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing)
+internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing, StepTable table)
 {
-    public void Add(Instance clone, Func<Instance, ResourceSteps> stepsOf)
+    public void Add(Instance clone)
     {
         if (clone.Clone is not { Notifies: true }) return;
-        var all = clone.Primitives.Select(stepsOf).ToList();
+        var all = clone.Primitives.Select(table.Of).ToList();
         if (!all.Exists(IsChanged)) return;
         Invariant.That(all.Count > 0);
         foreach (var steps in all)
@@ -26,5 +26,5 @@ internal sealed class NotificationSteps(ActionGraph graph, FencingSteps fencing)
 
     private static bool IsChanged(ResourceSteps steps) =>
         steps.Start is { IsPlanned: true } || steps.Promote is { IsPlanned: true }
-        || steps.Stops.Exists(stop => stop.IsPlanned) || steps.Demotes.Exists(demote => demote.IsPlanned);
+        || steps.Stops.Any(stop => stop.IsPlanned) || steps.Demotes.Any(demote => demote.IsPlanned);
 }

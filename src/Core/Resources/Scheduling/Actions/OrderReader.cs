@@ -7,7 +7,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
 {
     private const Link Mandatory = Link.RequiresThen | Link.NeedsFirst;
 
-    private readonly SortedSet<string> _known = new(StringComparer.Ordinal);
+    private SortedSet<string>? _known;
 
     public void Read()
     {
@@ -67,15 +67,23 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     {
         Invariant.That(first != then);
         // Of two constraints for the same steps the first one counts.
+        _known ??= new SortedSet<string>(StringComparer.Ordinal);
         if (!_known.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
-        var link = constraint.Kind != OrderKind.Mandatory ? Link.Order
-            : constraint.Symmetrical ? Mandatory
-            : Link.RequiresThen | Link.NeedsFirstToAct;
-        Order(first, firstTask, then, thenTask, link, constraint.RequireAll);
+        Order(first, firstTask, then, thenTask, LinkOf(constraint, first, then), constraint.RequireAll);
         if (constraint.Symmetrical)
             Order(then, Inverse(thenTask), first, Inverse(firstTask),
                 constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order, true);
     }
+
+    /// <summary>An order that is not symmetrical restarts no instance of a clone.</summary>
+    private Link LinkOf(OrderConstraint constraint, Instance first, Instance then) => constraint switch
+    {
+        { Kind: OrderKind.Mandatory, Symmetrical: true } => Mandatory,
+        { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
+        _ when state.Input.IsOfPacemaker && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } =>
+            Link.NeedsFirst,
+        _ => Link.Order,
+    };
 
     private static string Inverse(string task) => task switch
     {
@@ -112,7 +120,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         }
 
         // One running instance is enough for what follows, or as many as clone-min demands.
-        var gate = graph.Add("running", first, null, false, least: Math.Max(1, first.Clone.Min));
+        var least = state.Input.IsOfPacemaker ? first.Clone.Min : Math.Min(first.Clone.Min, first.Clone.Max);
+        var gate = graph.Add("running", first, null, false, least: Math.Max(1, least));
         // A group runs once its last member does.
         var toGate = then.Clone is null || !requiresAll ? Link.Order : Link.RequiresThen;
         foreach (var each in first.Children.Select(child => child.Primitives[^1]))
@@ -170,17 +179,14 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         foreach (var one in first.Primitives)
         {
             var earlier = StepsOf(one).Of(firstTask);
-            if (earlier.Count == 0) continue;
+            if (earlier.Length == 0) continue;
             // A group has restarted once its last member has.
             var isOver = first.Kind != ResourceKind.Group || one == first.Primitives[^1];
             var each = isOver || (link & Link.NeedsFirstToAct) == 0 ? link : link & ~Link.RequiresThen;
             foreach (var other in then.Primitives)
-            {
-                var later = StepsOf(other).Of(thenTask);
-                for (var from = 0; from < earlier.Count; from++)
-                    for (var to = 0; to < later.Count; to++)
-                        ClusterAction.Connect(earlier[from], later[to], each);
-            }
+            foreach (var before in earlier)
+            foreach (var after in StepsOf(other).Of(thenTask))
+                ClusterAction.Connect(before, after, each);
         }
     }
 }

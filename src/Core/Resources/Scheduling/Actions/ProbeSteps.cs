@@ -5,7 +5,7 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>
 /// Before a resource is started for the first time, every node is asked whether it runs there already.
 /// </summary>
-internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, Func<Instance, ResourceSteps> stepsOf)
+internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTable table)
 {
     public void Add()
     {
@@ -17,8 +17,8 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, Func<Ins
             if (!isReached || node.IsUnclean) continue;
             if (node.IsRemote && !node.Attributes.Flag("resource-discovery-enabled", true)) continue;
             // A guest that is about to move or to restart comes back with nothing inside.
-            if (node.Connection?.Container is { } container && stepsOf(container).Stops.Exists(stop => stop.IsRequired))
-                continue;
+            if (node.Connection?.Container is { } container
+                && table.Of(container).Stops.Any(stop => stop.IsRequired)) continue;
             foreach (var resource in state.Resources) Add(resource, node);
         }
 
@@ -69,13 +69,13 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, Func<Ins
         if (node.IsRemote && (instance.IsFenceDevice || instance.RemoteNode is not null)) return;
         if (node.Kind == NodeKind.Guest && instance.Guest is not null) return;
         var probe = graph.Add("monitor", instance, node, true, "probe");
-        if (stepsOf(instance).Start is { } start) 
+        if (table.Of(instance).Start is { } start)
             ClusterAction.Connect(probe, start, instance.IsActive ? Link.Order : Link.NeedsFirstToAct);
         // A connection needs its container before it can be tried.
-        if (instance is { RemoteNode: not null, Container: { } around } && stepsOf(around).Start is { } begin)
+        if (instance is { RemoteNode: not null, Container: { } around } && table.Of(around).Start is { } begin)
             ClusterAction.Connect(
                 begin, probe, around.IsActive ? Link.Order : Link.NeedsFirst);
-        if (node.Connection is { } way && stepsOf(way).Start is { } connect)
+        if (node.Connection is { } way && table.Of(way).Start is { } connect)
             ClusterAction.Connect(connect, probe, Link.NeedsFirst);
         if (!node.IsPending) return;
         graph.Forbid(probe, "the node is still joining");
@@ -83,7 +83,7 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, Func<Ins
         // Any instance of a clone may be active there. Unique instances even stop for that.
         if (settings.IsUnique ? instance.IsActive : Array.Exists(clone.Primitives, peer => peer.IsActive)) return;
         foreach (var peer in clone.Primitives)
-            if (peer != instance && stepsOf(peer).Start is { } other)
+            if (peer != instance && table.Of(peer).Start is { } other)
                 ClusterAction.Connect(probe, other, Link.NeedsFirst);
     }
 }

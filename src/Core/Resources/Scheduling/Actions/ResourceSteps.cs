@@ -7,12 +7,12 @@ internal sealed class ResourceSteps(Instance instance)
 {
     public Instance Instance { get; } = instance;
 
-    public List<ClusterAction> Stops { get; } = [];
+    public ClusterAction[] Stops { get; set; } = [];
 
     /// <summary>Stops that will not happen. They hold the members before it in its group, and nothing else.</summary>
-    public List<ClusterAction> Stays { get; } = [];
+    public ClusterAction[] Stays { get; set; } = [];
 
-    public List<ClusterAction> Demotes { get; } = [];
+    public ClusterAction[] Demotes { get; set; } = [];
 
     public ClusterAction? Start { get; set; }
 
@@ -26,19 +26,29 @@ internal sealed class ResourceSteps(Instance instance)
     /// <summary>The node that matters for what is ordered on the same node.</summary>
     public Node? Node => Instance.Target ?? Instance.RunningOn.FirstOrDefault();
 
-    public IReadOnlyList<ClusterAction> Of(string task) => task switch
+    public ClusterAction[] Of(string task) => task switch
     {
-        "start" when Start is { } start => (ClusterAction[])[start],
-        "promote" when Promote is { } promote => (ClusterAction[])[promote],
+        "start" when Start is { } start => [start],
+        "promote" when Promote is { } promote => [promote],
         "stop" => Stops,
         "stay" => Stays,
         "demote" => Demotes,
         _ => [],
     };
 
+    /// <summary>Its stop on a node; null if it does not run there.</summary>
+    public ClusterAction? StopOn(Node? node)
+    {
+        foreach (var stop in Stops)
+            if (stop.Node == node)
+                return stop;
+        Invariant.That(Instance.IsPrimitive);
+        return null;
+    }
+
     public void Check()
     {
         Invariant.That(Instance.IsPrimitive);
-        Invariant.That(Stops.Count <= Instance.RunningOn.Count + Instance.Leftovers.Count);
+        Invariant.That(Stops.Length <= Instance.RunningOn.Count + Instance.Leftovers.Length);
     }
 }

@@ -26,7 +26,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         steps.Start = graph.Add("start", instance, steps.Node, false);
         steps.Promote = graph.Add("promote", instance, steps.Node, false);
         steps.Start.IsFixed = steps.Promote.IsFixed = true;
-        if (!instance.IsActive) graph.Forbid(steps.Start, "unmanaged");
+        if (instance.RunningOn is not [{ IsOnline: true, IsPending: false }, ..])
+            graph.Forbid(steps.Start, "unmanaged");
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
         if (instance.Role != Role.Promoted) graph.Forbid(steps.Promote, "unmanaged");
@@ -38,18 +39,20 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         {
             var stop = graph.Add("stop", instance, node, false);
             graph.Forbid(stop, instance.IsBlocked ? "a failure blocks " + instance.Id : "unmanaged");
-            (holdsAll ? steps.Stops : steps.Stays).Add(stop);
+            if (holdsAll) steps.Stops = [.. steps.Stops, stop];
+            else steps.Stays = [.. steps.Stays, stop];
         }
 
-        Invariant.That(steps.Stops.Count + steps.Stays.Count == instance.RunningOn.Count);
+        Invariant.That(steps.Stops.Length + steps.Stays.Length == instance.RunningOn.Count);
     }
 
     private void PlanManaged(Instance instance, ResourceSteps steps)
     {
         var target = instance.Target;
+        var stays = target is not null && instance.RunningOn.Contains(target);
         // What runs on a node that is switched off ends there by itself.
-        var stays = target is not null && instance.RunningOn.Contains(target) && instance.RunningOn.TrueForAll(
-            node => node == target || (node.IsUnclean && state.Options.FencingEnabled));
+        foreach (var node in instance.RunningOn)
+            stays &= node == target || (node.IsUnclean && state.Options.FencingEnabled);
         var change = stays && target is not null ? _changes.Of(instance, target) : Change.None;
         var isBroken = (instance.IsFailed && !instance.RecoversByDemotion) || instance.MustRestart
             || change == Change.Restart
@@ -84,14 +87,14 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         fencing.ReplaceStop(stop, node);
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
-        steps.Stops.Add(stop);
+        steps.Stops = [.. steps.Stops, stop];
         if (instance.Role != Role.Promoted) return;
         var demote = graph.Add("demote", instance, node, isRequired, reason);
         if (isJoining) graph.Forbid(demote, "the node is still joining");
         fencing.ReplaceStop(demote, node);
         ClusterAction.Connect(demote, stop, Link.RequiresFirst | Link.NeedsFirst);
-        steps.Demotes.Add(demote);
-        Invariant.That(steps.Demotes.Count <= steps.Stops.Count);
+        steps.Demotes = [.. steps.Demotes, demote];
+        Invariant.That(steps.Demotes.Length <= steps.Stops.Length);
     }
 
     private void AddStart(Instance instance, bool isRequired, bool stays, ResourceSteps steps)

@@ -17,8 +17,7 @@ internal sealed class CloneSettings(Values meta, int nodes)
     public int NodeMax { get; } = meta.Flag("globally-unique") ? Math.Max(1, meta.Number("clone-node-max", 1)) : 1;
 
     /// <summary>So many instances must run before what is ordered after the clone may start.</summary>
-    public int Min { get; } = Math.Clamp(
-        meta.Number("clone-min", 0), 0, Math.Max(0, meta.Number("clone-max", Math.Max(1, nodes))));
+    public int Min { get; } = Math.Max(0, meta.Number("clone-min", 0));
 
     public int PromotedMax { get; } = meta.Number("promoted-max", meta.Number("master-max", 1));
 

@@ -51,6 +51,9 @@ internal sealed class ClusterOptions(Values values)
 
     public string PlacementStrategy { get; } = values["placement-strategy"] ?? "default";
 
+    /// <summary>Do the resources' needs count at all?</summary>
+    public bool CountsCapacity => PlacementStrategy is "utilization" or "balanced" or "minimal";
+
     public string HealthStrategy { get; } = values["node-health-strategy"] ?? "none";
 
     public int HealthBase { get; } = values.Score("node-health-base");

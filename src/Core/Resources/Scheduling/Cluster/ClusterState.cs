@@ -6,9 +6,6 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class ClusterState
 {
     private readonly InstanceIndex _instances = new();
-    private readonly SortedDictionary<string, Node> _nodesById = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, Node> _nodesByName = new(StringComparer.Ordinal);
-    private readonly SortedDictionary<string, IReadOnlyList<string>> _tags = new(StringComparer.Ordinal);
     private bool? _hasFenceDevice;
     private Instance[]? _primitives;
 
@@ -17,9 +14,9 @@ internal sealed class ClusterState
         Input = input;
         Rules = new RuleContext(input.Now);
         Options = new ClusterOptions(Rules.Evaluate(input.Options));
-        foreach (var (tag, ids) in input.Tags) _tags[tag] = ids;
-        foreach (var ticket in input.Tickets) Tickets[ticket.Id] = ticket;
-        Invariant.That(Tickets.Count <= input.Tickets.Count);
+        Nodes = new List<Node>(input.Nodes.Count);
+        Resources = new List<Instance>(input.Resources.Count);
+        Invariant.That(InstanceCount == 0);
     }
 
     public SchedulerInput Input { get; }
@@ -28,12 +25,10 @@ internal sealed class ClusterState
 
     public ClusterOptions Options { get; }
 
-    public List<Node> Nodes { get; } = [];
+    public List<Node> Nodes { get; }
 
     /// <summary>The outermost resources, in the order of the configuration, then what nodes know beyond it.</summary>
-    public List<Instance> Resources { get; } = [];
-
-    public SortedDictionary<string, TicketState> Tickets { get; } = new(StringComparer.Ordinal);
+    public List<Instance> Resources { get; }
 
     /// <summary>Records of nodes about resources that are gone, or have another agent now.</summary>
     public List<(string Id, Node Node)> Obsolete { get; } = [];
@@ -55,7 +50,7 @@ internal sealed class ClusterState
     public bool CanFence(Node node) => Options.FencingEnabled && (Options.HasWatchdogFencing || HasFenceDevice)
         && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
 
-    public Instance[] Primitives => _primitives ??= [.. Resources.SelectMany(resource => resource.Primitives)];
+    public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf(Resources);
 
     /// <summary>How many instances there are, of all kinds.</summary>
     public int InstanceCount { get; private set; }
@@ -64,13 +59,25 @@ internal sealed class ClusterState
     {
         Invariant.That(node.Index == Nodes.Count);
         Nodes.Add(node);
-        _nodesById.TryAdd(node.Id, node);
-        _nodesByName.TryAdd(node.Name, node);
     }
 
-    public Node? NodeNamed(string name) => _nodesByName.GetValueOrDefault(name) ?? _nodesById.GetValueOrDefault(name);
+    /// <summary>A search costs less than an index: whatever names a node is then done for all nodes anyway.</summary>
+    public Node? NodeNamed(string name)
+    {
+        foreach (var node in Nodes)
+            if (node.Name == name)
+                return node;
+        return NodeWithId(name);
+    }
 
-    public Node? NodeWithId(string id) => _nodesById.GetValueOrDefault(id);
+    public Node? NodeWithId(string id)
+    {
+        foreach (var node in Nodes)
+            if (node.Id == id)
+                return node;
+        Invariant.That(Nodes.Count == 0 || Nodes[^1].Index == Nodes.Count - 1);
+        return null;
+    }
 
     public void Register(Instance instance)
     {
@@ -85,6 +92,8 @@ internal sealed class ClusterState
     public Instance? Find(string id) => _instances.Find(id);
 
     /// <summary>The resources that a constraint means by an id: one, or all those of a tag or template.</summary>
-    public IEnumerable<Instance> Resolve(string id) =>
-        Find(id) is { } one ? [one] : (_tags.GetValueOrDefault(id) ?? []).Where(each => each != id).SelectMany(Resolve);
+    public Instance[] Resolve(string id) => Find(id) is { } one ? one.Alone : Tagged(id);
+
+    private Instance[] Tagged(string id) =>
+        [.. (Input.Tags.LastOrDefault(tag => tag.Key == id).Value ?? []).Where(each => each != id).SelectMany(Resolve)];
 }

@@ -9,11 +9,13 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class Expansion
 {
-    private readonly List<NodeDefinition> _nodes = [];
+    private readonly List<NodeDefinition> _nodes;
 
     public Expansion(SchedulerInput input)
     {
-        _nodes.AddRange(input.Nodes.Where(node => node.Kind == NodeKind.Member));
+        _nodes = [.. input.Nodes];
+        _nodes.RemoveAll(node => node.Kind != NodeKind.Member);
+        Resources = new List<ResourceDefinition>(input.Resources.Count);
         foreach (var definition in input.Resources)
         {
             Resources.Add(definition.Kind == ResourceKind.Bundle ? Expand(definition) : definition);
@@ -33,7 +35,7 @@ internal sealed class Expansion
         Invariant.That(Resources.Count >= input.Resources.Count);
     }
 
-    public List<ResourceDefinition> Resources { get; } = [];
+    public List<ResourceDefinition> Resources { get; }
 
     public IReadOnlyList<NodeDefinition> Nodes { get; }
 
@@ -56,7 +58,7 @@ internal sealed class Expansion
         if (MetaOf(definition, "remote-node") is not { } guest) return;
         AddNode(guest, NodeKind.Guest);
         Resources.Add(Connection(guest, definition.Id));
-        Invariant.That(_nodes.Exists(node => node.Name == guest));
+        Invariant.That(Resources[^1].Id == guest);
     }
 
     private void AddNode(string name, NodeKind kind)

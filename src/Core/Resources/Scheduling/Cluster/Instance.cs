@@ -60,6 +60,9 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
 
     public bool IsFailed { get; set; }
 
+    /// <summary>A copy has failed on a node that is switched off, while another one runs well.</summary>
+    public bool HasFailedOnLostNode { get; set; }
+
     /// <summary>Something inside has failed, and begins anew together with this resource.</summary>
     public bool MustRestart { get; set; }
 
@@ -75,7 +78,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public List<Node> RunningOn { get; } = [];
 
     /// <summary>Nodes that it has left by migration, where a rest of it is still to be stopped.</summary>
-    public List<Node> Leftovers { get; } = [];
+    public Node[] Leftovers { get; set; } = [];
 
     /// <summary>By node: what it has recorded of this resource.</summary>
     public ResourceRecord?[] Records { get; } = new ResourceRecord?[nodes];
@@ -96,7 +99,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public bool IsExclusive { get; set; }
 
     /// <summary>Scores for the promoted role alone.</summary>
-    public List<(Node Node, int Score)> PromotionPreferences { get; } = [];
+    public (Node Node, int Score)[] PromotionPreferences { get; private set; } = [];
 
     public bool IsFailureIgnored { get; set; }
 
@@ -109,17 +112,20 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
 
     public int PromotionScore { get; set; }
 
-    /// <summary>An instance of a clone has no reason to change places with another one.</summary>
-    public bool IsSettled { get; set; }
+    /// <summary>The highest promotion score that counts for it on an available node, and at least zero.</summary>
+    public int BestPromotionScore { get; set; }
+
+    /// <summary>Where an instance of a clone runs, if it has no reason to change places with another one.</summary>
+    public Node? SettledOn { get; set; }
 
     /// <summary>Its wishes are being counted now: a circle of colocations ends here.</summary>
     public bool IsHeard { get; set; }
 
     /// <summary>Colocations of this resource with another one, which is placed first.</summary>
-    public List<Colocation> Primaries { get; } = [];
+    public Colocation[] Primaries { get; set; } = [];
 
     /// <summary>Colocations of others with this resource.</summary>
-    public List<Colocation> Dependents { get; } = [];
+    public Colocation[] Dependents { get; set; } = [];
 
     /// <summary>What it takes of a node's capacity.</summary>
     public KeyValuePair<string, int>[] Needs { get; init; } = [];
@@ -150,8 +156,21 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public Instance? EnclosingClone { get; } = parent?.Clone is null ? parent?.EnclosingClone : parent;
 
     /// <summary>All primitives inside, or itself.</summary>
-    public Instance[] Primitives =>
-        _primitives ??= IsPrimitive ? [this] : [.. Children.SelectMany(child => child.Primitives)];
+    public Instance[] Primitives => _primitives ??= IsPrimitive ? [this] : PrimitivesOf(Children);
+
+    /// <summary>A list of this resource and nothing else.</summary>
+    public Instance[] Alone => IsPrimitive ? Primitives : [this];
+
+    public static Instance[] PrimitivesOf(List<Instance> resources)
+    {
+        var all = new List<Instance>(resources.Count);
+        foreach (var resource in resources) all.AddRange(resource.Primitives);
+        Invariant.That(all.TrueForAll(each => each.IsPrimitive));
+        return [.. all];
+    }
+
+    public void PreferPromotion(Node node, int score) =>
+        PromotionPreferences = [.. PromotionPreferences, (node, score)];
 
     public void Add(Instance child)
     {

@@ -40,19 +40,13 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public bool IsUnderMaintenance { get; set; }
 
-    public Values Attributes
-    {
-        get;
-        set
-        {
-            field = value;
-            Failures = value.All.FindAll(each => each.Key.StartsWith("fail-count-", StringComparison.Ordinal)
-                || each.Key.StartsWith("last-failure-", StringComparison.Ordinal));
-        }
-    } = new();
+    public Values Attributes { get; } = new(4);
+
+    /// <summary>What its health adds to the score of every resource here.</summary>
+    public int Health { get; set; }
 
     /// <summary>Those attributes that count failures; most nodes have none.</summary>
-    public List<KeyValuePair<string, string>> Failures { get; private set; } = [];
+    public IReadOnlyList<KeyValuePair<string, string>> Failures { get; set; } = [];
 
     public NodeRecord? Record { get; set; }
 

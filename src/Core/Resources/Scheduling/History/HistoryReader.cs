@@ -111,7 +111,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 
         // A failure on a node that is switched off says nothing of the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
-            instance.IsFailed = false;
+            (instance.HasFailedOnLostNode, instance.IsFailed) = (instance.IsFailed, false);
         instance.RunningOn.Add(node);
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
@@ -140,10 +140,13 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private static void Ban(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        foreach (var each in instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone.Primitives : [instance])
-            each.Scores[node.Index] = Score.MinusInfinity;
+        foreach (var each in Alike(instance)) each.Scores[node.Index] = Score.MinusInfinity;
         if (instance.EnclosingClone is { Clone.IsUnique: false } whole) whole.Scores[node.Index] = Score.MinusInfinity;
     }
+
+    /// <summary>A failure of one instance of an anonymous clone says the same of all.</summary>
+    private static Instance[] Alike(Instance instance) =>
+        (instance.EnclosingClone is { Clone.IsUnique: false } clone ? clone : instance).Primitives;
 
     private void Respond(Instance instance, Node node, FailureResponse response)
     {
@@ -163,7 +166,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
                 instance.IsManaged = false;
                 break;
             case FailureResponse.Stop:
-                foreach (var each in instance.EnclosingClone?.Primitives ?? [instance]) each.NextRole = Role.Stopped;
+                foreach (var each in Alike(instance)) each.NextRole = Role.Stopped;
                 break;
             case FailureResponse.Standby:
                 node.IsStandby = true;
@@ -183,7 +186,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var plain = WithoutNumber(record.Id);
         var known = state.Find(record.Id) ?? state.Find(plain);
         if (known is not null && HasOtherAgent(known, plain, record)) state.Obsolete.Add((record.Id, node));
-        if (known is not null && Array.TrueForAll(known.Primitives, each => each.Definition.Id != plain))
+        if (known is not null && FindPart(known, plain) is null)
             return (null, new Replay(state, known.Primitives[0], node, record));
 
         if (known is null)
@@ -192,9 +195,16 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             return (orphan, new Replay(state, orphan, node, record));
         }
 
-        if (known.Clone is null && known.EnclosingClone is null) return (known, new Replay(state, known, node, record));
-        var clone = known.Clone is null ? known.EnclosingClone : known;
-        Invariant.That(clone?.Clone is not null);
+        Invariant.That(known.Primitives.Length > 0);
+        return (known.Clone is null ? known.EnclosingClone : known) is { } clone
+            ? MatchInstance(clone, plain, node, record)
+            : (known, new Replay(state, known, node, record));
+    }
+
+    private (Instance? Instance, Replay Replay) MatchInstance(
+        Instance clone, string plain, Node node, ResourceRecord record)
+    {
+        Invariant.That(clone.Clone is not null);
         if (clone.Clone.IsUnique)
         {
             var one = clone.Primitives.FirstOrDefault(each => each.Id == record.Id) ?? tree.AddOrphan(record);
@@ -231,12 +241,20 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private static bool HasOtherAgent(Instance known, string plain, ResourceRecord record)
     {
         Invariant.That(record.Id.StartsWith(plain, StringComparison.Ordinal));
-        var same = known.Primitives.FirstOrDefault(each => each.Definition.Id == plain)?.Definition;
+        var same = FindPart(known, plain)?.Definition;
         return same is null || (same.Type, same.Class, same.Provider) != (record.Type, record.Class, record.Provider);
     }
 
     private static Instance Part(Instance instance, string plain) =>
-        instance.Primitives.First(each => each.Definition.Id == plain);
+        FindPart(instance, plain) ?? throw new InvariantViolation($"{instance.Id} has no {plain}");
+
+    private static Instance? FindPart(Instance instance, string plain)
+    {
+        foreach (var each in instance.Primitives)
+            if (each.Definition.Id == plain)
+                return each;
+        return null;
+    }
 
     private static string WithoutNumber(string id)
     {

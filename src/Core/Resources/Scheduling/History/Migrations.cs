@@ -35,7 +35,8 @@ internal sealed class Migrations(ClusterState state)
         if (arrival is not null && !Replay.Failed(arrival) && arrival.Status != OperationStatus.Pending)
         {
             // It has arrived; what is left on the source is only to be stopped.
-            if (isActiveThere && instance.RunningOn.Remove(source)) instance.Leftovers.Add(source);
+            if (isActiveThere && instance.RunningOn.Remove(source))
+                instance.Leftovers = [.. instance.Leftovers, source];
             return;
         }
 

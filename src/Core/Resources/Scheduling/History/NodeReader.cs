@@ -35,7 +35,9 @@ internal sealed class NodeReader(ClusterState state)
     private void Read(Node node)
     {
         Invariant.That(!node.IsOnline);
-        node.Attributes = AttributesOf(node);
+        ReadAttributes(node);
+        if (node.Attributes.All.Exists(IsOfFailure)) node.Failures = node.Attributes.All.FindAll(IsOfFailure);
+        if (state.Options.HealthStrategy != "none") node.Health = new NodeHealth(state.Options).ScoreOf(node);
         if (node.Definition.Utilization.Count > 0)
             foreach (var (name, value) in (state.Rules with { NodeAttributes = node.Attributes })
                 .Evaluate(node.Definition.Utilization).All)
@@ -51,9 +53,13 @@ internal sealed class NodeReader(ClusterState state)
 
     private static bool IsLeaving(Node node) => node.Attributes["shutdown"] is { Length: > 0 } since && since != "0";
 
-    private Values AttributesOf(Node node)
+    private static bool IsOfFailure(KeyValuePair<string, string> attribute) =>
+        attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
+        || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
+
+    private void ReadAttributes(Node node)
     {
-        var attributes = new Values(8);
+        var attributes = node.Attributes;
         attributes.Set("#uname", node.Name);
         attributes.Set("#id", node.Id);
         attributes.Set("#kind", node.Kind switch
@@ -68,13 +74,12 @@ internal sealed class NodeReader(ClusterState state)
         if (node.Record is { } record) Add(record.Attributes, attributes);
         if ((attributes["site-name"] ?? state.Options.ClusterName) is { } site) attributes.Set("#site-name", site);
         Invariant.That(attributes["#uname"] == node.Name);
-        return attributes;
     }
 
     /// <summary>Rules of these blocks may ask for the attributes that are known before them.</summary>
     private void Add(IReadOnlyList<AttributeBlock> blocks, Values attributes)
     {
-        if (blocks.Count == 0) return;
+        if (blocks is [] or [{ Values: [] }]) return;
         attributes.Add((state.Rules with { NodeAttributes = attributes }).Evaluate(blocks));
         Invariant.That(attributes.All.Count > 0);
     }

@@ -16,16 +16,16 @@ internal static class RemoteNodes
                 if (inside.Container is { } container) container.IsContainer = true;
             }
 
-        foreach (var node in state.Nodes.Where(node => node.IsRemote))
+        foreach (var node in state.Nodes)
         {
-            if (Primitive(state, node.Name) is not { } connection) continue;
+            if (!node.IsRemote || Primitive(state, node.Name) is not { } connection) continue;
             node.Connection = connection;
             connection.RemoteNode = node;
             if (connection.Container is { } container) container.Guest = node;
         }
 
-        foreach (var bundle in state.Resources.Where(resource => resource.Kind == ResourceKind.Bundle))
-            if (bundle.Children is [_, var inner])
+        foreach (var bundle in state.Resources)
+            if (bundle is { Kind: ResourceKind.Bundle, Children: [_, var inner] })
                 foreach (var instance in inner.Primitives)
                 {
                     instance.Home = state.NodeNamed($"{bundle.Id}-{instance.Number}");

@@ -165,7 +165,8 @@ internal sealed class Replay
         var response = ResponseTo(operation);
         IsFailureIgnored |= response == FailureResponse.Ignore;
         var code = ExitCode(operation);
-        if (code == 7 && operation.Task == "monitor" && !_instance.IsManaged && !_state.LacksFencing)
+        if (code == 7 && operation.Task == "monitor" && _instance is { IsManaged: false, IsBlocked: false }
+            && !_state.LacksFencing)
         {
             // Somebody else has stopped it, and may.
             Role = Role.Stopped;

@@ -40,9 +40,12 @@ public sealed record SchedulerInput
     public IReadOnlyList<NodeRecord> Status { get; init; } = [];
 
     /// <summary>
-    /// Pacemaker stops an instance beyond the size of its clone also where another one is to start. Otherwise it stays.
+    /// Whether clones are treated as Pacemaker treats them where Ocf's own clusters are spared a needless step.
+    /// Pacemaker restarts an instance so that another one can have its node, and stops a surplus instance where another
+    /// one is to start. What is ordered after a clone waits for <c>clone-min</c> instances even if the order is
+    /// optional, and even if the clone has fewer.
     /// </summary>
-    public bool ReplacesSurplus { get; init; }
+    public bool IsOfPacemaker { get; init; }
 
     /// <summary>
     /// The checksum that a node records of an operation's parameters. Null if changes of parameters need no notice.

@@ -13,7 +13,8 @@ public static class Written
         "INFINITY" or "+INFINITY" => Resources.Score.Infinity,
         "-INFINITY" => Resources.Score.MinusInfinity,
         _ => long.TryParse(
-                text.Split('.')[0], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+                text.AsSpan(0, text.IndexOf('.') is >= 0 and var dot ? dot : text.Length),
+                NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
             ? (int)Math.Clamp(number, Resources.Score.MinusInfinity, Resources.Score.Infinity)
             : 0,
     };

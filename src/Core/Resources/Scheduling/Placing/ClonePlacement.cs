@@ -18,10 +18,10 @@ internal sealed class ClonePlacement(
     public void Place()
     {
         Invariant.That(clone.Phase == PlacingPhase.Placing);
-        foreach (var colocation in clone.Primaries.ToList()) placement.Place(colocation.Primary);
+        foreach (var colocation in clone.Primaries) placement.Place(colocation.Primary);
         // The containers of a bundle go where the bundle is told to go.
         if (clone.Parent is { } bundle && bundle.Children[0] == clone)
-            foreach (var colocation in bundle.Primaries.ToList())
+            foreach (var colocation in bundle.Primaries)
             {
                 placement.Place(colocation.Primary);
                 if (colocation.DependentRole == Role.Promoted || Math.Abs(colocation.Score) < Score.Infinity) continue;
@@ -36,14 +36,11 @@ internal sealed class ClonePlacement(
         var limit = _settings.NodeMax;
         clone.PlacingOrder = instances;
         foreach (var instance in instances)
-            if (PrefersItsNode(instance, limit))
-            {
-                instance.Primitives[0].IsSettled = true;
-                Place(instance, limit);
-            }
+            if (NodeToKeep(instance, limit) is { } node)
+                TryToKeep(instance, node, limit);
 
         foreach (var instance in instances) Place(instance, limit);
-        if (!_settings.IsUnique) KeepInPlace(instances);
+        if (!_settings.IsUnique && !state.Input.IsOfPacemaker) KeepInPlace(instances);
         if (_settings.IsPromotable) Promote();
     }
 
@@ -54,7 +51,6 @@ internal sealed class ClonePlacement(
     {
         foreach (var here in instances.ToArray())
         {
-            if (here.IsOrphan && state.Input.ReplacesSurplus) continue;
             var active = Array.Find(here.Primitives, each => each.IsActive);
             if (active?.RunningOn is not [var node] || here.Primitives[0].Target == node) continue;
             var other = instances.Find(
@@ -76,35 +72,64 @@ internal sealed class ClonePlacement(
         }
     }
 
-    private bool PrefersItsNode(Instance instance, int limit)
+    /// <summary>The node on which an instance runs well, if no other one is better.</summary>
+    private Node? NodeToKeep(Instance instance, int limit)
     {
         Invariant.That(limit > 0);
+        var scores = instance.Primitives[0].Scores;
+        if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
+        if (instance.Primitives[0].IsFailed || !node.IsAvailable || _onNode[node.Index] >= limit) return null;
+        return scores[node.Index] >= 0 && state.Nodes.TrueForAll(other => !other.IsAvailable
+            || _onNode[other.Index] >= limit || scores[other.Index] <= scores[node.Index]) ? node : null;
+    }
+
+    /// <summary>
+    /// An instance that a colocation draws away waits until the others have their nodes. Else it would take the node
+    /// of another instance, and both would restart.
+    /// </summary>
+    private void TryToKeep(Instance instance, Node node, int limit)
+    {
         var first = instance.Primitives[0];
-        if (first.RunningOn is not [var node] || !node.IsAvailable || _onNode[node.Index] >= limit) return false;
-        return first.Scores[node.Index] >= 0
-            && state.Nodes.TrueForAll(other => !other.IsAvailable || _onNode[other.Index] >= limit
-                || first.Scores[other.Index] <= first.Scores[node.Index]);
+        var before = Array.ConvertAll(instance.Primitives, each => (each, each.NextRole, (int[])each.Scores.Clone()));
+        first.SettledOn = node;
+        Place(instance, limit);
+        if (first.Target is not { } other || other == node) return;
+        Invariant.That(_onNode[other.Index] > 0);
+        _onNode[other.Index]--;
+        _placed--;
+        foreach (var (each, role, scores) in before)
+        {
+            each.Place(null);
+            scores.CopyTo(each.Scores, 0);
+            (each.Phase, each.NextRole) = (PlacingPhase.Open, role);
+        }
+
+        instance.Phase = PlacingPhase.Open;
     }
 
     private void Place(Instance instance, int limit)
     {
         if (instance.Phase != PlacingPhase.Open) return;
+        // A part that cannot be moved holds the whole instance, and keeps other instances from its node.
+        var held = Array.Find(instance.Primitives, each => each.IsActive && !Placement.IsManaged(each))?.RunningOn[0];
         foreach (var node in state.Nodes)
-            if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index])
+            if (_onNode[node.Index] >= limit || _placed >= _settings.Max || _isBanned[node.Index]
+                || (held is not null && node != held))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                     each.Scores[node.Index] = Score.MinusInfinity;
         placement.Place(instance);
         // An unmanaged instance beyond the size of the clone counts in no node's load.
-        if (_placed >= _settings.Max && state.Input.ReplacesSurplus)
+        if (_placed >= _settings.Max && state.Input.IsOfPacemaker)
             foreach (var each in instance.Primitives)
                 each.Place(null);
-        if (instance.Primitives[0].Target is not { } target) return;
+        if ((instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held)) is not { } target) return;
         _onNode[target.Index]++;
         _placed++;
         Invariant.That(_placed <= clone.Children.Count);
     }
 
-    /// <summary>Instances that run well keep their place before others are given one; those that must move come last.
+    /// <summary>
+    /// Instances that may be promoted come first, then those that run well; those that must move come last.
     /// </summary>
     private int Compare(Instance one, Instance other)
     {
@@ -113,6 +138,8 @@ internal sealed class ClonePlacement(
         var second = other.Primitives[0];
         var order = Placement.IsManaged(first).CompareTo(Placement.IsManaged(second));
         if (order == 0 && !Placement.IsManaged(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
+        if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);
+        if (order == 0) order = second.BestPromotionScore.CompareTo(first.BestPromotionScore);
         if (order == 0) order = Rank(first).CompareTo(Rank(second));
         if (order == 0 && Rank(first) == 1)
         {
@@ -127,7 +154,6 @@ internal sealed class ClonePlacement(
         {
             var (here, there) = (first.RunningOn[0], second.RunningOn[0]);
             order = clone.Scores[there.Index].CompareTo(clone.Scores[here.Index]);
-            if (order == 0) order = second.Scores[there.Index].CompareTo(first.Scores[here.Index]);
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }
 
@@ -163,6 +189,7 @@ internal sealed class ClonePlacement(
             {
                 // A score for the promoted role keeps no instance from running.
                 if (AttributeScore(instance, node) is not { } score) continue;
+                if (node.IsAvailable) instance.BestPromotionScore = Math.Max(instance.BestPromotionScore, score);
                 var sum = Score.Add(instance.Scores[node.Index], score);
                 if (sum >= 0 || instance.Scores[node.Index] < 0) instance.Scores[node.Index] = sum;
             }
@@ -171,16 +198,15 @@ internal sealed class ClonePlacement(
     /// <summary>
     /// What the agent has said of its fitness on a node. Instances of an anonymous clone share one attribute, which
     /// counts for the instance that is there. Of a node that has never heard of the clone it says nothing to one that
-    /// runs elsewhere.
+    /// is known elsewhere.
     /// </summary>
     private int? AttributeScore(Instance instance, Node node)
     {
         Invariant.That(_settings.IsPromotable);
-        if (!_settings.IsUnique && instance.IsActive && !instance.RunningOn.Contains(node)
+        var isKnown = Array.Exists(instance.Records, record => record is not null);
+        if (!_settings.IsUnique && isKnown && !instance.RunningOn.Contains(node)
             && (Array.Exists(clone.Primitives, peer => peer.RunningOn.Contains(node))
                 || Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null))) return null;
-        if (!_settings.IsUnique && Array.Exists(instance.Records, record => record is not null)
-            && Array.TrueForAll(clone.Primitives, peer => peer.Records[node.Index] is null)) return null;
         // An agent in a container may speak for the node that hosts it.
         if (node.IsReserved && instance.Meta["container-attribute-target"] == "host")
             node = node.Connection?.Container is { } container
@@ -215,9 +241,10 @@ internal sealed class ClonePlacement(
         Invariant.That(promoted <= clone.Children.Count);
     }
 
-    /// <summary>What an instance is on the node where it stays; elsewhere it begins anew.</summary>
-    private static Role RoleToKeep(Instance instance) =>
-        instance.Target is { } node && instance.RunningOn.Contains(node) ? instance.Role : Role.Stopped;
+    /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>
+    private Role RoleToKeep(Instance instance) =>
+        state.Input.IsOfPacemaker || (instance.Target is { } node && instance.RunningOn.Contains(node))
+            ? instance.Role : Role.Stopped;
 
     private static bool MayPromote(Instance instance) =>
         instance.Meta["target-role"]?.ToLowerInvariant() is not ("unpromoted" or "slave" or "stopped");

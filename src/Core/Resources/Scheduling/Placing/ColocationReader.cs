@@ -9,7 +9,7 @@ internal sealed class ColocationReader(ClusterState state)
     {
         Invariant.That(state.Resources.Count >= 0);
         foreach (var resource in state.Resources) ReadGroups(resource);
-        foreach (var inside in state.Primitives.ToList())
+        foreach (var inside in state.Primitives)
             if (inside is { Container: { } container } && inside.Parent is null)
                 Add(new Colocation(
                     "container", inside, Role.Unknown, container, Role.Unknown, Score.Infinity, "#uname", true));
@@ -77,8 +77,8 @@ internal sealed class ColocationReader(ClusterState state)
         Invariant.That(Math.Abs(score) <= Score.Infinity);
         if (score == 0) return;
         // One side alone may stand for several resources.
-        var (ones, others) = (state.Resolve(dependent).ToList(), state.Resolve(primary).ToList());
-        if (ones.Count > 1 && others.Count > 1) return;
+        var (ones, others) = (state.Resolve(dependent), state.Resolve(primary));
+        if (ones.Length > 1 && others.Length > 1) return;
         foreach (var one in ones)
             foreach (var other in others)
                 if (one != other)
@@ -96,7 +96,7 @@ internal sealed class ColocationReader(ClusterState state)
     private static void Add(Colocation colocation)
     {
         Invariant.That(colocation.Dependent != colocation.Primary);
-        colocation.Dependent.Primaries.Add(colocation);
-        colocation.Primary.Dependents.Add(colocation);
+        colocation.Dependent.Primaries = [.. colocation.Dependent.Primaries, colocation];
+        colocation.Primary.Dependents = [.. colocation.Primary.Dependents, colocation];
     }
 }

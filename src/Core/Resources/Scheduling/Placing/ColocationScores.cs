@@ -11,7 +11,7 @@ internal sealed class ColocationScores(ClusterState state)
     public static IEnumerable<Colocation> PrimariesOf(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        if (instance is { Parent: null, Primaries.Count: 0 }) return [];
+        if (instance is { Parent: null, Primaries: [] }) return [];
         var all = instance.Primaries.AsEnumerable();
         var inner = instance;
         for (var outer = instance.Parent; outer is not null; (inner, outer) = (outer, outer.Parent))
@@ -46,8 +46,7 @@ internal sealed class ColocationScores(ClusterState state)
         }
 
         if (whole.Parent is { Clone: not null, IsEverywhere: false } clone)
-            all = all.Concat(clone.Dependents.Where(
-                colocation => colocation.PrimaryRole != Role.Promoted && colocation.Dependent.IsPrimitive));
+            all = all.Concat(clone.Dependents.Where(colocation => colocation.PrimaryRole != Role.Promoted));
         return all.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
@@ -62,8 +61,8 @@ internal sealed class ColocationScores(ClusterState state)
         Invariant.That(scores.Length == state.Nodes.Count);
         // In a circle of colocations the first one decides.
         if (colocation.Primary.Phase == PlacingPhase.Placing) return;
-        // Instances of a clone are everywhere; a wish for the company of one resource says nothing to them.
-        if (colocation.Dependent.Clone is not null && colocation.DependentRole != Role.Promoted
+        // A wish for the company of one resource says nothing to a clone that has an instance for every node.
+        if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
         var hosts = HostsFor(colocation)
             .Select(host => NodeFor(colocation.Dependent, host)).ToList();
@@ -83,11 +82,24 @@ internal sealed class ColocationScores(ClusterState state)
             foreach (var node in state.Nodes)
                 if (!hosts.Exists(host => AreAlike(host, node, colocation.Attribute)))
                     scores[node.Index] = Score.MinusInfinity;
+            if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: Role.Promoted })
+                PreferBestInstance(colocation.Primary, scores);
         }
         else
         {
-            foreach (var host in hosts) Follow(colocation, host, scores, isWish);
+            // Several hosts with the same value of the attribute count once.
+            foreach (var host in hosts.DistinctBy(each => each.Attributes[colocation.Attribute]))
+                Follow(colocation, host, scores, isWish);
         }
+    }
+
+    /// <summary>Of several promoted instances the one with the highest score gets the company.</summary>
+    private static void PreferBestInstance(Instance clone, int[] scores)
+    {
+        Invariant.That(clone.Clone is not null);
+        foreach (var instance in clone.Children.Select(First))
+            if (instance.Target is { Index: var node } && instance.Scores[node] > 0)
+                scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
 
     private void Follow(Colocation colocation, Node host, int[] scores, bool isWish)
@@ -105,9 +117,9 @@ internal sealed class ColocationScores(ClusterState state)
     public void HearDependents(Instance instance, int[] scores)
     {
         Invariant.That(scores.Length == state.Nodes.Count);
-        if (instance is { Parent: null, Dependents.Count: 0 }) return;
+        if (instance is { Parent: null, Dependents: [] }) return;
         var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
-        foreach (var colocation in dependents.ToList())
+        foreach (var colocation in dependents)
             if (colocation.Influences
                 && (instance.Clone is null || colocation.Score > 0))
                 Add(colocation, scores, 1, 0);
@@ -133,7 +145,7 @@ internal sealed class ColocationScores(ClusterState state)
     public static bool BindsPromotion(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
-        return (instance.EnclosingClone ?? instance).Primaries.Exists(
+        return (instance.EnclosingClone ?? instance).Primaries.Any(
             colocation => colocation is { DependentRole: Role.Promoted, Score: >= Score.Infinity }
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
@@ -154,7 +166,7 @@ internal sealed class ColocationScores(ClusterState state)
         if (dependent != colocation.Dependent) group = colocation.Dependent;
         var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
             : dependent.Dependents;
-        foreach (var further in more.ToList())
+        foreach (var further in more)
             if (further.Influences)
                 Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group);
         dependent.IsHeard = false;
@@ -177,7 +189,7 @@ internal sealed class ColocationScores(ClusterState state)
     private static Instance First(Instance instance) =>
         instance.Kind == ResourceKind.Group && instance.Children.Count > 0 ? First(instance.Children[0]) : instance;
 
-    private static int Scale(int wish, int score)
+    public static int Scale(int wish, int score)
     {
         Invariant.That(Math.Abs(wish) <= Score.Infinity);
         if (wish == 0 || (wish < 0 && score < 0)) return 0;

@@ -11,7 +11,7 @@ internal sealed class Placement(ClusterState state)
     public void PlaceAll()
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
-        foreach (var node in state.Nodes.Where(node => node.Connection is not null))
+        foreach (var node in state.Nodes)
         {
             if (node.Connection is not { Parent: null } connection) continue;
             Invariant.That(node.IsRemote);
@@ -20,13 +20,16 @@ internal sealed class Placement(ClusterState state)
             node.ReadConnection();
             // Nobody can stop what runs there any more.
             if (connection is { Target: null, IsActive: true } && connection.RunningOn.TrueForAll(at => at.IsUnclean)
-                && state.Options.FencingEnabled && state.Primitives.Any(each => each.RunningOn.Contains(node)))
+                && state.Options.FencingEnabled && RunsAnything(node))
                 node.Fence("resources are active but connection is unrecoverable");
         }
 
-        foreach (var resource in _choice.InOrder(state.Resources)) Place(resource);
+        foreach (var resource in state.Options.CountsCapacity ? ResourceOrder.Of(state) : state.Resources)
+            Place(resource);
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
     }
+
+    private bool RunsAnything(Node node) => Array.Exists(state.Primitives, each => each.RunningOn.Contains(node));
 
     public void Place(Instance instance)
     {

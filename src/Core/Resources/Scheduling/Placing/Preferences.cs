@@ -10,7 +10,6 @@ internal sealed class Preferences(ClusterState state)
 {
     private readonly bool _hasRemoteNodes = state.Nodes.Exists(node => node.IsRemote);
     private readonly List<Node> _failing = state.Nodes.FindAll(node => node.Failures.Count > 0);
-    private readonly int[] _health = [.. state.Nodes.Select(new NodeHealth(state.Options).ScoreOf)];
 
     public void Apply()
     {
@@ -51,7 +50,7 @@ internal sealed class Preferences(ClusterState state)
                 instance.Scores[node.Index] = Score.MinusInfinity;
             if (instance.IsExclusive && instance.Mentions[node.Index] != Mention.Exclusive)
                 instance.Scores[node.Index] = Score.MinusInfinity;
-            if (hasHealth) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], _health[node.Index]);
+            if (hasHealth) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], node.Health);
         }
 
         foreach (var child in instance.Children) Close(child);
@@ -59,8 +58,9 @@ internal sealed class Preferences(ClusterState state)
 
     private void Apply(LocationConstraint constraint)
     {
-        Invariant.That(constraint.Resources.Count > 0 || constraint.Rules.Count >= 0);
-        foreach (var instance in constraint.Resources.SelectMany(state.Resolve))
+        Invariant.That(Math.Abs(constraint.Score) <= Score.Infinity);
+        for (var index = 0; index < constraint.Resources.Count; index++)
+        foreach (var instance in state.Resolve(constraint.Resources[index]))
         {
             if (constraint.Node is { } name)
             {
@@ -90,7 +90,7 @@ internal sealed class Preferences(ClusterState state)
         {
             foreach (var each in instance.Primitives.Append(instance))
             {
-                each.PromotionPreferences.Add((node, score));
+                each.PreferPromotion(node, score);
                 each.IsExclusive |= constraint.Discovery == "exclusive";
             }
 
@@ -119,12 +119,12 @@ internal sealed class Preferences(ClusterState state)
             _ => Mention.Known,
         };
         instance.IsExclusive |= constraint.Discovery == "exclusive";
-        var isFirst = true;
-        // The containers of a bundle have a choice, but not what is inside.
-        foreach (var child in instance.Kind == ResourceKind.Bundle ? instance.Children.Take(1) : instance.Children)
+        foreach (var child in instance.Children)
         {
-            Add(constraint, child, node, score, counts && (isFirst || instance.Kind != ResourceKind.Group));
-            isFirst = false;
+            var isFirst = child == instance.Children[0];
+            // The containers of a bundle have a choice, but not what is inside.
+            if (isFirst || instance.Kind != ResourceKind.Bundle)
+                Add(constraint, child, node, score, counts && (isFirst || instance.Kind != ResourceKind.Group));
         }
     }
 
@@ -145,17 +145,20 @@ internal sealed class Preferences(ClusterState state)
     private static void Stick(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
-        if (instance.RunningOn is not [var node]) return;
-        var stickiness = !instance.IsManaged ? Score.Infinity
+        // What the cluster does not manage sticks to every node on which it runs.
+        if (instance.RunningOn.Count > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
+        var stickiness = !Placement.IsManaged(instance) ? Score.Infinity
             : instance.Meta.Score("resource-stickiness", instance.EnclosingClone is null ? 0 : 1);
-        instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
+        foreach (var node in instance.RunningOn)
+            instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], stickiness);
     }
 
     private void LeaveAfterFailures(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
         var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
-        if (threshold <= 0 || (!instance.IsManaged && !instance.IsBlocked) || instance.IsFailureIgnored) return;
+        if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
+        if (instance.IsFailureIgnored) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
         if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;

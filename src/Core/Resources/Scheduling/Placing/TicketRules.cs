@@ -24,7 +24,7 @@ internal sealed class TicketRules(ClusterState state)
     private void Apply(TicketConstraint constraint, Instance instance, Role role)
     {
         Invariant.That(constraint.LossPolicy.Length > 0);
-        var ticket = state.Tickets.GetValueOrDefault(constraint.Ticket);
+        var ticket = state.Input.Tickets.LastOrDefault(each => each.Id == constraint.Ticket);
         var isPromotedOnly = role == Role.Promoted && constraint.LossPolicy != "stop";
         if (ticket is { Granted: true, Standby: false }) return;
         if (ticket is { Granted: true })
@@ -58,7 +58,7 @@ internal sealed class TicketRules(ClusterState state)
             Invariant.That(each.IsPrimitive);
             each.MustStop |= !isPromotedOnly;
             if (!isPromotedOnly) Array.Fill(each.Scores, Score.MinusInfinity);
-            else foreach (var node in state.Nodes) each.PromotionPreferences.Add((node, Score.MinusInfinity));
+            else foreach (var node in state.Nodes) each.PreferPromotion(node, Score.MinusInfinity);
         }
     }
 }

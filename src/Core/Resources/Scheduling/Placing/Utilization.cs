@@ -3,18 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>What a resource needs of a node, together with those that must run beside it.</summary>
-internal sealed class Utilization(ClusterState state)
+internal static class Utilization
 {
-    /// <summary>Do the resources' needs count at all?</summary>
-    public bool IsUsed => state.Options.PlacementStrategy is "utilization" or "balanced" or "minimal";
-
     public static bool Fits(KeyValuePair<string, int>[] needs, Node node) =>
         Array.TrueForAll(needs, need => need.Value <= node.Capacity.GetValueOrDefault(need.Key));
 
     /// <summary>
     /// The nodes on which everything fits that must stay together. If there is none, the most capable ones.
     /// </summary>
-    public List<Node> Choose(Instance instance, List<Node> nodes)
+    public static List<Node> Choose(Instance instance, List<Node> nodes)
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.Needs, node));

@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>That about which a rule may ask. What is null makes its conditions false.</summary>
-internal sealed record RuleContext(long Now)
+internal readonly record struct RuleContext(long Now)
 {
     public Values? NodeAttributes { get; init; }
 
@@ -38,6 +38,7 @@ internal sealed record RuleContext(long Now)
         {
             var block = sorted[index];
             if (block.Rule is not null && !Holds(block.Rule)) continue;
+            values.All.Capacity = Math.Max(values.All.Capacity, values.All.Count + block.Values.Count);
             for (var pair = 0; pair < block.Values.Count; pair++)
                 values.Add(block.Values[pair].Key, block.Values[pair].Value);
         }

@@ -7,8 +7,7 @@ internal sealed class NodeHealth(ClusterOptions options)
 {
     public int ScoreOf(Node node)
     {
-        if (options.HealthStrategy == "none") return 0;
-        Invariant.That(node.Attributes["#uname"] is not null);
+        Invariant.That(options.HealthStrategy != "none");
         var scores = node.Attributes.All
             .Where(attribute => attribute.Key.StartsWith("#health", StringComparison.Ordinal))
             .Select(attribute => ScoreOf(attribute.Value));

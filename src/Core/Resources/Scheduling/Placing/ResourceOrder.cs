@@ -1,0 +1,50 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// Where capacity counts, those resources that would lose most by another place are placed first: by their score where
+/// they run, then by their scores on the most capable nodes.
+/// </summary>
+internal static class ResourceOrder
+{
+    public static List<Instance> Of(ClusterState state)
+    {
+        var nodes = state.Options.PlacementStrategy == "balanced"
+            ? state.Nodes.Order(Comparer<Node>.Create(Utilization.Compare)).ToList()
+            : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
+        Invariant.That(nodes.Count == state.Nodes.Count);
+        var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
+        return [.. state.Resources.OrderByDescending(resource => RankOf(resource, nodes), byFirstDifference)];
+    }
+
+    private static int[] RankOf(Instance resource, List<Node> nodes) =>
+        [resource.Priority, ScoreAtHome(resource), .. nodes.Select(node => ScoreOn(resource, node))];
+
+    /// <summary>A group or clone is at home on the first node that runs a part of it.</summary>
+    private static int ScoreAtHome(Instance instance) =>
+        instance.Primitives.SelectMany(each => each.RunningOn.Take(1)).MinBy(node => node.Index) is { } home
+            ? ScoreOn(instance, home)
+            : Score.MinusInfinity;
+
+    /// <summary>
+    /// The scores of those with which it is colocated count too. For such a resource, and for a group, a node that can
+    /// run nothing has the lowest score.
+    /// </summary>
+    private static int ScoreOn(Instance instance, Node node)
+    {
+        Invariant.That(instance.Parent is null);
+        var company = instance.Primaries.Where(each => each.Score > 0).Select(each => (each.Primary, each.Score))
+            .Concat(instance.Dependents.Select(each => (each.Dependent, each.Score))).ToList();
+        if (!node.IsAvailable && (company.Count > 0 || instance is { Kind: ResourceKind.Group, Children.Count: > 1 }))
+            return Score.MinusInfinity;
+        var sum = OwnScore(instance, node);
+        foreach (var (other, score) in company)
+            sum = Score.Add(sum, ColocationScores.Scale(OwnScore(other, node), score));
+        return sum;
+    }
+
+    private static int OwnScore(Instance instance, Node node) =>
+        instance.Clone is not null ? instance.Scores[node.Index]
+            : instance.Primitives.Aggregate(0, (sum, each) => Score.Add(sum, each.Scores[node.Index]));
+}
