@@ -11,8 +11,8 @@ internal static class Program
     private const string Usage = """
         score FOLDER          compare with the cases of FOLDER, and write reports/scheduler.csv and reports/scheduler.md
         score FOLDER CASE...  show how these cases differ
-        speed                 measure plans for clusters of many sizes, and write reports/scheduler-speed.csv
-        speed NODES COUNT     the same for one size
+        speed SECONDS [MOST]  measure plans for clusters of many sizes (up to MOST resources), and write
+                              reports/scheduler-speed.*; crm_simulate has SECONDS for each, and is not asked with 0
         write SEED            print a random cluster
         compare SEED N DIR    compare N random clusters with crm_simulate, and write those that differ to DIR
         show FILE...          show how the plans for these clusters differ from those of crm_simulate
@@ -29,19 +29,18 @@ internal static class Program
             case ["score", var folder, .. var names]:
                 foreach (var name in names) SuiteScore.Show(folder, name);
                 return 0;
-            case ["speed"]:
-                return SpeedTable.Write(Path.Combine(Root, "reports", "scheduler-speed.csv"));
+            case ["speed", var seconds, .. var largest]:
+                return SpeedTable.Write(Path.Combine(Root, "reports"), TimeSpan.FromSeconds(Number(seconds)),
+                    largest is [var size] ? Number(size) : int.MaxValue);
             case ["write", var seed]:
                 await Console.Out.WriteLineAsync(RandomCib.Write(Number(seed))).ConfigureAwait(true);
                 return 0;
-            case ["speed", var nodes, var resources]:
-                return SpeedTable.Measure(Number(nodes), Number(resources)).Count() > 0 ? 0 : 1;
             case ["compare", var seed, var count, var folder, .. var shown]:
                 return Differences.Count(Number(seed), Number(count), folder, shown is [var most] ? Number(most) : 10);
             case ["show", .. var files]:
                 foreach (var file in files) Differences.Show(file);
                 return 0;
-            case ["score"] or ["compare", ..]:
+            case ["score" or "speed"] or ["compare", ..]:
                 await Console.Error.WriteLineAsync(Usage).ConfigureAwait(true);
                 return 64;
             default:

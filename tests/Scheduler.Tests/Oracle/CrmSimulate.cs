@@ -28,23 +28,37 @@ internal static class CrmSimulate
         return File.ReadAllText(path) is { Length: > 0 } answer ? answer : null;
     }
 
-    private static string? Run(string cluster)
+    /// <summary>How long the program takes to read a cluster and to plan; it is ended after the given time.</summary>
+    public static (TimeSpan Time, bool HasEnded) TimeToPlan(string cluster, TimeSpan patience)
+    {
+        var (answer, time) = Run(cluster, "--run", patience);
+        return answer is null && time < 0.9 * patience
+            ? throw new InvalidOperationException("crm_simulate refuses the cluster")
+            : (time, answer is not null);
+    }
+
+    private static string? Run(string cluster) => Run(cluster, "--simulate", Timeout.InfiniteTimeSpan).Answer;
+
+    private static (string? Answer, TimeSpan Time) Run(string cluster, string mode, TimeSpan patience)
     {
         var path = Path.GetTempFileName();
         try
         {
             File.WriteAllText(path, cluster);
-            var start = new ProcessStartInfo("crm_simulate", ["-S", "-x", path, "-t", "1970-01-12T13:46:40Z"])
+            var start = new ProcessStartInfo("crm_simulate", [mode, "-x", path, "-t", "1970-01-12T13:46:40Z"])
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
             };
+            var clock = Stopwatch.StartNew();
             using var process = Process.Start(start) ?? throw new InvalidOperationException("crm_simulate");
+            using var limit = new CancellationTokenSource(patience);
+            using var ending = limit.Token.Register(process.Kill);
             process.ErrorDataReceived += (_, _) => { };
             process.BeginErrorReadLine();
             var text = process.StandardOutput.ReadToEnd();
             process.WaitForExit();
-            return process.ExitCode == 0 ? text : null;
+            return (process.ExitCode == 0 ? text : null, clock.Elapsed);
         }
         finally
         {

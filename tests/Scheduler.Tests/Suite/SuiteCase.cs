@@ -13,14 +13,16 @@ internal sealed class SuiteCase
     public SuiteCase(string name, string cluster, string summary, long date = 0)
     {
         Name = name;
+        var clock = Stopwatch.StartNew();
         var cib = CibReader.Read(cluster, date);
+        ReadingTime = clock.Elapsed;
         Unsupported = cib.Unsupported;
         var expected = new ExpectedSummary(summary, cib.Input);
         ExpectedPlaces = expected.Places;
         ExpectedActions = expected.Actions;
         try
         {
-            var clock = Stopwatch.StartNew();
+            clock.Restart();
             Schedule = Scheduler.Plan(cib.Input);
             PlanningTime = clock.Elapsed;
             Places = [.. PlacesOf(Schedule).Order(StringComparer.Ordinal)];
@@ -45,6 +47,8 @@ internal sealed class SuiteCase
     public string Name { get; }
 
     public Schedule? Schedule { get; }
+
+    public TimeSpan ReadingTime { get; }
 
     public TimeSpan PlanningTime { get; }
 

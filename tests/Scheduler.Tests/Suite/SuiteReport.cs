@@ -29,11 +29,8 @@ internal static class SuiteReport
         ("Unfencing", [22]),
     ];
 
-    public static string Write(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, string reasons, TimeSpan time)
+    public static string Write(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, string reasons, string time)
     {
-        var plans = cases.Sum(each => each.Case.PlanningTime.TotalSeconds);
-        var took = string.Create(
-            CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.00} s, of which {plans:0.00} s for the plans");
         var text = new StringBuilder($"""
             # The scheduler against Pacemaker's own suite
 
@@ -50,7 +47,7 @@ internal static class SuiteReport
             Cases that begin with such a resource on several nodes, and leave it so:
             {Names(cases, each => each.EndsDoubled && !each.Doubled.Any())}.
 
-            One new process reads, plans and compares all cases in {took}.
+            {time}
 
             | feature | cases | places | actions |
             |---|--:|--:|--:|

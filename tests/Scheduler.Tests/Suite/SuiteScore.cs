@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 
@@ -9,11 +8,11 @@ internal static class SuiteScore
 {
     public static int Write(string folder, string root)
     {
-        var clock = Stopwatch.StartNew();
         var groups = Groups(folder).ToList();
         var cases = groups
             .Select(each => (each.Group, Case: SuiteCase.Read(folder, each.Name, each.Arguments))).ToList();
-        var time = clock.Elapsed;
+        var time = $"In a new process {TimeOf([.. cases.Select(each => each.Case)])}, most of it for compiling.\n"
+            + $"A second time {TimeOf(groups.ConvertAll(each => SuiteCase.Read(folder, each.Name, each.Arguments)))}.";
         var table = new StringBuilder("case,group,places,actions,difference\n");
         foreach (var (group, each) in cases)
             table.AppendLine(CultureInfo.InvariantCulture,
@@ -22,8 +21,7 @@ internal static class SuiteScore
         var numbered = cases.Select(each => (int.Parse(each.Group, CultureInfo.InvariantCulture), each.Case)).ToList();
         File.WriteAllText(Path.Combine(root, "reports", "scheduler.md"),
             SuiteReport.Write(numbered, Path.Combine(root, "reports", "scheduler-explained.csv"), time));
-        Console.WriteLine($"{cases.Count} cases in {time.TotalSeconds:0.0} s, of which {
-            cases.Sum(each => each.Case.PlanningTime.TotalSeconds):0.00} s for the plans");
+        Console.WriteLine(time);
         Console.WriteLine($"places {SuiteReport.Share(numbered, each => each.HasEqualPlaces)}, actions {
             SuiteReport.Share(numbered, each => each.HasEqualActions)}");
         var doubled = cases.SelectMany(each => each.Case.Doubled.Select(id => $"{each.Case.Name}: {id}")).ToList();
@@ -55,6 +53,14 @@ internal static class SuiteScore
             var reason = one.Schedule?.Actions.FirstOrDefault(each => SuiteCase.Text(each) == action)?.Reason;
             Console.WriteLine($"  action + {action}   ({reason})");
         }
+    }
+
+    private static string TimeOf(List<SuiteCase> cases)
+    {
+        var plans = cases.Sum(each => each.PlanningTime.TotalSeconds);
+        var whole = plans + cases.Sum(each => each.ReadingTime.TotalSeconds);
+        return string.Create(
+            CultureInfo.InvariantCulture, $"all cases are read and planned in {whole:0.00} s (plans: {plans:0.00} s)");
     }
 
     private static int Digit(bool isEqual) => isEqual ? 1 : 0;
