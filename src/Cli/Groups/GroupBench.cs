@@ -17,33 +17,10 @@ internal static class GroupBench
     public static Command Create(Terminal terminal)
     {
         var group = new Argument<string>("GROUP") { Description = "A group that nothing else uses" };
-        var size = new Option<int>("--size")
-        {
-            Description = "Bytes of each message, from 8 on",
-            HelpName = "BYTES",
-            DefaultValueFactory = _ => 1024,
-        };
-        var seconds = new Option<int>("--seconds")
-        {
-            Description = "How long it sends",
-            HelpName = "SECONDS",
-            DefaultValueFactory = _ => 5,
-        };
-        var window = new Option<int>("--window")
-        {
-            Description = "Messages that are sent and not yet heard. More give a higher rate and longer delays",
-            HelpName = "N",
-            DefaultValueFactory = _ => 4096,
-        };
-        window.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--window is at least 1");
-        });
+        var size = Number("--size", "BYTES", "Bytes of each message, from 8 on", 1024, least: sizeof(long));
+        var seconds = Number("--seconds", "SECONDS", "How long it sends", 5, least: 1);
+        var window = Number("--window", "N", "Messages under way. More give a higher rate and longer delays", 4096, 1);
         var csv = new Option<bool>("--csv") { Description = "Print: how, messages a second, p50 and p99 in us" };
-        size.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < sizeof(long)) result.AddError("--size is at least 8");
-        });
         var command = ClientCommand.CreateEndless(
             "bench", "Measure how many messages a second the nodes can carry", [group],
             async (parsed, cluster, stop) =>
@@ -83,6 +60,19 @@ internal static class GroupBench
         command.Add(window);
         command.Add(csv);
         return command;
+    }
+
+    private static Option<int> Number(string name, string unit, string description, int usual, int least)
+    {
+        var option = new Option<int>(name)
+        {
+            Description = description, HelpName = unit, DefaultValueFactory = _ => usual,
+        };
+        option.Validators.Add(result =>
+        {
+            if (result.GetValueOrDefault<int>() < least) result.AddError($"{name} is at least {least}");
+        });
+        return option;
     }
 
     private static async Task SendAsync(

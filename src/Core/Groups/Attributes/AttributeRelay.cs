@@ -70,6 +70,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 OnDone(given, done, effects);
                 break;
         }
+
+        Invariant.That(_headed is null || _headed.Coordinator == self);
     }
 
     /// <summary>What a remote node may have done: one change of one attribute.</summary>
@@ -85,6 +87,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
 
     private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
+        Invariant.That(_readers.IsEmpty || _isCurrent && _headed?.Remotes.Contains(_readers) == true);
         _isCurrent |= changed.IsCurrent;
         if (changed.IsWhole) _known.Clear();
         var news = new List<RelayedEntry>();

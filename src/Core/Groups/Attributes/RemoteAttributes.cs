@@ -66,6 +66,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     {
         Invariant.That(_view is not null);
         _received++;
+        Invariant.That(told.Number == _received);
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_isCurrent));

@@ -125,6 +125,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
     {
+        Invariant.That(from != _self && _configuration.MemberNodes.Contains(from));
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
         if (!_forgotten.OnTold(from, told, effects)) return;
         Invariant.That(!_forgotten.MayBeAny);

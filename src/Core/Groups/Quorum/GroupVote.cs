@@ -34,6 +34,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
     public void Tell(bool isForgetful, Effects effects)
     {
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
+        Invariant.That(known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number));
         var (_, group, last, tried, isForgotten) = known;
         effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, isForgetful || isForgotten));
     }

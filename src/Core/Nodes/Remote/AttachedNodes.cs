@@ -64,6 +64,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
 
     private void Look(Instant now, Connectivity picture, Effects effects)
     {
+        Invariant.That(picture.Self == self && !configuration.RemoteNodes.Contains(self));
         _refusals.Expire(now);
         var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (headed is not null) Judge(now, picture, headed, effects);

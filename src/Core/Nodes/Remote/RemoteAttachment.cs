@@ -80,6 +80,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 effects.Raise(DiskAnswered.Instance);
                 break;
         }
+
+        Invariant.That(View is null || View.Id == Last && View.Remotes.Contains(self));
     }
 
     public void Describe(StateText state) => state.Add("attached to", View?.ToString() ?? "none");
@@ -127,6 +129,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     private void Tell(bool isSpent, Effects effects)
     {
+        Invariant.That(Last != ViewId.None && (isSpent || View?.Id == Last));
         _isSpent = isSpent;
         effects.Raise(new BeaconSet(Last.Packed | (isSpent ? ViewId.Spent : 0), _level, NodeSet.Empty, false));
     }

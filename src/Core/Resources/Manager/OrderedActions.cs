@@ -113,6 +113,7 @@ internal sealed class OrderedActions
         var resources = _view.Configuration.Resources;
         var room = resources[resource].Process.AtOnce;
         if (room == 0) return false;
+        Invariant.That(room > 0);
         var own = ProcessOptions.ClassOf(resources[resource].Agent);
         for (var i = 0; i < resources.Count; i++)
             if (HasOn(i, node) && ProcessOptions.ClassOf(resources[i].Agent).SequenceEqual(own))
