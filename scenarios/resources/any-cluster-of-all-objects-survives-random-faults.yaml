@@ -17,7 +17,7 @@ steps:
 
 expect:
   always:
-    - {id: once, that: "active(g1) <= 1"}
+    - {id: once, that: "active(r1) <= 1"}
   eventually:
     - {id: over, that: done(swarm), after: swarm, within: 2m, hold: 10s}
   sometimes:

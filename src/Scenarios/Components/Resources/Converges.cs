@@ -124,7 +124,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         {
             if (!group.Has(colocation.Dependent)) continue;
             var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
-            if (MayBeStuckForGood(primary, core)) return NodeSet.Empty;
+            if (MayBeStuckForGood(primary, core) || MayBeFrozen(primary)) return NodeSet.Empty;
             if (colocation.Score >= Score.Infinity)
                 nodes &= Places(LastOf(colocation.Primary), colocation.PrimaryRole);
             if (colocation.Score > Score.MinusInfinity) continue;
@@ -138,7 +138,8 @@ internal sealed class Converges(ITruth truth) : IChecker
             var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
             var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(LastOf(id), role));
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core)) return NodeSet.Empty;
+            if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core) || MayBeFrozen(first))
+                return NodeSet.Empty;
             // An interleaved instance needs the other clone on its own node.
             if (places.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= places;
         }
@@ -153,6 +154,10 @@ internal sealed class Converges(ITruth truth) : IChecker
     private bool MayWaitInPlace(ResourceGroup group) =>
         truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
         && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
+
+    /// <summary>A group that a lost ticket has frozen goes on running, but nothing starts that depends on it.</summary>
+    private bool MayBeFrozen(ResourceGroup group) =>
+        truth.Cluster.Tickets.Any(each => each.LossPolicy == "freeze" && group.Has(each.Resource));
 
     private static string Words(int nodes) => nodes == 1 ? "exactly one node" : $"{nodes} nodes";
 
