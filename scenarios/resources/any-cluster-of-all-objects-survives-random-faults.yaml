@@ -17,7 +17,7 @@ steps:
 
 expect:
   always:
-    - {id: once, that: "active(r1) <= 1"}
+    - {id: at-most-both-ends-of-a-migration, that: "active(g1) <= 2"}
   eventually:
     - {id: over, that: done(swarm), after: swarm, within: 2m, hold: 10s}
   sometimes:
