@@ -32,7 +32,8 @@ steps:
   - when: fenced(n1)
     after: 1s
     power-on: n1
-  - when: member(n1) and running(app)
+  # The order to start app on n1 waits behind large packets, so app may not run again before this step.
+  - when: member(n1)
     after: 1s
     heal: all
 
