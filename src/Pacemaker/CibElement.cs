@@ -6,8 +6,7 @@ namespace Ocf.Pacemaker;
 /// An element of a CIB that remembers what was asked of it. What nobody has asked for is listed as not supported, so
 /// nothing is dropped in silence.
 /// </summary>
-/// <remarks>An <c>XDocument</c> with lines took twice as long to read, since it makes two objects of an attribute.
-/// </remarks>
+/// <remarks>An <c>XDocument</c> with lines would make two objects of each attribute.</remarks>
 internal sealed class CibElement
 {
     private readonly CibAttribute[] _attributes;

@@ -1,6 +1,6 @@
 devices:
-  - {agent: fence_apc_snmp, off-takes: "normal(1.5464s, 139600us)", status-takes: "normal(1.027s, 215200us)"}
-  - {agent: fence_dummy, off-takes: "normal(672500us, 72900us)", status-takes: "normal(628500us, 109600us)"}
-  - {agent: fence_ifmib, off-takes: "normal(1.4795s, 64200us)", status-takes: "normal(1.0442s, 83500us)"}
-  - {agent: fence_ipmilan, off-takes: "normal(3.8039s, 198800us)", status-takes: "normal(1.08s, 114800us)"}
-  - {agent: fence_redfish, off-takes: "normal(4.8607s, 384300us)", status-takes: "normal(3.6501s, 166200us)"}
+  - {agent: fence_apc_snmp, off-takes: "normal(545700us, 10700us)", status-takes: "normal(296200us, 6ms)"}
+  - {agent: fence_dummy, off-takes: "normal(76700us, 22800us)", status-takes: "normal(75600us, 14100us)"}
+  - {agent: fence_ifmib, off-takes: "normal(542ms, 4ms)", status-takes: "normal(309700us, 10900us)"}
+  - {agent: fence_ipmilan, off-takes: "normal(2.2341s, 19600us)", status-takes: "normal(133300us, 26300us)"}
+  - {agent: fence_redfish, off-takes: "normal(439500us, 15700us)", status-takes: "normal(308600us, 14900us)"}
