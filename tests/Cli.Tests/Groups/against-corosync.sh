@@ -73,7 +73,7 @@ measure_corosync() {
     measure_ocf
     measure_corosync knet
     measure_corosync udpu
-} | tee "$folder/measured"
+} > "$folder/measured"
 
 {
     cat <<EOF
