@@ -123,7 +123,7 @@ public sealed class LockHold : IAsyncDisposable
         LockCall.OutcomeOf(await call.First.ConfigureAwait(false), Name);
     }
 
-    /// <summary>Leaves a value, and releases the lock. The next holder reads that value.</summary>
+    /// <summary>Leaves a value, and then releases the lock. The value stays also if the release is refused.</summary>
     /// <exception cref="RequestRefusedException">The program does not write alone, or has child locks.</exception>
     /// <exception cref="NodeUnavailableException">The lock is lost.</exception>
     public async Task ReleaseAsync(ReadOnlyMemory<byte> value)

@@ -34,12 +34,12 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         Invariant.That(say.IsPart == seat is { IsWithinMessage: true });
         if (seat is not { IsWithinMessage: true, IsWatched: false }) return;
         seat.IsWatched = true;
-        effects.After(Patience, new RestDue(seat.Call, null));
+        effects.After(Patience, new RestDue(seat.Group, seat.Id, null));
     }
 
     public void OnRestDue(RestDue due, Effects effects)
     {
-        if (seats.Find(due.Seat) is not { } seat) return;
+        if (seats.Find(due.Group, due.Seat) is not { } seat) return;
         Invariant.That(seat.IsWatched);
         ClientCall? answered = seat.Unfinished?.Last is { Outcome: not null } last ? last.Call : null;
         if (answered is not null && answered == due.Answered) Abandon(seat, GroupOutcome.TimedOut);
@@ -74,4 +74,4 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
 
 /// <summary>Time to see whether a program goes on with its long message.</summary>
 /// <param name="Answered">The request with its last part, if that was answered when the alarm was set.</param>
-internal sealed record RestDue(ClientCall Seat, ClientCall? Answered) : Alarm;
+internal sealed record RestDue(string Group, ProgramCall Seat, ClientCall? Answered) : Alarm;

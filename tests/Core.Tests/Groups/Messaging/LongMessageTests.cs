@@ -115,6 +115,18 @@ public sealed class LongMessageTests
         Assert.Equal([GroupStateStep.Coming, GroupStateStep.Lost], Steps(Node, joiner));
     }
 
+    /// <summary>A program may use the number of a call again once that call has had its last answer.</summary>
+    [Fact]
+    public void The_alarm_of_an_expelled_member_does_not_count_for_its_next_join()
+    {
+        var call = Node.Answers.First(each => each is { Answer: GroupChanged } && each.Call != _hearer).Call;
+        Expel();
+        _cluster.RunSeconds(1);
+        Node.Raise(new JoinGroup("g", "again", IsMember: true) { Call = call });
+        _cluster.RunSeconds(12);
+        Assert.Equal("+again", Heard(Node, _hearer)[^1]);
+    }
+
     private static SayInGroup Part(string text, bool isPart) =>
         new("g", 1, [new Payload(Encoding.UTF8.GetBytes(text))], IsSafe: false, isPart, NeedsQuorum: true);
 
