@@ -72,11 +72,7 @@ internal static class AgentMeasureCommand
 
     private static void Write(AgentStopwatch watch, Terminal terminal)
     {
-        terminal.Output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
-        foreach (var times in watch.All)
-            terminal.Output.WriteLine(
-                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
-                $"{Words.Span(times.Tail),9}{(times.Failures == 0 ? "" : $"  {times.LastFailure}")}");
+        ActionTimes.WriteTable(watch.All, terminal.Output, withReasons: true);
         if (watch.Unseen > TimeSpan.Zero)
             terminal.Output.WriteLine(
                 $"A start ends too early: a monitor did not find the resource for another {Words.Span(watch.Unseen)}.");

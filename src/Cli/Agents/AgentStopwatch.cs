@@ -40,15 +40,11 @@ internal sealed class AgentStopwatch(
     /// <summary>Agents name their files after it, and several may be measured at once.</summary>
     private string Instance => $"ocf-test-{agent.Agent.Type}";
 
-    private int Runs => All.Sum(each => each.Count);
-
-    private int Failures => All.Sum(each => each.Failures);
-
     public AgentModel Model => new(Start.Distribution, Stop.Distribution, Monitor.Distribution)
     {
         Promote = HasRoles ? Promote.Distribution : null,
         Demote = HasRoles ? Demote.Distribution : null,
-        Fails = new Probability((int)(1_000_000L * Failures / Math.Max(Runs, 1))),
+        Fails = ActionTimes.FailureRate(All),
     };
 
     /// <exception cref="CommandFailure">The resource runs already, or its software is missing.</exception>
@@ -110,6 +106,20 @@ internal sealed class ActionTimes(string action)
     /// <summary>With the same median, and the same 99th percentile.</summary>
     public SpanDistribution Distribution => new(
         DistributionKind.Normal, Rounded(Median), Rounded((Tail - Median) * 100 / DeviationsToTail));
+
+    /// <summary>The share of all runs of these actions that have failed.</summary>
+    public static Probability FailureRate(ActionTimes[] actions) =>
+        new((int)(1_000_000L * actions.Sum(each => each.Failures) / Math.Max(actions.Sum(each => each.Count), 1)));
+
+    /// <param name="withReasons">The row of an action that has failed ends with its last failure.</param>
+    public static void WriteTable(ActionTimes[] actions, TextWriter output, bool withReasons)
+    {
+        output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
+        foreach (var times in actions)
+            output.WriteLine(
+                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
+                $"{Words.Span(times.Tail),9}{(withReasons && times.Failures > 0 ? $"  {times.LastFailure}" : "")}");
+    }
 
     public void Add(AgentRun run) => Add(run.Took, run.HasExited(0) ? null : $"{run}");
 

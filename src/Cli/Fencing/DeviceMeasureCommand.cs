@@ -65,15 +65,11 @@ internal static class DeviceMeasureCommand
     private static DeviceModel Tell(PowerCycle cycle, Terminal terminal)
     {
         var (off, status) = (cycle.Off, cycle.Status);
-        terminal.Output.WriteLine($"{"action",-8} {"runs",5} {"failed",7} {"median",9} {"p99",9}");
-        foreach (var times in (ActionTimes[])[off, status])
-            terminal.Output.WriteLine(
-                $"{times.Action,-8} {times.Count,5} {times.Failures,7} {Words.Span(times.Median),9} " +
-                $"{Words.Span(times.Tail),9}");
+        ActionTimes.WriteTable([off, status], terminal.Output, withReasons: false);
         return new DeviceModel(off.Distribution)
         {
             StatusTakes = status.Distribution,
-            Fails = new Probability((int)(1_000_000L * (off.Failures + status.Failures) / (off.Count + status.Count))),
+            Fails = ActionTimes.FailureRate([off, status]),
         };
     }
 }

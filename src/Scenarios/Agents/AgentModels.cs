@@ -9,7 +9,7 @@ public sealed class AgentModels(AgentModel? usual = null)
 {
     private const string MeasuredFile = "measured-agents.yaml";
 
-    private static readonly Lazy<AgentModels> Known = new(ReadMeasured);
+    private static readonly Lazy<AgentModels> Known = new(() => EmbeddedFile.Read(MeasuredFile, Read));
 
     private readonly SortedDictionary<string, AgentModel> _models = new(StringComparer.Ordinal);
 
@@ -66,14 +66,5 @@ public sealed class AgentModels(AgentModel? usual = null)
         }
 
         return models;
-    }
-
-    private static AgentModels ReadMeasured()
-    {
-        using var stream = typeof(AgentModels).Assembly.GetManifestResourceStream(MeasuredFile)
-            ?? throw new InvalidOperationException($"{MeasuredFile} is not part of the program");
-        using var reader = new StreamReader(stream);
-        var read = Read(reader.ReadToEnd(), MeasuredFile);
-        return read.Value ?? throw new InvalidOperationException(string.Join("; ", read.Diagnostics));
     }
 }

@@ -5,7 +5,7 @@ public sealed class DeviceModels
 {
     private const string MeasuredFile = "measured-devices.yaml";
 
-    private static readonly Lazy<DeviceModels> Known = new(ReadMeasured);
+    private static readonly Lazy<DeviceModels> Known = new(() => EmbeddedFile.Read(MeasuredFile, Read));
 
     private readonly SortedDictionary<string, DeviceModel> _models = new(StringComparer.Ordinal);
 
@@ -36,13 +36,4 @@ public sealed class DeviceModels
             file.Finish();
             return models;
         });
-
-    private static DeviceModels ReadMeasured()
-    {
-        using var stream = typeof(DeviceModels).Assembly.GetManifestResourceStream(MeasuredFile)
-            ?? throw new InvalidOperationException($"{MeasuredFile} is not part of the program");
-        using var reader = new StreamReader(stream);
-        var read = Read(reader.ReadToEnd(), MeasuredFile);
-        return read.Value ?? throw new InvalidOperationException(string.Join("; ", read.Diagnostics));
-    }
 }

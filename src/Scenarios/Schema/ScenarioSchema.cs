@@ -8,13 +8,5 @@ public static class ScenarioSchema
 {
     private const string Name = "ocf-scenario-1.schema.json";
 
-    public static string Text { get; } = VerbSchema.With(Load(), StandardVerbs.All);
-
-    private static string Load()
-    {
-        using var stream = typeof(ScenarioSchema).Assembly.GetManifestResourceStream(Name)
-            ?? throw new InvalidOperationException($"{Name} is not in the assembly");
-        using var reader = new StreamReader(stream);
-        return reader.ReadToEnd();
-    }
+    public static string Text { get; } = VerbSchema.With(EmbeddedFile.Text(Name), StandardVerbs.All);
 }

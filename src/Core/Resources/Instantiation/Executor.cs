@@ -70,7 +70,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public string ReasonOf(int resource) => _resources[resource].Remark;
 
-    public bool IsDegraded(int resource) => _resources[resource].Health?.Concern is not null;
+    public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
 
     public void Describe(StateText state)
     {

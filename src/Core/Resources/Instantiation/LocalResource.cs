@@ -53,6 +53,8 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     /// <summary>What came with the order to stop, promote or demote; the call may have to wait for another.</summary>
     public PeerNews? NewsOfChange { get; set; }
 
+    public bool IsDegraded => Health?.Concern is not null;
+
     /// <summary>Its agent has yet to take up changed parameters.</summary>
     public bool IsToReload { get; set; }
 
@@ -178,8 +180,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     }
 
     public ResourceStatus StatusIn(ViewId view) =>
-
-        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, Health?.Concern is not null);
+        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded);
 
     /// <summary>Zero if that view's coordinator has given none.</summary>
     public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;

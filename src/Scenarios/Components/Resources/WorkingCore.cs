@@ -33,8 +33,8 @@ internal sealed class WorkingCore(ITruth truth)
     }
 
     /// <summary>
-    /// The node outside that is up and neither cut off for good nor in order, if there is one. False if more than one
-    /// is, or if one has good links to a part of the core: then it is open with whom it should be.
+    /// The node outside that is up and neither cut off for good nor in order, if there is one. False if there are
+    /// several, or if that node has good links to a part of the core: then several views could be right.
     /// </summary>
     public bool TryFindSick(NodeSet core, out NodeSet sick)
     {
