@@ -9,7 +9,18 @@ folder=$1
 shift
 echo "$*" > "$folder/command"
 
-if [ ! -e "$kernel/vmlinuz" ]; then
+# Copies modules with all that they need to a folder, whose file 'order' says in which order they are loaded.
+take_modules() {
+    to=$1
+    shift
+    for module; do modprobe -d "$new" -S "$version" --show-depends "$module"; done |
+        awk '/^insmod/ && !seen[$2]++ { print $2 }' | while read -r file; do
+        cp "$file" "$to/"
+        basename "$file"
+    done > "$to/order"
+}
+
+if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/storage" ]; then
     new=$(mktemp -d)
     cd "$new"
     # The package itself is empty, and names that of the newest kernel.
@@ -18,19 +29,14 @@ if [ ! -e "$kernel/vmlinuz" ]; then
     dpkg -x ./*.deb .
     version=$(ls lib/modules)
     depmod -b . "$version"
-    mkdir -p root/bin root/modules root/host root/proc root/sys root/dev
+    mkdir -p root/bin root/modules root/host root/proc root/sys root/dev storage
     cp /bin/busybox root/bin/
-    for module in virtio_pci 9pnet_virtio 9p virtio_net i6300esb; do
-        modprobe -d "$new" -S "$version" --show-depends "$module"
-    done | awk '/^insmod/ && !seen[$2]++ { print $2 }' > needed
-    while read -r file; do
-        cp "$file" root/modules/
-        basename "$file"
-    done < needed > root/modules/order
+    take_modules root/modules virtio_pci 9pnet_virtio 9p virtio_net i6300esb
+    take_modules storage crc32c_generic target_core_file iscsi_target_mod iscsi_tcp sd_mod
     cp "$here/init.sh" root/init
     (cd root && find . | cpio -o -H newc --quiet | gzip -1) > initrd
     mkdir -p "$kernel"
-    mv initrd "$kernel/"
+    mv initrd storage "$kernel/"
     mv "boot/vmlinuz-$version" "$kernel/vmlinuz"
     cd / && rm -rf "$new"
 fi

@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 
 public sealed class PacketTrainTests
 {
-    /// <summary>A socket without checksums stands for a card without them, which <see cref="GuestPairTests"/> has.
+    /// <summary>A socket without checksums stands for a card without them, as in <see cref="VirtualMachineTests"/>.
     /// </summary>
     [Fact]
     public async Task A_node_is_heard_where_the_kernel_refuses_to_cut_packets()
