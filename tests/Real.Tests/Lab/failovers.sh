@@ -77,6 +77,8 @@ properties: {resource-stickiness: 100}
 fencing: [{id: power, agent: fence_lab}]
 resources:
   - id: service
+    # A start that fails would keep the group off that node for the rest of the series.
+    meta: {failure-timeout: 10s}
     group:
       - id: files
         agent: "ocf:heartbeat:Filesystem"

@@ -58,6 +58,6 @@ $(primitive witness pacemaker witness 10s "log=$folder/witness")
 $(primitive db heartbeat redis 1s "config=$folder/redis.conf" rundir=/run/redis)
 $(primitive address heartbeat IPaddr2 10s "ip=$address" cidr_netmask=24 nic=eth0)
 </group></resources><constraints/>
-<rsc_defaults>$(pairs meta_attributes defaults resource-stickiness=100)</rsc_defaults></configuration><status/></cib>
+<rsc_defaults>$(pairs meta_attributes defaults resource-stickiness=100 failure-timeout=10s)</rsc_defaults></configuration><status/></cib>
 END
 }
