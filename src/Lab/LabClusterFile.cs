@@ -23,15 +23,26 @@ internal static class LabClusterFile
                 Agent = "fence_ocf_lab",
                 Parameters = [KeyValuePair.Create("device", device.Id)],
             })],
-            Groups = [.. cluster.Groups.Select(group => group with { Members = [.. group.Members.Select(Real)] })],
+            Groups = [.. cluster.Groups.Select(Real)],
         };
         return ClusterFileWriter.Write(real, "key");
     }
 
-    private static Resource Real(Resource resource) => resource with
+    /// <summary>The file has a unique clone as its pattern, and the node numbers the instances.</summary>
+    private static ResourceGroup Real(ResourceGroup group)
+    {
+        if (group.Instance is not { Owner: var clone } instance) return Real(group, "");
+        var real = instance with { Owner = clone with { Pattern = Real(clone.Pattern, "-${instance}") } };
+        return group with { Members = [.. group.Members.Select(member => member with { Instance = real })] };
+    }
+
+    private static ResourceGroup Real(ResourceGroup group, string suffix) =>
+        group with { Members = [.. group.Members.Select(member => Real(member, member.Id + suffix))] };
+
+    private static Resource Real(Resource resource, string id) => resource with
     {
         Agent = LabAgents.RealOf(resource),
         Process = ProcessOptions.None,
-        Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(resource))],
+        Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(resource with { Id = id }))],
     };
 }

@@ -27,6 +27,9 @@ public static class LabLimits
                 refused.Add(
                     $"{scenario.FileName}: 'watch' of '{resource.Id}' {NotForReal}: the resources of a lab have no "
                     + "process that could end or send heartbeats");
+        foreach (var group in scenario.Cluster.Groups)
+            if (group.Instance?.Owner is { Network.Count: > 0 } bundle)
+                refused.Add($"{scenario.FileName}: 'network' of '{bundle.Id}' {NotForReal}: a lab moves no addresses");
         foreach (var step in scenario.Steps)
             foreach (var verb in step.Verb.Parts(scenario.Cluster))
                 foreach (var act in verb.Needs)

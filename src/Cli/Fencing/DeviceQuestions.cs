@@ -29,7 +29,7 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
             // A management board may be out of reach for the node that it belongs to.
             if (name == status?.Node) continue;
             var run = await site.Bench.AskAsync(device, target, PowerAction.Status);
-            var isMember = status?.View?.Members.Any(member => member.Node == name) == true;
+            var isMember = status?.View?.Has(name) == true;
             var (isRight, finding) = run.Outcome switch
             {
                 PowerOutcome.On => (true, "the plug is on"),

@@ -82,7 +82,7 @@ internal sealed class PowerCycle
     {
         string[] members = [.. status.View?.Members.Select(each => each.Node) ?? []];
         if (node == status.Node) return "this is the node itself: give the order on another one";
-        if (!members.Contains(node)) return $"{node} is no member, so nothing would show that it goes off";
+        if (status.View?.Has(node) != true) return $"{node} is no member, so nothing would show that it goes off";
         if (!status.Standby.Contains(node) || status.Resources.Any(one => one.Node == node && one.State != "stopped"))
             return $"{node} may run resources: run 'ocf node standby {node}' first";
         return FenceTrial.KeepsQuorum(cluster, members.Except([node]))
@@ -114,7 +114,7 @@ internal sealed class PowerCycle
     private async Task<string?> AwaitLossAsync(RunningCluster running, CancellationToken stop)
     {
         var end = DateTime.UtcNow + _site.Patience;
-        while ((await running.StatusAsync()).View?.Members.Any(member => member.Node == _node) != false)
+        while ((await running.StatusAsync()).View?.Has(_node) != false)
         {
             if (DateTime.UtcNow > end)
                 return $"{_level.Id} says that {_node} is off, but it is still a member: check its plug and its cables";

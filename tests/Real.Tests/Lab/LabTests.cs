@@ -57,6 +57,16 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
+    /// <summary>RM1.</summary>
+    [Fact]
+    public async Task The_instances_of_a_unique_clone_leave_a_remote_node_once_that_is_fenced()
+    {
+        using var run = await OcfProgram.RunAsync(120, "real", "run", Scenario("remote.yaml"));
+        output.WriteLine(run.Output);
+        Assert.Equal(0, await run.EndAsync(0));
+        Assert.Matches("edge +is cut off by", run.Output);
+    }
+
     /// <summary>FE9.</summary>
     [Fact]
     public async Task A_real_node_without_its_storage_gets_it_back_when_nothing_is_left_there()
