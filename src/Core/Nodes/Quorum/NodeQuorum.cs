@@ -107,8 +107,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes));
-        if (View.Id == _allSeenIn || (View.Nodes | _knownOff).Contains(_configured)) IsWaiting = false;
-        var decided = new QuorumDecided(View, !IsWaiting && _rule.IsQuorate(Voters(View)));
+        var hasVotes = _rule.IsQuorate(Voters(View));
+        // Members without the votes may take a node for off that has worked since.
+        if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
+        var decided = new QuorumDecided(View, !IsWaiting && hasVotes);
         if (decided == _decided) return;
         // Waiting only ends, and the rule is pure: within a view quorum is gained and never lost.
         Invariant.That(decided.Quorate || !IsQuorate || _decided?.View.Id != View.Id);

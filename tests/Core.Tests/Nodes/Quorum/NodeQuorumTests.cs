@@ -105,6 +105,18 @@ public sealed class NodeQuorumTests
         Assert.True(Assert.Single(bench.Take<QuorumDecided>()).Quorate);
     }
 
+    /// <summary>QU14: no quorate view has told these members that the third node came back.</summary>
+    [Fact]
+    public void What_members_without_the_votes_know_to_be_off_ends_no_wait()
+    {
+        var quorum = new NodeQuorum(TestViews.Set(0, 1, 2), new Majority(3), waitForAll: true);
+        var bench = new ComponentBench(quorum, new NodeId(0));
+        bench.Tell(new ViewInstalled(TestViews.View(1, 0)));
+        bench.Tell(new NodesKnownOff(TestViews.Set(1, 2), TestViews.Set(1, 2)));
+        bench.Tell(new ViewInstalled(TestViews.View(2, 0, 1)));
+        Assert.DoesNotContain(bench.Take<QuorumDecided>(), decided => decided.Quorate);
+    }
+
     /// <summary>QU17: first the members, then whether they have quorum.</summary>
     [Fact]
     public void Quorum_is_told_for_a_view_that_was_told_before()
