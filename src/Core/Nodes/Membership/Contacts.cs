@@ -47,7 +47,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet SlowDisks { get; private set; }
 
     /// <summary>The same, if the others have most votes without them; else none.</summary>
-    public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
+    /// <remarks>
+    /// A member that has just started again is heard, but has yet to join
+    /// (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+    /// </remarks>
+    public NodeSet Dispensable =>
+        HaveMostVotes((Members.IsEmpty ? _heard : Members) - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
     /// <summary>Takes a new picture, or the same at a later time.</summary>
     /// <param name="refused">The nodes that the owner refuses.</param>

@@ -121,7 +121,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return true;
             case RepeatDue due:
                 _agreement.OnRepeatDue(due, effects);
-                return false;
+                return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
             case HeldTooLong { Held: Accept accept } held:
                 _agreement.OnAcceptHeld(accept, held.To, effects);
                 return false;
@@ -234,6 +234,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private void Await(NodeId leader, TimeSpan deadline, Instant now, Effects effects)
     {
         Invariant.That(leader != _state.Self && deadline > TimeSpan.Zero);
+        // The leader may wait for a broken link, and then spend the whole deadline on a proposal that fails
+        // (a-leader-that-waits-for-a-stalled-disk-is-not-refused).
+        if (deadline > _state.Timing.Consensus) deadline += _state.Timing.Patience;
         if (_awaited is not { } awaited || awaited.Leader != leader)
         {
             _awaited = (leader, now);
