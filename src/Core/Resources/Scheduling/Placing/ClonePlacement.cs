@@ -35,13 +35,35 @@ internal sealed class ClonePlacement(
         var instances = clone.Children.OrderBy(child => child, Comparer<Instance>.Create(Compare)).ToList();
         var limit = _settings.NodeMax;
         clone.PlacingOrder = instances;
-        foreach (var instance in instances)
-            if (NodeToKeep(instance, limit) is { } node)
-                TryToKeep(instance, node, limit);
-
+        var areAlike = !_settings.IsUnique && !state.Input.IsOfPacemaker;
+        do Keep(instances, limit);
+        while (areAlike && TryPlaceSpare(instances, limit));
         foreach (var instance in instances) Place(instance, limit);
-        if (!_settings.IsUnique && !state.Input.IsOfPacemaker) KeepInPlace(instances);
+        if (areAlike) KeepInPlace(instances);
         if (_settings.IsPromotable) Promote();
+    }
+
+    private void Keep(List<Instance> instances, int limit)
+    {
+        foreach (var instance in instances)
+            if (instance.Phase == PlacingPhase.Open && NodeToKeep(instance, limit) is { } node)
+                TryToKeep(instance, node, limit);
+    }
+
+    /// <summary>
+    /// A better node gets an instance that has no node, or else the one with the worst node. If an instance that runs
+    /// well took it, each plan during that move could give up another node
+    /// (a-clone-moves-one-instance-to-a-better-node).
+    /// </summary>
+    /// <returns>False if no instance that could stay is left to place.</returns>
+    private bool TryPlaceSpare(List<Instance> instances, int limit)
+    {
+        var open = instances.FindAll(each => each.Phase == PlacingPhase.Open);
+        if (!open.Exists(each => HomeOf(each, limit) is not null)) return false;
+        var spare = open.Find(each => HomeOf(each, limit) is null || !Placement.IsManaged(each.Primitives[0]));
+        Place(spare ??= open[^1], limit);
+        Invariant.That(spare.Phase == PlacingPhase.Placed);
+        return true;
     }
 
     /// <summary>
@@ -72,14 +94,22 @@ internal sealed class ClonePlacement(
         }
     }
 
-    /// <summary>The node on which an instance runs well, if no other one is better.</summary>
-    private Node? NodeToKeep(Instance instance, int limit)
+    /// <summary>The node on which an instance runs well, and may stay.</summary>
+    private Node? HomeOf(Instance instance, int limit)
     {
         Invariant.That(limit > 0);
-        var scores = instance.Primitives[0].Scores;
+        var first = instance.Primitives[0];
         if (Array.Find(instance.Primitives, each => each.IsActive) is not { RunningOn: [var node] }) return null;
-        if (instance.Primitives[0].IsFailed || !node.IsAvailable || _onNode[node.Index] >= limit) return null;
-        return scores[node.Index] >= 0 && state.Nodes.TrueForAll(other => !other.IsAvailable
+        return !first.IsFailed && node.IsAvailable && _onNode[node.Index] < limit && first.Scores[node.Index] >= 0
+            ? node : null;
+    }
+
+    /// <summary>That node, if no other one is better.</summary>
+    private Node? NodeToKeep(Instance instance, int limit)
+    {
+        Invariant.That(instance.Phase == PlacingPhase.Open); // Placing overwrites the scores.
+        var scores = instance.Primitives[0].Scores;
+        return HomeOf(instance, limit) is { } node && state.Nodes.TrueForAll(other => !other.IsAvailable
             || _onNode[other.Index] >= limit || scores[other.Index] <= scores[node.Index]) ? node : null;
     }
 

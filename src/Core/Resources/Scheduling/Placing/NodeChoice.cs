@@ -17,6 +17,7 @@ internal sealed class NodeChoice(ClusterState state)
         var nodes = _possible;
         if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
             && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
+        if (state.Options.CountsCapacity && !state.Input.IsOfPacemaker) Utilization.Spare(state, instance, nodes);
         if (state.Options.CountsCapacity) nodes = Utilization.Choose(instance, nodes);
         Node? best = null;
         foreach (var node in nodes)
