@@ -28,6 +28,7 @@ public enum ObstacleKind
     RunsTwice,
     RanTwice,
     ShutdownLock,
+    WaitsForState,
 }
 
 /// <summary>Why a group does not run in full: kept as values, made a sentence only on request.</summary>
@@ -40,7 +41,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
     /// <summary>It goes away by itself, without an operator and without a repair.</summary>
     public bool IsPassing => Kind is ObstacleKind.WaitsForFencingState or ObstacleKind.WaitsForReports
         or ObstacleKind.WaitsForProbe or ObstacleKind.WaitsForAction or ObstacleKind.WaitsForFencing
-        or ObstacleKind.WaitsForUnseen;
+        or ObstacleKind.WaitsForUnseen or ObstacleKind.WaitsForState;
 
     public string Describe(ClusterConfiguration configuration)
     {
@@ -61,6 +62,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.WaitsForAction => $"{what} is changing state on {where}",
             ObstacleKind.WaitsForFencing => $"waiting for {where} to be confirmed off: it may still run there",
             ObstacleKind.WaitsForUnseen => $"giving {where} time to show up: it may run there",
+            ObstacleKind.WaitsForState => $"waiting for the replicated state, which says whether it may run on {where}",
             ObstacleKind.Disabled => "it is disabled",
             ObstacleKind.Blocked => $"{what} failed on {where} ({Detail}) and is left as it is: clean it up",
             ObstacleKind.KeptDown => $"{what} failed on {where} ({Detail}) and stays stopped: clean it up",

@@ -83,7 +83,9 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
             }
 
             if (_rounds[i] is not { } round || !HaveAllBeenTold(i, round, effects)) continue;
-            if (round.IsAfter || (!round.HasBegun && !IsPlanned(i, round, planned)))
+            // Two related clones would end each other's rounds for ever (two-related-clones-are-notified-at-once).
+            var isGivenUp = !round.HasBegun && !IsPlanned(i, round, planned) && plan.Scheduled?.IsHeld(i) != true;
+            if (round.IsAfter || isGivenUp)
             {
                 _rounds[i] = null;
             }

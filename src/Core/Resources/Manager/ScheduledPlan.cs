@@ -54,6 +54,9 @@ internal sealed class ScheduledPlan
         Invariant.That(!plan.IsSettled || plan.Actions.Count == 0);
     }
 
+    /// <summary>Whether its steps wait for an action outside the schedule, such as a notification.</summary>
+    public bool IsHeld(int resource) => _isOvertaken[_model.Related[resource]];
+
     /// <summary>
     /// Goes on after a change of one resource on one node. False if that is not what was planned, or all is done: then
     /// a new plan is needed.
@@ -137,7 +140,9 @@ internal sealed class ScheduledPlan
     {
         foreach (var member in group.Members)
             if (ObstacleOf(member.Index) is { Kind: not ObstacleKind.None } obstacle)
-                return obstacle;
+                return obstacle.Kind == ObstacleKind.WaitsForAction && PlacementLock.Delays(group, _situation)
+                    ? obstacle with { Kind = ObstacleKind.WaitsForState }
+                    : obstacle;
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
         if (!_situation.IsWanted[group.Index]) return Obstacle.Of(ObstacleKind.Disabled);
