@@ -94,7 +94,7 @@ internal sealed class OperatorDecisions
             view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until);
         Keep(next, effects);
         Invariant.That(_holders.IsEmpty);
-        Invariant.That(State.Epoch == view.Id.Packed); // Else the command would be confirmed, and lost.
+        Invariant.That(State.Epoch >= view.Id.Packed); // Else the command would be confirmed, and lost.
     }
 
     public bool HasTaken(string once) => State.Taken.Contains(once);

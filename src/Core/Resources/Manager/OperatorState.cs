@@ -94,7 +94,9 @@ public sealed partial record OperatorState(
     /// <summary>The same state with the next number of that view, and with the key of a command.</summary>
     internal OperatorState Numbered(ulong epoch, string once)
     {
-        Invariant.That(epoch >= Epoch && !Taken.Contains(once));
+        Invariant.That(!Taken.Contains(once));
+        // Views begin anew when all members have lost their disks (a-remote-node-outlives-the-disks-of-all-members).
+        epoch = Math.Max(epoch, Epoch);
         var next = this with { Epoch = epoch, Change = Epoch == epoch ? Change + 1 : 1 };
         if (once != "") next = next with { Taken = [.. Taken.TakeLast(MaxTaken - 1), once] };
         // Also what is so already gets a number: what only a lost coordinator holds must not count when it is back.
@@ -105,7 +107,7 @@ public sealed partial record OperatorState(
     /// <summary>The next state: without the moves and bans whose lifetime is over at that date.</summary>
     internal OperatorState At(ulong epoch, long date)
     {
-        Invariant.That(epoch >= Epoch);
+        Invariant.That(Lifetimes.Any(each => each.Until <= date));
         var next = Numbered(epoch, "") with { Lifetimes = [.. Lifetimes.Where(each => each.Until > date)] };
         foreach (var over in Lifetimes.Where(each => each.Until <= date))
             next = next.Overriding(over.End(next.WordOn(over.Group)));
