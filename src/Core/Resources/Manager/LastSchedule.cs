@@ -22,7 +22,7 @@ internal sealed class LastSchedule
         if (_schedule is { } last && isSaid && _facts.SequenceEqual(_lastFacts)) return last;
         (_facts, _lastFacts) = (_lastFacts, _facts);
         _said = (situation.Facts, situation.Tickets, situation.Locks);
-        return _schedule = Scheduler.Plan(SchedulerStatus.Describe(model, situation, plan));
+        return _schedule = MigrationDeadlock.Avoid(model, SchedulerStatus.Describe(model, situation, plan));
     }
 
     /// <summary>All that <see cref="SchedulerStatus"/> reads.</summary>

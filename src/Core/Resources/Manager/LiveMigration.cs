@@ -26,6 +26,18 @@ internal static class LiveMigration
         return true;
     }
 
+    /// <summary>The nodes that a group must not go to while its members are spread over two.</summary>
+    public static NodeSet ThirdNodes(ResourceGroup group, in Situation situation)
+    {
+        if (group is not { Members: [{ AllowsMigration: true }, _, ..] }) return NodeSet.Empty;
+        Invariant.That(group.CloneOptions is null); // The instances of a clone are on many nodes by right.
+        var (table, used) = (situation.Table, NodeSet.Empty);
+        foreach (var member in group.Members)
+            used |= table.In(member.Index, ResourceState.Started) | table.In(member.Index, ResourceState.Departing)
+                | table.In(member.Index, ResourceState.Departed);
+        return (used & situation.Members).Count > 1 ? situation.Members - used : NodeSet.Empty;
+    }
+
     public static void Complete(List<PlannedAction> next, in Situation situation, StepsAhead steps)
     {
         Invariant.That(situation.Reported == situation.Members); // Else what may arrive somewhere would be overlooked.

@@ -38,6 +38,8 @@ internal sealed class SchedulerModel
         Records = [.. configuration.Resources.Select(Record)];
         Related = Relate(configuration);
         KeptApart = KeepApart(configuration);
+        HasMigratingRivals = configuration.Resources.Any(each => each.AllowsMigration)
+            && KeptApart.Any(rivals => rivals.Count > 0);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         var locations = new List<LocationConstraint>();
         foreach (var group in configuration.Groups)
@@ -87,6 +89,9 @@ internal sealed class SchedulerModel
 
     /// <summary>By resource: those that must never share a node with it.</summary>
     public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
+
+    /// <summary>Some resources migrate, and some are kept apart: see <see cref="MigrationDeadlock"/>.</summary>
+    public bool HasMigratingRivals { get; }
 
     /// <summary>By group.</summary>
     public IReadOnlyList<ResourceDefinition> Definitions { get; }

@@ -54,7 +54,7 @@ internal static class SchedulerStatus
                 definition = SchedulerModel.With(definition, "is-managed", "false");
             if (LiveMigration.IsAllowed(group, situation))
                 definition = SchedulerModel.With(definition, "allow-migrate", "true");
-            foreach (var node in BannedFor(situation, group))
+            foreach (var node in BannedFor(model, situation, group))
                 locations.Add(Location(situation, group, node, Score.MinusInfinity));
             if (situation.Unsteady.Overlaps(situation.Members))
                 foreach (var node in situation.Members - situation.Unsteady)
@@ -95,21 +95,25 @@ internal static class SchedulerStatus
     /// A group runs as a whole, so it keeps off each node that cannot run one of its members. Where no node can, none
     /// of them runs.
     /// </summary>
-    private static NodeSet BannedFor(in Situation situation, ResourceGroup group)
+    private static NodeSet BannedFor(SchedulerModel model, in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.Members.Count > 0);
         if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
-        var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation);
+        var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation)
+            | LiveMigration.ThirdNodes(group, situation);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
         for (var i = 0; i < group.Members.Count; i++)
         {
             var member = group.Members[i].Index;
-            nodes |= situation.Table.BannedOn(member);
+            nodes |= situation.Table.BannedOn(member) | StepRules.HeldByRivals(model, situation, member);
             if (situation.FailedBefore is { } before) nodes |= before[member];
             if (group.CloneOptions is null && situation.Table.InvalidSays(member).Overlaps(situation.Members))
                 return situation.Members;
         }
 
+        // What is blocked cannot leave, and would only push away the resources that it follows.
+        for (var i = 0; i < group.Members.Count; i++)
+            nodes -= situation.Table.Demanding(group.Members[i].Index, OnFail.Block);
         return nodes & situation.Members;
     }
 
@@ -256,6 +260,8 @@ internal static class SchedulerStatus
         Invariant.That(!sources.IsEmpty);
         if (sources.Count > 1 || (running & situation.Members).Count >= resource.MaxActive) return NodeSet.Empty;
         var expecting = situation.Members & table.In(index, ResourceState.Expected);
+        // A node that was down may still expect an earlier migration, and no report says where this one went.
+        if (resource.CloneOptions is null && expecting.Count > 1) return NodeSet.Empty;
         // Other instances of a clone may start meanwhile.
         return resource.CloneOptions is not null && !expecting.IsEmpty
             ? expecting

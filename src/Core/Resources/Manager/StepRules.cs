@@ -38,8 +38,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
                 && HasRoomOnNode(model.GroupOf(resource), node),
             (AgentAction.Promote, ResourceState.Started) => HasRoom(
                 resource, node, definition.CloneOptions?.PromotedMax ?? 0, MayBePromoted(resource), isPromotion: true),
-            (AgentAction.Stop, ResourceState.Started or ResourceState.Failed or ResourceState.Departed) =>
-                IsItsTurn(resource, node, action),
+            (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsItsTurn(resource, node, action),
+            // It has left already, and the members behind it may stay (a-group-turns-back-in-mid-migration).
+            (AgentAction.Stop, ResourceState.Departed) => true,
             (AgentAction.Demote, ResourceState.Promoted) => true,
             (AgentAction.Expect, ResourceState.Stopped) or (AgentAction.MigrateFrom, ResourceState.Expected) =>
                 !MeetsForbidden(resource, node)
@@ -56,6 +57,23 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>The members that may have the resource in any role.</summary>
     public NodeSet NotStopped(int resource) =>
         (situation.Members - situation.Table.In(resource, ResourceState.Stopped)) | Pending(resource);
+
+    /// <summary>
+    /// The nodes on which the resource could never start, because what must not share a node with it stays there until
+    /// an operator acts (a-resource-avoids-the-node-of-a-blocked-rival).
+    /// </summary>
+    public static NodeSet HeldByRivals(SchedulerModel model, in Situation situation, int resource)
+    {
+        var (table, rivals, nodes) = (situation.Table, model.KeptApart[resource], NodeSet.Empty);
+        for (var i = 0; i < rivals.Count; i++)
+        {
+            Invariant.That(model.KeptApart[rivals[i]].Contains(resource)); // Else the rival could come to this one.
+            nodes |= table.Demanding(rivals[i], OnFail.Block) | table.In(rivals[i], ResourceState.StopFailed);
+            if (!situation.IsManaged[model.GroupOf(rivals[i]).Index]) nodes |= table.RunningOn(rivals[i]);
+        }
+
+        return nodes & table.In(resource, ResourceState.Stopped);
+    }
 
     private static NodeId SourceOf(in PlannedAction step)
     {

@@ -57,6 +57,9 @@ internal sealed class MigrationSteps(ActionGraph graph)
         foreach (var stop in steps.Stops)
         {
             if (stop.Node == source) ClusterAction.Connect(arrive, stop, Link.Order);
+            // What an earlier migration has left goes first (a-resource-migrates-back-to-what-it-has-left-behind).
+            else if (stop.Node is { } node && instance.Leftovers.Contains(node))
+                ClusterAction.Connect(stop, first, Link.Order);
             else stop.IsRequired = false;
         }
 
