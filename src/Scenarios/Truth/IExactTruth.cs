@@ -30,6 +30,9 @@ public interface IExactTruth : ITruth
     /// <summary>On how many nodes a resource runs whose agent has yet to take up a changed parameter.</summary>
     int Outdated(int resource);
 
+    /// <summary>Whether that node coordinates, and has a step for the group that is not done.</summary>
+    bool IsChanging(int group, NodeId coordinator);
+
     /// <summary>How many answers wait for the program on a node that has most of them.</summary>
     int UnreadOn(NodeId node);
 

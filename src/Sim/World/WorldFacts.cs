@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -149,6 +150,9 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public int MissedNews(int resource) => world.Truth.MissedNews(resource);
 
     public int Outdated(int resource) => world.Truth.Outdated(resource);
+
+    public bool IsChanging(int group, NodeId coordinator) =>
+        world.Nodes[coordinator.Index].Stack?.Of<IManager>().IsChanging(group) == true;
 
     public int UnreadOn(NodeId node) =>
         world.Nodes[node.Index].Programs.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();

@@ -44,6 +44,11 @@ internal sealed class LogMember(
     /// <summary>This node may lack something that was agreed on.</summary>
     public bool IsBehind { get; private set; }
 
+    /// <summary>Of two nodes the other one was lost after this one came back, and before it had caught up.</summary>
+    public IEnumerable<string> Warnings => IsBehind && _rule.IsTwoNode && View?.Members.Count == 1
+        ? ["may lack changes that only the other node has: attributes, tickets and promotions wait until that is back"]
+        : [];
+
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now { get; set; }
 

@@ -78,6 +78,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         new("entries", _machine.Count),
     ];
 
+    public IEnumerable<string> Warnings => _member.Warnings;
+
     public bool IsCongested => _requests.IsCongested;
 
     public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)

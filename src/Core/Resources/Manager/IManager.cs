@@ -43,6 +43,9 @@ public interface IManager : IComponent
     /// <summary>Whether the group is started and stopped by the cluster.</summary>
     bool IsManaged(int group);
 
+    /// <summary>On the coordinator: the plan has a step for the group that is under way, or has yet to begin.</summary>
+    bool IsChanging(int group);
+
     /// <summary>
     /// A clause for an operator: why the group does not run, or not where it was moved to. Empty if all is as wanted.
     /// </summary>

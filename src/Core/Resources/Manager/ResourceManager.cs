@@ -96,6 +96,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public bool IsDisabled(int group) => !_decisions.IsWanted[group];
 
+    public bool IsChanging(int group) => _coordinator.Plan.Obstacles[group].Kind == ObstacleKind.WaitsForAction;
+
     public bool IsManaged(int group) => _decisions.IsManaged[group];
 
     public OperatorState Decisions => _decisions.State;

@@ -43,7 +43,21 @@ internal sealed class Converges(ITruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
         var properties = truth.Cluster.Properties;
         if (!truth.AreSwitchesHealthy || !properties.FencingEnabled || properties.MaintenanceMode) return null;
-        return FindIdle(core);
+        return FindIdle(core) ?? FindChanging(core);
+    }
+
+    /// <summary>
+    /// A plan may be stuck, or go round in a circle, while everything runs: a move that was ordered never happens then
+    /// (two-rivals-that-migrate-swap-their-nodes).
+    /// </summary>
+    private string? FindChanging(NodeSet core)
+    {
+        if (truth is not IExactTruth exact) return null;
+        foreach (var group in truth.Cluster.Groups)
+        foreach (var node in core - truth.RemoteNodes)
+            if (exact.IsChanging(group.Index, node) && !MayBeHeldUp(group, core))
+                return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
+        return null;
     }
 
     /// <summary>The first group that does not run as it could, in a sentence.</summary>
@@ -58,7 +72,7 @@ internal sealed class Converges(ITruth truth) : IChecker
             var wanted = Math.Min(nodes.Count, group.Members[0].MaxActive);
             if (!RunsOn(group, wanted))
                 return $"{group.Id} does not run as a whole on {Words(wanted)}, although it can";
-            var promoted = Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
+            var promoted = LacksState(core) ? 0 : Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
             if (truth.PromotedOn(group.Members[0].Index).Count < promoted)
                 return $"{group.Id} has fewer than {promoted} promoted instances, although it can";
         }
@@ -102,8 +116,27 @@ internal sealed class Converges(ITruth truth) : IChecker
         // Attributes may leave it no node, its ticket may be missing, and the scheduler says which groups get room.
         if ((Placers.Of(truth.Cluster, group) & (PlacedBy.Attributes | PlacedBy.Ticket | PlacedBy.OwnNeeds)) != 0)
             return false;
-        return !MayBeStuckForGood(group, core);
+        return !MayBeHeldUp(group, core);
     }
+
+    /// <summary>The group, or a group that constraints tie to it, may be one that the cluster must not touch.</summary>
+    private bool MayBeHeldUp(ResourceGroup group, NodeSet core) => TiedGroups.Of(group, truth.Cluster).Exists(each =>
+        MayBeFrozen(each) || MayBeStuckForGood(each, core) || MayBeBlocked(each)
+        || (NeedsState(each) && LacksState(core)));
+
+    private bool MayBeBlocked(ResourceGroup group) =>
+        group.Members.Any(each => each.OnFail.Has(OnFail.Block) && truth.FailCount(each.Index) > 0);
+
+    /// <summary>
+    /// Of two nodes the last one may lack what the other one agreed on alone, and then says so
+    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks).
+    /// </summary>
+    private bool LacksState(NodeSet core) => truth.Cluster.Quorum.TwoNode && !core.Contains(truth.Cluster.MemberNodes)
+        && truth.StatusOf((core - truth.RemoteNodes).Lowest, "state") is { Warnings.Count: > 0 };
+
+    private bool NeedsState(ResourceGroup group) =>
+        group.MultipleActive == MultipleActivePolicy.StopOnly || truth.Cluster.Properties.ShutdownLock
+        || truth.Cluster.Tickets.Any(each => group.Has(each.Resource));
 
     /// <summary>A failure may keep the group down until an operator has cleaned up.</summary>
     private static bool MayWaitForOperator(ResourceGroup group) =>
@@ -124,12 +157,10 @@ internal sealed class Converges(ITruth truth) : IChecker
         {
             if (!group.Has(colocation.Dependent)) continue;
             var primary = truth.Cluster.Groups[truth.Cluster.FindGroupWith(colocation.Primary)];
-            if (MayBeStuckForGood(primary, core) || MayBeFrozen(primary)) return NodeSet.Empty;
+            if (Math.Abs(colocation.Score) >= Score.Infinity && MayWaitInPlace(primary)) return NodeSet.Empty;
             if (colocation.Score >= Score.Infinity)
                 nodes &= Places(LastOf(colocation.Primary), colocation.PrimaryRole);
-            if (colocation.Score > Score.MinusInfinity) continue;
-            if (MayWaitInPlace(primary)) return NodeSet.Empty;
-            nodes -= Places(colocation.Primary, colocation.PrimaryRole);
+            if (colocation.Score <= Score.MinusInfinity) nodes -= Places(colocation.Primary, colocation.PrimaryRole);
         }
 
         foreach (var order in truth.Cluster.Orders)
@@ -138,9 +169,10 @@ internal sealed class Converges(ITruth truth) : IChecker
             var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
             var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(LastOf(id), role));
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
-            if (places.Count < first.CloneOptions?.Min || MayBeStuckForGood(first, core) || MayBeFrozen(first))
-                return NodeSet.Empty;
-            // An interleaved instance needs the other clone on its own node.
+            if (places.Count < first.CloneOptions?.Min) return NodeSet.Empty;
+            // An interleaved instance needs the other clone on its own node, and may wait for that on any node.
+            if (group.CloneOptions is { IsInterleaved: true } && group.Members[0].MaxActive < nodes.Count
+                && !places.Contains(nodes)) return NodeSet.Empty;
             if (places.IsEmpty || group.CloneOptions is { IsInterleaved: true }) nodes &= places;
         }
 
@@ -149,13 +181,19 @@ internal sealed class Converges(ITruth truth) : IChecker
 
     /// <summary>
     /// A group gets its node before orders are looked at, as in Pacemaker. So a group that waits for another one keeps
-    /// its rivals from a node on which it does not run (a-resource-that-waits-for-an-order-keeps-its-node).
+    /// its rivals from a node on which it does not run, and draws its followers there
+    /// (a-resource-that-waits-for-an-order-keeps-its-node).
     /// </summary>
     private bool MayWaitInPlace(ResourceGroup group) =>
         truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
-        && truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then));
+        && (truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then))
+            || truth.Cluster.Colocations.Any(each => each.Score >= Score.Infinity && group.Has(each.Dependent)
+                && MayWaitInPlace(truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)])));
 
-    /// <summary>A group that a lost ticket has frozen goes on running, but nothing starts that depends on it.</summary>
+    /// <summary>
+    /// A group that a lost ticket may have frozen goes on running. Nothing starts that depends on it, nothing stops on
+    /// which it depends, and its rivals keep off its node.
+    /// </summary>
     private bool MayBeFrozen(ResourceGroup group) =>
         truth.Cluster.Tickets.Any(each => each.LossPolicy == "freeze" && group.Has(each.Resource));
 

@@ -18,11 +18,17 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
     private NodeSet _hadQuorum;
 
+    // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
+    private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
+
     // Nodes that had a reason to stop everything.
     private NodeSet _troubled;
 
     public string? Look()
     {
+        foreach (var node in truth.Cluster.MemberNodes)
+            if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))
+                _countedDisk[node.Index] = DiskOf(node);
         foreach (var node in truth.Cluster.AllNodes - _troubled)
             if ((HasLostQuorum(node) && MayLoseQuorum(node)) || !truth.HasStorage(node) || truth.HasFailedAction(node)
                 || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter)
@@ -33,6 +39,8 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
                     return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
         return null;
     }
+
+    private int DiskOf(NodeId node) => truth.DiskOf(node, (ulong)truth.LifeOf(node));
 
     private ResourceGroup GroupOf(Resource resource) => truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
 
@@ -49,16 +57,19 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>
     private bool MayLoseQuorum(NodeId node)
     {
-        var well = NodeSet.Empty;
+        var (well, uncounted) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var each in truth.Cluster.AllNodes)
-            if (hasLasted(truth.WellSince(each)) && !truth.IsLetGo(each))
-                well += each;
+        {
+            if (hasLasted(truth.WellSince(each)) && !truth.IsLetGo(each)) well += each;
+            if (DiskOf(each) != _countedDisk[each.Index]) uncounted += each;
+        }
+
         // A link that is down may cost either end, also if the other end is slower than this one.
         foreach (var other in truth.Cluster.AllNodes - well)
         foreach (var third in well - node)
             if (truth.IsUp(other) && !truth.AreInContact(node, other) && truth.AreInContact(third, other))
                 return true;
-        return !well.Contains(node) || !MostVotes.Have(well, truth.Cluster);
+        return !well.Contains(node) || !MostVotes.Have(well - uncounted, truth.Cluster);
     }
 
     private bool HasReason(ResourceGroup group, NodeId node) =>
