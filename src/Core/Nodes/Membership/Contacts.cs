@@ -47,12 +47,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet SlowDisks { get; private set; }
 
     /// <summary>The same, if the others have most votes without them; else none.</summary>
-    /// <remarks>
-    /// A member that has just started again is heard, but has yet to join
-    /// (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
-    /// </remarks>
-    public NodeSet Dispensable =>
-        HaveMostVotes((Members.IsEmpty ? _heard : Members) - SlowDisks) ? SlowDisks : NodeSet.Empty;
+    public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
     /// <summary>Takes a new picture, or the same at a later time.</summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
@@ -86,7 +81,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
         // Recovery from a lost member does not wait for the promise of a slow disk.
-        if (HasLostMember && !Dispensable.Contains(self)) _nodes -= Dispensable;
+        var spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
+        _nodes -= spared;
+        // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        if (!spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isLeftOver)) && !isLeftOver) _nodes |= spared;
         Invariant.That(_nodes.Contains(self) && configuration.AllNodes.Contains(_nodes));
     }
 

@@ -261,7 +261,7 @@ internal static class SchedulerStatus
         if (sources.Count > 1 || (running & situation.Members).Count >= resource.MaxActive) return NodeSet.Empty;
         var expecting = situation.Members & table.In(index, ResourceState.Expected);
         // A node that was down may still expect an earlier migration, and no report says where this one went.
-        if (resource.CloneOptions is null && expecting.Count > 1) return NodeSet.Empty;
+        if (expecting.Count > 1) return NodeSet.Empty;
         // Other instances of a clone may start meanwhile.
         return resource.CloneOptions is not null && !expecting.IsEmpty
             ? expecting

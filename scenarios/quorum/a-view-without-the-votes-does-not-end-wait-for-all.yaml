@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-member-without-a-vote-counts-as-seen-by-wait-for-all
-summary: n5 restarts while n2 is known to be off and n4 is on a new disk, without a vote. It has seen all, and has quorum again with n2.
+name: a-view-without-the-votes-does-not-end-wait-for-all
+summary: n5 restarts while n2 is known to be off and n4 is on a new disk, without a vote. They cannot tell whether n2 has worked since, so n5 waits for all three.
 tags: [wait-for-all, disk]
 seeds: 577..626
-limit: 30s
+limit: 1m
 
 cluster:
   nodes: [n2, n4, n5]
@@ -17,12 +17,12 @@ steps:
   - {at: 5s, disk: {node: n4, how: replaced}}
   - {at: 5s, power-on: n2}
   - {at: 5s, crash: {node: n5, down-for: 1ms, boots-in: 1ms}}
-  - {at: 10s, id: alone, kill: n4}
+  - {at: 10s, id: alone, kill: {node: n4, down-for: 20s}}
 
 expect:
   never:
-    - {id: alone-without-quorum, that: "quorate(n5)", from: 6s, until: alone}
+    - {id: alone-without-quorum, that: "quorate(n5)", from: 6s, until: 29s}
   eventually:
-    - {id: quorum-again, that: "quorate(n2) and quorate(n5)", after: alone, within: 15s}
+    - {id: quorum-again, that: "quorate(n2) and quorate(n5)", after: alone, within: 25s}
   sometimes:
     - {id: n4-has-no-vote, that: "member(n4) and not quorate(n4)", from: 5s}
