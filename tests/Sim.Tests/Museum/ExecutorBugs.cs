@@ -36,7 +36,7 @@ internal static class ExecutorBugs
         Bug("what-may-come-alive-counts-as-stopped", "The target of a live migration looks as if it was not told.",
             Reports(ResourceState.Expected, ResourceState.Stopped)) with { Swarm = MuseumSwarm.Migrations },
         Bug("a-restart-forgets-what-may-come-alive", "What a live migration may yet bring is not read back.",
-            Planting.Hears<Started>("instantiation", started => started with { Records = [] }))
+            Planting.Hears<Started>("instantiation", started => started with { Records = [new ExpectedRecord([])] }))
             with { Swarm = MuseumSwarm.Migrations },
         Bug("an-agent-is-not-told-which-peer-changes", "The variables that name the instance are left empty.",
             Planting.Does<AgentCall>("instantiation", call => call.News is { } news
