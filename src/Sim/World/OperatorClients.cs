@@ -62,7 +62,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
             given.WasHampered = true;
             Watch(given, Grace);
         }
-        else if (given.WasHampered)
+        else if (given.WasHampered
+            || world.Simulation.Now - world.Truth.Machines[listener.Id.Index].SoundChangedAt < Grace)
         {
             given.WasHampered = false;
             Watch(given, Grace);
