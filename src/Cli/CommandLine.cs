@@ -39,6 +39,7 @@ internal static class CommandLine
         ("state", StateCommand.Create),
         ("group", GroupCommand.Create),
         ("event", EventCommand.Create),
+        ("queue", QueueCommand.Create),
         ("election", ElectionCommand.Create),
         ("lock", LockCommand.Create),
         ("transaction", TransactionCommand.Create),

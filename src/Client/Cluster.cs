@@ -41,6 +41,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Events that programs publish and read under a name. There is no need to make a topic first.</summary>
     public Topic Topic(string name) => new(this, name);
 
+    /// <summary>Messages of which each goes to one of several programs. There is no need to make it first.</summary>
+    public ClusterQueue Queue(string name) => new(this, name);
+
     /// <summary>
     /// Takes part in an election, and waits until this program leads. One program in the cluster leads at a time. If
     /// its node is lost, the next one leads only when that node is known to be off.

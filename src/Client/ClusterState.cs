@@ -179,11 +179,13 @@ public sealed class ClusterState
                 case StateOutcome.Held:
                     throw new RequestRefusedException("a program holds that entry; it goes with the program");
                 case StateOutcome.Full:
-                    throw new RequestRefusedException("the replicated state is full: at most 16 MiB");
+                    throw new RequestRefusedException(
+                        "the replicated state is full: it has at most 16 MiB; queues stop at half of that, and at "
+                        + "10,000 messages each");
                 case StateOutcome.Invalid:
                     throw new RequestRefusedException(
                         "a change needs a key of 1 to 255 bytes, and has at most 40,000 bytes in all; " +
-                        "the keys of events/, votes/ and barriers/ can only be read");
+                        "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read");
             }
 
             if (rest <= TimeSpan.Zero)

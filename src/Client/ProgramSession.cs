@@ -6,7 +6,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Client;
 
-/// <summary>The connection by which a program is at a barrier or in a voting group, and its requests there.</summary>
+/// <summary>The connection by which a program is at a barrier, voting group or queue, and its requests there.</summary>
 internal sealed class ProgramSession : IAsyncDisposable
 {
     /// <summary>The call by which the program has joined.</summary>

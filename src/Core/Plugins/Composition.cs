@@ -30,9 +30,11 @@ public static class Composition
         LivenessWatch.Kind,
         GroupMessaging.Kind,
         GroupQuorum.Kind,
-        ReplicatedState.With(GroupVoting.Procedure, GroupBarriers.Procedure, EventService.Procedure),
+        ReplicatedState.With(
+            GroupVoting.Procedure, GroupBarriers.Procedure, GroupQueues.Procedure, EventService.Procedure),
         GroupVoting.Kind,
         GroupBarriers.Kind,
+        GroupQueues.Kind,
         ConfigurationChanges.Kind,
         TransactionMonitor.Kind,
         NodeAttributes.Kind,

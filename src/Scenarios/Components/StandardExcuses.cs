@@ -48,5 +48,6 @@ internal static class StandardExcuses
     private static bool RestsOnState(Promise promise) =>
         promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion
         || promise == TransactionsTestbed.Atomic || promise == EventsTestbed.Order
-        || promise == VotingTestbed.Agreement || promise == BarriersTestbed.Agreement;
+        || promise == VotingTestbed.Agreement || promise == BarriersTestbed.Agreement
+        || promise == QueuesTestbed.Delivery;
 }

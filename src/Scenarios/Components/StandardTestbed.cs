@@ -19,6 +19,7 @@ public static class StandardTestbed
         EventsTestbed.Slice,
         VotingTestbed.Slice,
         BarriersTestbed.Slice,
+        QueuesTestbed.Slice,
         FencingTestbed.Slice,
         ResourcesTestbed.Slice,
         OperatorsTestbed.Slice,

@@ -66,6 +66,7 @@ internal sealed class WorkloadPanel
         if (workload.Kind == WorkloadKind.GroupMember) return new GroupWorkload(world, workload);
         if (workload.Kind == VotingTestbed.Voters) return new VoterWorkload(world, workload);
         if (workload.Kind == BarriersTestbed.Parties) return new BarrierWorkload(world, workload);
+        if (workload.Kind == QueuesTestbed.Users) return new QueueWorkload(world, workload);
         if (workload.Kind == EventsTestbed.Users) return new EventWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");
     }

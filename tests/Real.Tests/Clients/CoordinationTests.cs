@@ -3,7 +3,7 @@ using Ocf.Groups;
 
 namespace Ocf.Tests;
 
-/// <summary>Barriers, votes and topics, as programs and scripts beside a real node use them.</summary>
+/// <summary>Barriers, votes, queues and topics, as programs and scripts beside a real node use them.</summary>
 public sealed class CoordinationTests : IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
@@ -71,6 +71,24 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal("v2", (await group.ReadAsync().OfType<VoteDecided>().FirstAsync()).State);
         using var ended = await script;
         Assert.StartsWith("approved: up\n", ended.Output);
+    }
+
+    /// <summary>GS12.</summary>
+    [Fact]
+    public async Task A_script_gets_the_message_that_a_program_has_not_finished()
+    {
+        var queue = Cluster.Queue("q");
+        foreach (var text in new[] { "a", "b", "c" }) await queue.PutAsync(text);
+        await using (var worker = await queue.JoinAsync())
+        {
+            await worker.FinishAsync(await worker.TakeAsync());
+            Assert.Equal("b", (await worker.TakeAsync()).Text);
+        }
+
+        using var script = new OcfProgram(
+            "queue", "work", "q", "--socket", _local.Socket, "--", "/bin/sh", "-c", "echo $OCF_MESSAGE$OCF_ATTEMPT");
+        await Patience.UntilAsync(() => script.Output.Length >= 6, "the script has two messages", seconds: 90);
+        Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 
     /// <summary>EV6, EV8: the event at which a reader has stopped comes again.</summary>

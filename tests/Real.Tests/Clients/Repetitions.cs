@@ -47,12 +47,13 @@ internal static class Repetitions
         (Repetition.BeginsAnew,
             [
                 typeof(HoldEntry), typeof(JoinGroup), typeof(JoinBarrier), typeof(JoinVoting), typeof(TakeLock),
-                typeof(OpenLockspace), typeof(BeginTransaction),
+                typeof(OpenLockspace), typeof(BeginTransaction), typeof(JoinQueue),
             ]),
         (Repetition.NamesItsCall,
             [
                 typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
-                typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches),
+                typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches), typeof(TakeFromQueue),
+                typeof(FinishInQueue),
             ]),
     ];
 

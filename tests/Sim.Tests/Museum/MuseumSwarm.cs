@@ -33,6 +33,8 @@ internal static class MuseumSwarm
 
     public static Scenario Barriers { get; } = Read("barriers", "barriers-survive-random-faults.yaml");
 
+    public static Scenario Queues { get; } = Read("messaging", "queues-survive-random-faults.yaml");
+
     public static Scenario Events { get; } = Read("events", "events-survive-random-faults.yaml");
 
     /// <summary>Programs take locks.</summary>

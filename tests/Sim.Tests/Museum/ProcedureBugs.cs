@@ -4,7 +4,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Bugs in votes, barriers and events.</summary>
+/// <summary>Bugs in votes, barriers, queues and events.</summary>
 internal static class ProcedureBugs
 {
     public static IEnumerable<PlantedBug> All =>
@@ -30,6 +30,17 @@ internal static class ProcedureBugs
             Tells<BarrierTold>(told =>
                 told with { Parties = [.. told.Parties.OrderBy(each => each.Id != told.Party)] }),
             MuseumSwarm.Barriers),
+        new("a-repeated-message-is-queued-again", "queues", "The key of the request does not reach the log.",
+            Planting.Hears<PutInQueue>("queues", put => put with { Once = "" }), MuseumSwarm.Queues),
+        new("a-finished-message-stays-queued", "queues", "A worker is told that it has finished, and the queue is not.",
+            Planting.Everywhere(site => Planting.Lame<Answered>(
+                Planting.Deaf<FinishInQueue>(site.Sound, finish => finish with { Token = 0 }),
+                told => told.Answer is ProgramRefused { Reason: RefusalReason.NotAsked }
+                    ? told with { Answer = new QueueTold(0) }
+                    : told)),
+            MuseumSwarm.Queues),
+        new("a-message-that-comes-again-is-not-told", "queues", "A worker waits on, and the queue counts it as busy.",
+            Tells<QueuedMessage>(told => told.Attempt > 1 ? null : told), MuseumSwarm.Queues),
         new("a-repeated-event-is-published-again", "events", "The key of the request does not reach the log.",
             Planting.Hears<PublishEvent>("events", publish => publish with { Once = "" }), MuseumSwarm.Events),
         new("a-snapshot-brings-no-events", "events", "The copy for readers is made of single commands only.",

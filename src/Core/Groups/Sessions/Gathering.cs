@@ -3,8 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The programs that have joined under one name: what barriers and voting groups have in common. The object lives for
-/// one command. It reads the entries of the name, has the rules change them, and writes back what has changed.
+/// The programs that have joined under one name: what barriers, voting groups and queues have in common. The object
+/// lives for one command. It reads the entries of the name, has the rules change them, and writes back the changes.
 /// </summary>
 /// <typeparam name="THead">What is kept of the name as a whole.</typeparam>
 /// <typeparam name="TMember">What is kept of each program.</typeparam>
@@ -75,7 +75,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     }
 
     /// <param name="areNodesOff">The timer has ended early, because the nodes that it waited for are off.</param>
-    protected abstract void OnTimer(Session<TMember> member, bool areNodesOff);
+    protected virtual void OnTimer(Session<TMember> member, bool areNodesOff)
+    {
+    }
 
     /// <summary>The members are closed, and stay among <see cref="Members"/> until they are removed.</summary>
     protected virtual void OnGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
@@ -151,7 +153,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         }
     }
 
-    private void Save()
+    protected void Save()
     {
         Settle();
         // Nothing would ever remove closed members that are alone.

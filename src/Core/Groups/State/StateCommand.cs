@@ -61,7 +61,7 @@ public enum StateActionKind
     /// <summary>That life of a node is over for certain: whatever its programs hold goes.</summary>
     NodeOver,
 
-    /// <summary>A <see cref="Call"/> that adds the next event to a topic, which is the key.</summary>
+    /// <summary>A <see cref="Call"/> that adds a text to the topic or queue which is the key.</summary>
     Publish,
 
     /// <summary>

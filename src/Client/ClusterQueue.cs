@@ -1,0 +1,59 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A durable queue (paper 4.3.3): programs put messages into it, and each message goes to one of its workers.
+/// </summary>
+public sealed class ClusterQueue
+{
+    private readonly Cluster _cluster;
+    private readonly string _name;
+
+    internal ClusterQueue(Cluster cluster, string name)
+    {
+        TextLimit.Check(name, SessionLimits.Name, "the name of a queue");
+        (_cluster, _name) = (cluster, name);
+    }
+
+    /// <summary>Adds a message, once. The errors are those of <see cref="ClusterState.SetAsync"/>.</summary>
+    /// <param name="text">At most 32 KiB.</param>
+    /// <param name="priority">From 0, the highest, to 3.</param>
+    /// <param name="cancellation">Ends the wait, not the change.</param>
+    /// <returns>Its number, when the message is on the disks of most nodes.</returns>
+    public async Task<ulong> PutAsync(
+        string text, int priority = PutInQueue.LowestPriority, CancellationToken cancellation = default)
+    {
+        TextLimit.Check(text, StateLimits.Value, "the text of a message");
+        var result = await _cluster.State.ChangeAsync(
+            (once, rest) => new PutInQueue(_name, text, priority, once, rest), cancellation).ConfigureAwait(false);
+        return result.Revision;
+    }
+
+    /// <summary>Becomes a worker. Without quorum the call waits until there is one.</summary>
+    public async Task<QueueWorker> JoinAsync(CancellationToken cancellation = default) =>
+        new(await ProgramSession.OpenAsync(_cluster, new JoinQueue(_name), cancellation).ConfigureAwait(false));
+}
+
+/// <summary>
+/// A worker of a queue, which has one message at a time. Its methods throw an <see cref="OutcomeUnknownException"/>
+/// once the node has ended or lost quorum. Another worker may then get the message, and the program joins anew.
+/// </summary>
+public sealed class QueueWorker : IAsyncDisposable
+{
+    private readonly ProgramSession _session;
+
+    internal QueueWorker(ProgramSession session) => _session = session;
+
+    /// <summary>Waits for a message. The last one goes back into the queue, unless it was finished.</summary>
+    public Task<QueuedMessage> TakeAsync(CancellationToken cancellation = default) =>
+        _session.AskAsync<QueuedMessage>(new TakeFromQueue(ProgramSession.Place), cancellation);
+
+    /// <summary>Removes the message from the queue. No worker gets it again.</summary>
+    /// <exception cref="RequestRefusedException">The worker does not have that message any more.</exception>
+    public Task FinishAsync(QueuedMessage message, CancellationToken cancellation = default) =>
+        _session.AskAsync<QueueTold>(new FinishInQueue(ProgramSession.Place, message.Token), cancellation);
+
+    /// <summary>Leaves the queue, and gives back a message that is not finished.</summary>
+    public ValueTask DisposeAsync() => _session.DisposeAsync();
+}

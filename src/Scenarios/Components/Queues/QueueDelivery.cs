@@ -1,0 +1,86 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S12: each attempt at a message goes to one worker, only the last attempt can finish the message, and no worker
+/// waits while a message does. The programs give each message a text of its own, and ask one thing at a time.
+/// </summary>
+internal sealed class QueueDelivery(IExactTruth truth) : ProgramChecker<QueueDelivery.User>(truth)
+{
+    private readonly Dictionary<string, string> _queues = [];
+    private readonly Dictionary<string, ulong> _numbers = [];
+    private readonly HashSet<(ulong Number, ulong Attempt)> _given = [];
+    private readonly Dictionary<ulong, ulong> _lastAttempts = [];
+    private readonly HashSet<ulong> _finished = [];
+
+    // A worker that is lost may never learn that it has finished its message.
+    private readonly HashSet<ulong> _mayBeFinished = [];
+
+    protected override User? Begin(Message first) => first switch
+    {
+        PutInQueue put => new User(put.Queue),
+        JoinQueue join => new User(join.Queue),
+        _ => null,
+    };
+
+    protected override string? Awaited(User program) => program.Asked is not TakeFromQueue ? null : (
+        from message in _numbers
+        where _queues[message.Key] == program.Queue && !_mayBeFinished.Contains(message.Value)
+        where Programs.All(worker => worker.Has?.Number != message.Value)
+        orderby message.Value
+        select $"message {message.Value} of '{program.Queue}'").FirstOrDefault();
+
+    protected override string? Judge(User program, Message what)
+    {
+        var asked = program.Asked;
+        program.Asked = what as ClientRequest;
+        switch (what)
+        {
+            case PutInQueue put:
+                _queues[put.Text] = put.Queue;
+                return null;
+            case StateChanged { Result: (StateOutcome.Done, var number) } when asked is PutInQueue put:
+                return Place(put.Text, number);
+            case TakeFromQueue:
+                program.Has = null;
+                return null;
+            case QueuedMessage message:
+                return Judge(program, message);
+            case FinishInQueue when program.Has is { } message:
+                _mayBeFinished.Add(message.Number);
+                return null;
+            case QueueTold when asked is FinishInQueue && program.Has is { } message:
+                return _finished.Add(message.Number) && _lastAttempts[message.Number] == message.Attempt
+                    ? null
+                    : $"finishes message {message.Number}, which another worker has got after it";
+            default:
+                return null;
+        }
+    }
+
+    private string? Place(string text, ulong number) =>
+        Agrees(_numbers, text, number) ? null : $"is told that '{text}' is message {number}, and {_numbers[text]} too";
+
+    private string? Judge(User program, QueuedMessage message)
+    {
+        var (number, text, _, attempt, _) = program.Has = message;
+        if (_queues.GetValueOrDefault(text) != program.Queue) return $"gets '{text}', which was not put into its queue";
+        if (!_given.Add((number, attempt))) return $"gets message {number}, and another worker does too";
+        // A slow node may tell an earlier attempt late.
+        if (attempt < _lastAttempts.GetValueOrDefault(number)) return Place(text, number);
+        _lastAttempts[number] = attempt;
+        return _finished.Contains(number) ? $"gets message {number} after it was finished" : Place(text, number);
+    }
+
+    internal sealed class User(string queue)
+    {
+        public string Queue => queue;
+
+        /// <summary>The request that has no answer yet.</summary>
+        public ClientRequest? Asked { get; set; }
+
+        public QueuedMessage? Has { get; set; }
+    }
+}

@@ -1,0 +1,29 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What programs put into queues, and what their workers get.</summary>
+public static class QueuesTestbed
+{
+    public static WorkloadKind Users { get; } = new("queues");
+
+    public static Promise Delivery { get; } = new(
+        "S12",
+        "queue-delivery",
+        FailureKind.Safety,
+        "each message of a queue is finished once, and none is lost",
+        "A message went to two workers in one attempt, came again after it was finished, or never came. Look at "
+        + "requests that were repeated, and at workers that were lost just before.",
+        static truth => truth is IExactTruth exact ? new QueueDelivery(exact) : null)
+    {
+        WhyUnknown = "the reports of the nodes do not name the messages of queues",
+    };
+
+    public static TestbedSlice Slice { get; } = new("queues")
+    {
+        Promises = [Delivery],
+        Observes = [typeof(ProgramTalked)],
+        Workloads = [Users],
+        Probes = [ProgramTalked.Probe<QueuedMessage>("queues: a message is given again", told => told.Attempt > 1)],
+    };
+}

@@ -1,0 +1,65 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// Programs that put messages into queues, and workers that finish them, give them back or die. A request to put is
+/// now and then repeated by another program, as one does that has lost its node.
+/// </summary>
+internal sealed class QueueWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    private PutInQueue? _last;
+    private long _put;
+
+    protected override void BeginOn(SimNode node, Dice dice)
+    {
+        if (dice.Below(5) == 0) new Sender(this, node, dice).Begin(NextMessage(dice));
+        else new Worker(this, node, dice).Begin(new JoinQueue(DrawQueue(dice)));
+    }
+
+    private string DrawQueue(Dice dice) => $"{Id}/{dice.Below(Keys)}";
+
+    private PutInQueue NextMessage(Dice dice)
+    {
+        if (_last is not null && dice.Below(5) == 0) return _last;
+        var text = $"{Id}/{++_put}";
+        return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
+    }
+
+    private sealed class Sender(QueueWorkload queues, SimNode node, Dice dice) : JudgedProgram(queues, node, dice)
+    {
+        private bool _isAnswered;
+
+        protected override void TakeTurn()
+        {
+            if (_isAnswered) Ask(queues.NextMessage(Dice));
+            _isAnswered = false;
+        }
+
+        protected override void Hear(ClientAnswer answer) => _isAnswered = true;
+    }
+
+    private sealed class Worker(QueueWorkload queues, SimNode node, Dice dice) : JudgedProgram(queues, node, dice)
+    {
+        private ClientRequest? _next;
+
+        protected override void TakeTurn()
+        {
+            if (_next is null) return;
+            Ask(_next);
+            (_next, IsWaiting) = (null, true);
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            IsWaiting = false;
+            if (answer is ProgramRefused) Ended();
+            else if (answer is QueuedMessage got && Dice.Below(8) > 0) _next = new FinishInQueue(Place, got.Token);
+            else _next = new TakeFromQueue(Place);
+        }
+    }
+}

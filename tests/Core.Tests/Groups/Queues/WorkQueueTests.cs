@@ -1,0 +1,81 @@
+using Ocf.Groups;
+
+namespace Ocf.Tests.Groups;
+
+/// <summary>GS12: durable queues that give each message to one of several programs.</summary>
+public sealed class WorkQueueTests
+{
+    private MiniCluster _cluster = TestProgram.Formed(3);
+
+    [Fact]
+    public void Each_message_goes_to_the_worker_that_has_waited_longest()
+    {
+        TestProgram[] workers = [Join(0), Join(1), Join(2)];
+        foreach (var index in (int[])[2, 0, 1]) Take(workers[index]);
+        foreach (var text in (string[])["a", "b", "c", "d"]) Put(text);
+        Assert.Equal(["b", "c", "a"], workers.Select(worker => worker.Told.OfType<QueuedMessage>().Single().Text));
+        Assert.Equal(new QueueTold(3), Finish(workers[1]).Told[^1]);
+        Assert.Equal(("d", 1UL), Got(Take(workers[1])));
+    }
+
+    [Fact]
+    public void Messages_outlive_all_nodes_and_come_by_priority_and_then_by_age()
+    {
+        foreach (var (text, priority) in ((string, int)[])[("c", 3), ("a", 0), ("d", 3), ("b", 1)]) Put(text, priority);
+        Take(Join(2));
+        foreach (var node in _cluster.Nodes) node.Crash();
+        _cluster.BootAll().RunSeconds(10);
+        var worker = Join(1);
+        for (var i = 0; i < 4; i++) Finish(Take(worker));
+        Assert.Equal(["a", "b", "c", "d"], worker.Told.OfType<QueuedMessage>().Select(told => told.Text));
+        worker.End(hasDied: false);
+        Assert.Equal("", _cluster.Nodes[0].Read("queue"));
+    }
+
+    [Fact]
+    public void A_message_that_is_not_finished_goes_to_the_next_worker_with_a_greater_token()
+    {
+        Put("a");
+        TestProgram[] workers = [Take(Join(0)), Take(Join(1)), Take(Join(2))];
+        workers[0].End(hasDied: true);
+        Take(workers[1]);
+        Assert.Equal(RefusalReason.NotAsked, Finish(workers[1]).Refusal);
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(5);
+        Assert.Equal([("a", 1UL), ("a", 4), ("a", 3)], workers.Select(Got));
+        Assert.True(workers[1].Last<QueuedMessage>().Token > workers[2].Last<QueuedMessage>().Token);
+    }
+
+    [Fact]
+    public void A_worker_that_waits_no_longer_gets_nothing()
+    {
+        var (first, second) = (Take(Join(0)), Take(Join(1)));
+        first.Cancel();
+        Assert.Equal(RefusalReason.Busy, Take(second).Refusal);
+        Put("a");
+        Assert.Equal(("a", 1UL), Got(second));
+    }
+
+    [Fact]
+    public void Queues_leave_half_of_the_state_to_the_cluster()
+    {
+        _cluster = TestProgram.Formed(1);
+        var text = new string('x', StateLimits.Value);
+        var taken = Enumerable.Range(0, 300).Count(_ => Put(text).Last<StateChanged>().Result.Outcome == default);
+        Assert.InRange(taken, 250, 256);
+        Assert.Equal(RefusalReason.Invalid, Put("a", priority: 4).Refusal);
+    }
+
+    private static TestProgram Take(TestProgram worker) => worker.Ask(new TakeFromQueue(1));
+
+    private static TestProgram Finish(TestProgram worker) =>
+        worker.Ask(new FinishInQueue(1, worker.Last<QueuedMessage>().Token));
+
+    private static (string, ulong) Got(TestProgram worker) =>
+        (worker.Last<QueuedMessage>().Text, worker.Last<QueuedMessage>().Attempt);
+
+    private TestProgram Join(int node) => new TestProgram(_cluster, node).Ask(new JoinQueue("q"));
+
+    private TestProgram Put(string text, int priority = 3) =>
+        new TestProgram(_cluster, 0).Ask(new PutInQueue("q", text, priority, "", TimeSpan.FromSeconds(9)));
+}
