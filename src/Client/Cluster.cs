@@ -77,6 +77,11 @@ public sealed class Cluster(string? socket = null)
     public Task<Group> JoinAsync(string group, string text = "", CancellationToken cancellation = default) =>
         JoinAsync(group, new GroupOptions { Text = text }, cancellation);
 
+    /// <summary>Joins a group whose name is 1 to 128 bytes of any kind (<see cref="GroupName.Of"/>).</summary>
+    public Task<Group> JoinAsync(
+        ReadOnlySpan<byte> group, GroupOptions? options = null, CancellationToken cancellation = default) =>
+        JoinAsync(GroupName.Of(group), options ?? new GroupOptions(), cancellation);
+
     /// <summary>Joins a group that has rules, or whose members keep a state in common.</summary>
     public Task<Group> JoinAsync(string group, GroupOptions options, CancellationToken cancellation = default) =>
         Group.OpenAsync(this, group, options, cancellation);

@@ -137,7 +137,7 @@ public sealed class Group : IAsyncDisposable
         Cluster cluster, string name, GroupOptions? options, CancellationToken cancellation)
     {
         if (name == "") throw new ArgumentException("a group needs a name", nameof(name));
-        TextLimit.Check(name, GroupItem.MaxName, "the name of a group");
+        TextLimit.Check(name, GroupName.MaxText, "the name of a group");
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
         var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);

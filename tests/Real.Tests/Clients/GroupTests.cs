@@ -28,6 +28,20 @@ public sealed class GroupTests : IDisposable
         await second.DisposeAsync();
     }
 
+    /// <summary>GM1: names that differ only in bytes that are no text are different groups.</summary>
+    [Fact]
+    public async Task A_name_is_any_128_bytes()
+    {
+        byte[] longest = [0, .. Enumerable.Repeat((byte)0xff, 127)];
+        byte[][] names = [longest, longest, [.. longest[..^1], 0xfe], [0], [.. "base64:AA=="u8], [.. "chat"u8]];
+        var groups = await Task.WhenAll([.. names.Select(name => Cluster.JoinAsync(name)), Cluster.JoinAsync("chat")]);
+        foreach (var group in groups) await group.SendAsync("here");
+        var listed = await Cluster.ListGroupsAsync();
+        Assert.Equal([2, 2, 1, 1, 1, 2], names.Select(name => listed[Ocf.Groups.GroupName.Of(name)]));
+        foreach (var group in groups) await group.DisposeAsync();
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Cluster.JoinAsync(new byte[129]));
+    }
+
     /// <summary>GS5: a message longer than a frame arrives whole, also between others.</summary>
     [Fact]
     public async Task Long_messages_arrive_whole_and_in_order()

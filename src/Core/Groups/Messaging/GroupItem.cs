@@ -75,7 +75,7 @@ public enum GroupItemKind
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     ProgramCall From,
     ulong Number,
     [Max(GroupItem.MaxContent)] Payload Content,
@@ -87,7 +87,7 @@ public sealed partial record GroupItem(
     bool IsRest = false,
     ulong About = 0)
 {
-    /// <summary>The longest name of a group, in bytes.</summary>
+    /// <summary>The longest text of a member, and the longest binary name of a group, in bytes.</summary>
     public const int MaxName = 128;
 
     /// <summary>The longest content, in bytes. A longer message is sent in parts.</summary>

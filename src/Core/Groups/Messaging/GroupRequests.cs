@@ -14,7 +14,7 @@ namespace Ocf.Groups;
 /// <param name="Sets">Quorum sets that are added to those of the rules, by names of nodes: <c>a,b;a,c</c>.</param>
 [Wire(11, 16), Since(2)]
 public sealed partial record JoinGroup(
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     [Max(GroupItem.MaxName)] string Text,
     bool IsMember,
     GroupRules Rules = default,
@@ -146,7 +146,7 @@ public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 /// </param>
 [Wire(11, 19), Since(2)]
 public sealed partial record SayInGroup(
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     ulong Member,
     [Max(SayInGroup.MaxMessages, GroupItem.MaxContent)] IReadOnlyList<Payload> Messages,
     bool IsSafe,
@@ -172,7 +172,7 @@ public sealed partial record SayInGroup(
 /// <param name="About">Of a reply or a state: the number of the message or request that it answers.</param>
 [Wire(11, 23), Since(2)]
 public sealed partial record ActInGroup(
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     ulong Member,
     GroupItemKind Kind,
     ProgramCall To,
@@ -229,7 +229,7 @@ public enum GroupOutcome
 /// <summary>Which groups are there?</summary>
 /// <param name="After">Only those whose names come after that one: an answer names a thousand.</param>
 [Wire(11, 21), Since(2)]
-public sealed partial record ListGroups([Max(GroupItem.MaxName)] string After) : ClientRequest;
+public sealed partial record ListGroups([Max(GroupName.MaxText)] string After) : ClientRequest;
 
 /// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
 [Wire(11, 22), Since(2)]
@@ -240,4 +240,4 @@ public sealed partial record GroupsTold([Max(GroupsTold.MaxGroups)] IReadOnlyLis
 
 [Wire]
 public readonly partial record struct GroupSize(
-    [Max(GroupItem.MaxName)] string Group, [Max(int.MaxValue)] int Members);
+    [Max(GroupName.MaxText)] string Group, [Max(int.MaxValue)] int Members);

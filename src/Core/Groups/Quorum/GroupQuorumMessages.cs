@@ -9,7 +9,7 @@ namespace Ocf.Groups;
 /// <param name="MayHaveForgotten">The node has lost a disk, on which there may have been more.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     NodeId From,
     GroupNodes Nodes,
     GroupPrimary Last,
@@ -21,7 +21,7 @@ public sealed partial record PrimaryKnown(
 
 /// <summary>A node has written down that it tries to form a primary.</summary>
 [Wire(19, 1), Since(2)]
-public sealed partial record PrimaryTried([Max(GroupItem.MaxName)] string Group, GroupNodes Nodes) : Message
+public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group, GroupNodes Nodes) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -32,7 +32,7 @@ public sealed partial record PrimaryTried([Max(GroupItem.MaxName)] string Group,
 [Wire(19, 32), Since(2)]
 public sealed partial record PrimaryRecord(
     ulong Number,
-    [Max(GroupItem.MaxName)] string Group,
+    [Max(GroupName.MaxText)] string Group,
     GroupPrimary Last,
     [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
     bool IsForgotten = false) : Record
@@ -43,7 +43,7 @@ public sealed partial record PrimaryRecord(
 /// <summary>A node on an empty disk asks for the groups in whose primaries it may have been.</summary>
 /// <param name="After">Only those whose names come after that one.</param>
 [Wire(19, 2), Since(2)]
-public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupItem.MaxName)] string After) : Message
+public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxText)] string After) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -51,7 +51,7 @@ public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupItem.MaxNam
 /// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
 [Wire(19, 3), Since(2)]
 public sealed partial record GroupNamesTold(
-    [Max(GroupNamesTold.MaxNames, GroupItem.MaxName)] IReadOnlyList<string> Names) : Message
+    [Max(GroupNamesTold.MaxNames, GroupName.MaxText)] IReadOnlyList<string> Names) : Message
 {
     public const int MaxNames = 128;
 
