@@ -22,6 +22,7 @@ public sealed record GroupOptions
 
     /// <summary>
     /// The rule <see cref="GroupQuorum.Sets"/>: up to 64 sets of names of nodes. Any two must share a node.
+    /// <see cref="QuorumRule.SetsOf"/> makes them of a rule that is code.
     /// </summary>
     public IReadOnlyList<IReadOnlyList<string>> QuorumSets { get; init; } = [];
 

@@ -179,7 +179,8 @@ public sealed class GroupTests : IDisposable
     [Fact]
     public async Task A_program_names_the_sets_of_nodes_that_have_quorum()
     {
-        var options = new GroupOptions { Quorum = GroupQuorum.Sets, QuorumSets = [["only"]] };
+        var sets = QuorumRule.SetsOf(["only"], up => up.Contains("only"));
+        var options = new GroupOptions { Quorum = GroupQuorum.Sets, QuorumSets = sets };
         await using var group = await Cluster.JoinAsync("g", options);
         Assert.True((await group.ReadAsync().OfType<GroupQuorumChanged>().FirstAsync()).HasQuorum);
         var apart = await Assert.ThrowsAsync<ArgumentException>(() =>

@@ -1,0 +1,52 @@
+using System.Numerics;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// A quorum rule that is code (paper 4.3.2). The code is asked about every set of nodes before the program joins. So
+/// it never runs in a node, cannot hang a change of the view, and is proved not to let two partitions act at once.
+/// </summary>
+public static class QuorumRule
+{
+    private const int MaxNodes = 20;
+
+    /// <summary>The smallest sets of nodes that may act by a rule, for <see cref="GroupOptions.QuorumSets"/>.</summary>
+    /// <param name="nodes">The names of the nodes that the rule looks at; at most 20.</param>
+    /// <param name="mayAct">Whether the members may act when these nodes have one.</param>
+    /// <exception cref="ArgumentException">The rule is not safe, or has more than 64 smallest sets.</exception>
+    public static IReadOnlyList<IReadOnlyList<string>> SetsOf(
+        IReadOnlyList<string> nodes, Func<IReadOnlySet<string>, bool> mayAct)
+    {
+        if (nodes.Count is 0 or > MaxNodes || nodes.Distinct().Count() < nodes.Count)
+            throw new ArgumentException($"a rule looks at 1 to {MaxNodes} different nodes", nameof(nodes));
+        var all = (1 << nodes.Count) - 1;
+        var acts = new bool[all + 1];
+        for (var set = 0; set <= all; set++) acts[set] = mayAct(NamesOf(set).ToHashSet());
+        var smallest = new List<IReadOnlyList<string>>();
+        for (var set = 0; set <= all; set++)
+        {
+            if (acts[set] && acts[all - set])
+                throw Fault($"{Text(set)} and {Text(all - set)} could act in two partitions at once; forbid one");
+            var isSmallest = acts[set];
+            for (var rest = set; rest > 0; rest &= rest - 1)
+            {
+                var fewer = set - (1 << BitOperations.TrailingZeroCount(rest));
+                if (acts[fewer] && !acts[set])
+                    throw Fault($"{Text(fewer)} may act and {Text(set)} may not; a further node must do no harm");
+                isSmallest &= !acts[fewer];
+            }
+
+            if (isSmallest) smallest.Add(NamesOf(set));
+        }
+
+        return smallest.Count is > 0 and <= Groups.QuorumSets.MaxSets
+            ? smallest
+            : throw Fault($"{smallest.Count} smallest sets of nodes may act; a group takes 1 to 64");
+
+        string[] NamesOf(int set) => [.. nodes.Where((_, index) => (set >> index & 1) == 1)];
+
+        string Text(int set) => $"[{string.Join(", ", NamesOf(set))}]";
+
+        static ArgumentException Fault(string what) => new($"by this quorum rule {what}");
+    }
+}
