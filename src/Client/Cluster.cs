@@ -109,6 +109,15 @@ public sealed class Cluster(string? socket = null)
         string group, string text = "", int weight = 1, CancellationToken cancellation = default) =>
         VotingGroup.JoinAsync(this, new JoinVoting(group, text, weight), cancellation);
 
+    /// <summary>The same for a group with a quorum rule of its own. Of the options, text and quorum count.</summary>
+    public Task<VotingGroup> JoinVotingAsync(
+        string group, GroupOptions options, int weight = 1, CancellationToken cancellation = default)
+    {
+        var (voters, sets) = (string.Join(',', options.Voters), options.TextOfQuorumSets());
+        var join = new JoinVoting(group, options.Text, weight, (GroupQuorumRule)options.Quorum, voters, sets);
+        return VotingGroup.JoinAsync(this, join, cancellation);
+    }
+
     /// <summary>The limits of messages in groups, and whether the node takes more just now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public Task<GroupService> GetGroupServiceAsync(CancellationToken cancellation = default) =>

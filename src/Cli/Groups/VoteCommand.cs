@@ -116,6 +116,7 @@ internal static class VoteCommand
     private static void Print(VoteDecided decided, Terminal terminal)
     {
         terminal.Output.WriteLine($"{(decided.IsApproved ? "approved" : "rejected")}: {decided.Proposal.Text}");
+        if (decided.LacksQuorum) terminal.Output.WriteLine("  the group has lost its quorum");
         foreach (var (voter, vote, source, message) in decided.Votes)
         {
             var how = (source == VoteSource.Cast ? $"{vote}" : $"{vote} ({source})").ToLowerInvariant();

@@ -9,8 +9,13 @@ internal sealed class VoterWorkload(World world, Workload workload) : ProgramWor
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
 
-    protected override void BeginOn(SimNode node, Dice dice) =>
-        new Member(this, node, dice).Begin(new JoinVoting($"g{dice.Below(Keys)}", "", (int)dice.Below(4)));
+    protected override void BeginOn(SimNode node, Dice dice)
+    {
+        var member = new Member(this, node, dice);
+        var group = dice.Below(Keys);
+        var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
+        member.Begin(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum));
+    }
 
     private sealed class Member(VoterWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
     {

@@ -51,7 +51,7 @@ public enum RefusalReason
     /// <summary>There is no room for another session.</summary>
     Full,
 
-    /// <summary>The barrier exists with other rules.</summary>
+    /// <summary>The barrier or voting group exists with other rules.</summary>
     OtherRules,
 
     /// <summary>The party has entered already, or the group votes on another proposal.</summary>
@@ -60,7 +60,7 @@ public enum RefusalReason
     /// <summary>The vote is late, is a second one, or comes from a program that was not asked.</summary>
     NotAsked,
 
-    /// <summary>The voters have less weight than the proposal needs.</summary>
+    /// <summary>The voters have less weight than the proposal needs, or lack the quorum of their group.</summary>
     TooFewVoters,
 
     /// <summary>The group has voted to expel the program.</summary>

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -7,7 +8,7 @@ namespace Ocf.Groups;
 /// Voting (paper 4.3.4): the programs of a group decide on proposals together. This component checks the requests. The
 /// replicated state carries them out by the rules of <see cref="VotingProtocol"/>.
 /// </summary>
-public sealed class GroupVoting : IComponent
+public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
     private const string Prefix = "votes/";
 
@@ -16,7 +17,7 @@ public sealed class GroupVoting : IComponent
 
     public static ComponentKind Kind { get; } = new("voting", "replicated", 24)
     {
-        Create = _ => new GroupVoting(),
+        Create = node => new GroupVoting(node.Configuration),
         Messages =
         [
             JoinVoting.Wire, ProposeVote.Wire, CastVote.Wire, VotersTold.Wire, VoteAsked.Wire, VoteTaken.Wire,
@@ -34,8 +35,7 @@ public sealed class GroupVoting : IComponent
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
             case JoinVoting join:
-                var voter = new VoterEntry(join.Text, join.Weight);
-                effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter.Pack()));
+                OnJoin(join, effects);
                 break;
             case ProposeVote(var member, var proposal) propose:
                 effects.Raise(new SessionRequest(propose.Call, Prefix, member, new VoterAct(proposal, null).Pack()));
@@ -44,6 +44,22 @@ public sealed class GroupVoting : IComponent
                 effects.Raise(new SessionRequest(cast.Call, Prefix, member, new VoterAct(null, ballot).Pack()));
                 break;
         }
+    }
+
+    private void OnJoin(JoinVoting join, Effects effects)
+    {
+        var named = new JoinGroup(
+            join.Group, "", true, new GroupRules(false, false, join.Quorum), false, join.Voters, join.Sets);
+        if (GroupRequestRules.Resolve(named, configuration) is not { Rules: var rules })
+        {
+            const string why = "a quorum rule names members of the cluster, and any two of its sets share a node";
+            effects.Answer(join.Call, new ProgramRefused(RefusalReason.Invalid, why));
+            return;
+        }
+
+        var voter = new VoterEntry(join.Text, join.Weight, Quorum: VotingQuorum.Of(rules, configuration)).Pack();
+        Invariant.That(voter.Bytes.Length < StateLimits.Data);
+        effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter));
     }
 
     private static string? Objection(ClientRequest request) => request switch

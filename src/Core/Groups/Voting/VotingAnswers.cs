@@ -39,6 +39,7 @@ public sealed partial record VoteTaken(ulong Number, int Phase) : ClientAnswer;
 /// <param name="Phase">The last phase; zero for a proposal without votes.</param>
 /// <param name="Votes">Those of the last phase.</param>
 /// <param name="State">The state value of the group from now on.</param>
+/// <param name="LacksQuorum">It is rejected, because the group has lost its own quorum during the vote.</param>
 [Wire(24, 22), Since(2)]
 public sealed partial record VoteDecided(
     ulong Number,
@@ -46,7 +47,8 @@ public sealed partial record VoteDecided(
     Proposal Proposal,
     [Max(SessionLimits.Programs)] IReadOnlyList<CountedVote> Votes,
     bool IsApproved,
-    [Max(SessionLimits.Text)] string State) : ClientAnswer;
+    [Max(SessionLimits.Text)] string State,
+    bool LacksQuorum = false) : ClientAnswer;
 
 [Wire]
 public readonly partial record struct CountedVote(

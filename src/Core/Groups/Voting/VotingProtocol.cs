@@ -10,7 +10,13 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<VotingHead, VoterEntry>(state, key)
 {
+    // No name begins with the separator. The rule is an entry of its own, because the head has no room for it.
+    private readonly string _ruleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
+
     protected override string Value => Head.State;
+
+    /// <summary>Null if the quorum of the cluster is enough. The rule goes with the last program.</summary>
+    private VotingQuorum? Quorum => State.Find(_ruleKey)?.Data.Unpack<VotingQuorum>();
 
     private IEnumerable<VoterSession> Voters => Members.Where(member => member.Data.Weight > 0);
 
@@ -20,7 +26,15 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     protected override void OnJoin(Payload data)
     {
-        var member = Add(data.Unpack<VoterEntry>());
+        var voter = data.Unpack<VoterEntry>();
+        if (voter.Quorum is { } named && Members.Count == 0) State.Put(_ruleKey, "", named.Pack());
+        if (voter.Quorum is not null && (Quorum is not { } known || voter.Quorum != known with { Last = default }))
+        {
+            Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
+            return;
+        }
+
+        var member = Add(voter with { Quorum = null });
         Invariant.That(!Electorate.Contains(member));
         TellVoters(member.Data.Weight > 0 ? Members : new[] { member });
     }
@@ -46,7 +60,14 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         foreach (var member in gone) Remove(member);
         if (gone.Exists(member => member.Data.Weight > 0)) TellVoters(Members);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
+        // Voters that join during a vote do not count in it, so they must not raise its quorum either.
+        if (Members.Count == 0) State.Remove(_ruleKey);
+        else if (Head.Proposal is null && Quorum is { } rule && rule.With(NodesOf(Voters)) is var next && next != rule)
+            State.Put(_ruleKey, "", next.Pack());
     }
+
+    private static NodeSet NodesOf(IEnumerable<VoterSession> voters) =>
+        voters.Aggregate(NodeSet.Empty, (nodes, voter) => nodes + voter.Call.Node);
 
     private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
 
@@ -65,6 +86,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         else if (weight < least)
         {
             Refuse(RefusalReason.TooFewVoters, $"the voters have a weight of {weight}, and {least} is needed");
+        }
+        else if (Quorum?.IsMetBy(NodesOf(Voters.Where(voter => voter.Id != proposal.Expel))) == false)
+        {
+            Refuse(RefusalReason.TooFewVoters, "the nodes that have voters do not have the quorum of the group");
         }
         else
         {
@@ -124,15 +149,17 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var needed = proposal.NeedsMajority ? all / 2 + 1 : proposal.Needed > 0 ? proposal.Needed : all;
         Invariant.That(needed > 0 && needed <= all);
         var isEnough = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= needed;
-        if (isEnough && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
+        var counted = Electorate.Where((_, index) => votes[index].Source != VoteSource.Lost);
+        if (Quorum?.IsMetBy(NodesOf(counted)) == false) Decide(proposal, votes, isApproved: false, lacksQuorum: true);
+        else if (isEnough && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
         else Decide(proposal, votes, isEnough);
     }
 
-    private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved)
+    private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
     {
         Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));
         var value = isApproved ? proposal.State ?? Head.State : Head.State;
-        var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value);
+        var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value, lacksQuorum);
         foreach (var member in Members) Tell(member.Call, decided);
         Tell(Head.Proposer, decided, isLast: true);
         Head = new VotingHead(value, Head.Number);

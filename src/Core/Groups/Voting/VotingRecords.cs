@@ -19,13 +19,15 @@ public sealed partial record VotingHead(
 /// <summary>What the replicated state keeps of a voter or subscriber.</summary>
 /// <param name="Vote">Its vote in this phase; absent if it has cast none.</param>
 /// <param name="IsTardy">Its time in this phase is over.</param>
+/// <param name="Quorum">Only while it joins: the rule that it names.</param>
 [Wire]
 public sealed partial record VoterEntry(
     [Max(SessionLimits.Text)] string Text,
     int Weight,
     Vote? Vote = null,
     [Max(SessionLimits.Text)] string Message = "",
-    bool IsTardy = false);
+    bool IsTardy = false,
+    VotingQuorum? Quorum = null);
 
 /// <summary>What a member does, as the log has it: one of the two.</summary>
 [Wire]

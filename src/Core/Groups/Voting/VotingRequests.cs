@@ -7,9 +7,20 @@ namespace Ocf.Groups;
 /// <param name="Weight">
 /// What its vote counts, at most a million. Zero makes it a subscriber: it can propose, and is told only results.
 /// </param>
+/// <param name="Quorum">
+/// Which nodes must have voters for a result, besides the quorum of the cluster. The first program decides. A later one
+/// names the same rule, or none.
+/// </param>
+/// <param name="Voters">See <see cref="JoinGroup"/>.</param>
+/// <param name="Sets">See <see cref="JoinGroup"/>.</param>
 [Wire(24, 16), Since(2)]
 public sealed partial record JoinVoting(
-    [Max(SessionLimits.Name)] string Group, [Max(SessionLimits.Text)] string Text, int Weight) : ClientRequest
+    [Max(SessionLimits.Name)] string Group,
+    [Max(SessionLimits.Text)] string Text,
+    int Weight,
+    GroupQuorumRule Quorum = GroupQuorumRule.None,
+    [Max(JoinGroup.MaxNames)] string Voters = "",
+    [Max(JoinGroup.MaxNames)] string Sets = "") : ClientRequest
 {
     public const int MaxWeight = 1_000_000;
 

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -10,6 +11,8 @@ internal abstract class ProgramChecker<T>(IExactTruth truth) : IChecker
     private readonly OrderedDictionary<object, (NodeId Node, T Known)> _programs = [];
 
     public Aspect Judges => Aspect.Raised;
+
+    protected ClusterConfiguration Cluster => truth.Cluster;
 
     /// <summary>Those that have not ended.</summary>
     protected IEnumerable<T> Programs => _programs.Values.Select(each => each.Known);

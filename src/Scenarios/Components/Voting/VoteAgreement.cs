@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S10: all programs of a group are told the same results in the same order, without a gap, and each result follows
-/// from the votes that were cast.
+/// from the votes that were cast. A group with the rule of the majority approves nothing without it.
 /// </summary>
 internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
 {
@@ -13,7 +13,8 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
     private readonly Dictionary<(ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
 
-    protected override Member? Begin(Message first) => first is JoinVoting ? new Member() : null;
+    protected override Member? Begin(Message first) =>
+        first is JoinVoting join ? new Member { NeedsMajority = join.Quorum == GroupQuorumRule.Majority } : null;
 
     protected override string? Awaited(Member program) =>
         program.Open > 0 ? $"the result of proposal {program.Open}" : null;
@@ -62,7 +63,7 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
 
     private string? Judge(Member program, VoteDecided decided)
     {
-        var (number, phase, proposal, votes, isApproved, state) = decided;
+        var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
         if (!Agrees(_results, number, (decided, program.Last)))
             return $"is told another result of proposal {number} than others are, or after another one";
         if (state != (isApproved ? proposal.State ?? program.State : program.State))
@@ -70,9 +71,15 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
         if (program.Open > 0 && votes.All(each => each.Voter.Id != program.Id))
             return $"was asked about proposal {program.Open}, and is not counted";
         (program.Last, program.State, program.Open) = (number, state, 0);
-        var outcome = isApproved ? Vote.Approve : Vote.Reject;
-        return proposal.Limit is null ? null : Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
+        if (proposal.Limit is null) return null;
+        if (lacksQuorum != (program.NeedsMajority && !HasMajority(votes)) || (lacksQuorum && isApproved))
+            return $"is told a result of proposal {number} against the quorum rule of its group";
+        var outcome = lacksQuorum ? Count(proposal, votes) : isApproved ? Vote.Approve : Vote.Reject;
+        return Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
     }
+
+    private bool HasMajority(IReadOnlyList<CountedVote> votes) => 0 < Cluster.Nodes.Sum(node =>
+        votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost) ? node.Votes : -node.Votes);
 
     private string? Judge(
         Member program, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)
@@ -93,6 +100,8 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
     internal sealed class Member
     {
         public ulong Id { get; set; }
+
+        public bool NeedsMajority { get; init; }
 
         /// <summary>The last proposal whose result it knows.</summary>
         public ulong Last { get; set; }

@@ -1,0 +1,50 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The quorum rule of a voting group (paper 4.3.2), as the replicated state keeps it. It is judged in the log, so a
+/// loss of voters and the result that follows from it are one step.
+/// </summary>
+/// <param name="Votes">
+/// Of each of the voters. They are copied from the configuration, which a procedure must not read.
+/// </param>
+/// <param name="Last">Of dynamic voting: the nodes that had quorum last; none before the first time.</param>
+[Wire]
+public sealed partial record VotingQuorum(
+    GroupQuorumRule Rule, NodeSet Voters, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, QuorumSets? Own,
+    NodeSet Last = default)
+{
+    /// <returns>Null for a rule that asks for no more than the quorum of the cluster.</returns>
+    internal static VotingQuorum? Of(GroupRules rules, ClusterConfiguration configuration)
+    {
+        if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
+        var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
+        var votes = new List<int>();
+        if (rules.Quorum == GroupQuorumRule.Majority)
+            foreach (var node in voters)
+                votes.Add(configuration.Nodes[node.Index].Votes);
+        Invariant.That(rules.Own is not null == (rules.Quorum == GroupQuorumRule.Sets));
+        return new VotingQuorum(rules.Quorum, voters, votes, rules.Own);
+    }
+
+    /// <param name="nodes">Those that have voters.</param>
+    internal bool IsMetBy(NodeSet nodes)
+    {
+        if (Own is not null) return Own.Sets.Any(nodes.Contains);
+        Invariant.That(Votes.Count == (Rule == GroupQuorumRule.Majority ? Voters.Count : 0));
+        var (lead, index, hasFirst) = (0L, 0, default(bool?));
+        foreach (var node in Last.IsEmpty ? Voters : Last)
+        {
+            hasFirst ??= nodes.Contains(node);
+            lead += (nodes.Contains(node) ? 1 : -1) * (Votes.Count == 0 ? 1 : Votes[index++]);
+        }
+
+        return lead > 0 || (lead == 0 && Rule == GroupQuorumRule.LastView && hasFirst == true);
+    }
+
+    /// <summary>Dynamic voting goes on from these nodes, if they have quorum.</summary>
+    internal VotingQuorum With(NodeSet nodes) =>
+        Rule == GroupQuorumRule.LastView && IsMetBy(nodes) ? this with { Last = nodes & Voters } : this;
+}
