@@ -14,12 +14,25 @@ public sealed class Topic
 
     private readonly Cluster _cluster;
     private readonly string _name;
+    private readonly ulong? _generation;
 
-    internal Topic(Cluster cluster, string name)
+    internal Topic(Cluster cluster, string name, ulong? generation = null)
     {
         TextLimit.Check(name, Topics.MaxName, "the name of a topic");
-        (_cluster, _name) = (cluster, name);
+        (_cluster, _name, _generation) = (cluster, name, generation);
     }
+
+    /// <summary>The topic that has this name now, and still after <see cref="UnlinkAsync"/>, as an open file.</summary>
+    public async Task<Topic> OpenAsync(CancellationToken cancellation = default) => _generation is not null
+        ? this
+        : new(_cluster, _name, await InsistAsync(TopicAct.Bind, "", null, cancellation).ConfigureAwait(false));
+
+    /// <summary>
+    /// Gives the name to a new, empty topic, and drops the cursors. Programs that read or have opened the old topic go
+    /// on with it among themselves.
+    /// </summary>
+    public Task UnlinkAsync(CancellationToken cancellation = default) =>
+        UseAsync(TopicAct.Unlink, "", null, cancellation);
 
     /// <summary>Adds an event, once, also if this node ends meanwhile.</summary>
     /// <returns>Its number, when the event is on the disks of most nodes.</returns>
@@ -34,7 +47,7 @@ public sealed class Topic
         TextLimit.Check(news.Publisher, Topics.MaxName, "the name of a publisher");
         var result = await _cluster.State.ChangeAsync(
             (once, rest) => new PublishEvent(
-                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest),
+                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest, _generation),
             cancellation).ConfigureAwait(false);
         return result.Revision;
     }
@@ -64,12 +77,14 @@ public sealed class Topic
         foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
         if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
             throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
-        var last = await InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation).ConfigureAwait(false);
+        var open = await OpenAsync(cancellation).ConfigureAwait(false);
+        var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
+            .ConfigureAwait(false);
         var missed = 0UL;
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            while (await NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
+            while (await open.NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
             {
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
                 if (told.IsLeaving) break;
@@ -80,7 +95,8 @@ public sealed class Topic
                     yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time);
                     missed = 0;
                     if (wanted.Cursor == "") continue;
-                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation).ConfigureAwait(false);
+                    await open.InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation)
+                        .ConfigureAwait(false);
                 }
             }
 
@@ -92,7 +108,7 @@ public sealed class Topic
     private async Task<EventsTold?> NextAsync(
         Connection connection, Subscription wanted, ulong after, CancellationToken cancellation)
     {
-        var read = new ReadEvents(_name, after, wanted.Subjects, wanted.Priority);
+        var read = new ReadEvents(_name, after, wanted.Subjects, wanted.Priority, _generation);
         await connection.AskAsync(read, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
         return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
@@ -117,8 +133,9 @@ public sealed class Topic
     {
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
         // The cluster remembers few keys of requests, and only a second removal could do harm.
+        var isKeyed = act is TopicAct.Remove or TopicAct.Unlink;
         var (outcome, last) = await _cluster.State.ChangeAsync(
-            (once, rest) => new UseTopic(_name, act, cursor, number, act == TopicAct.Remove ? once : "", rest),
+            (once, rest) => new UseTopic(_name, act, cursor, number, isKeyed ? once : "", rest, _generation),
             cancellation).ConfigureAwait(false);
         return outcome == StateOutcome.Done
             ? last

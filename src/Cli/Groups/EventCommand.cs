@@ -22,6 +22,8 @@ internal static class EventCommand
                 cluster.Topic(parsed.GetRequiredValue(topic)).ForgetAsync(parsed.GetRequiredValue(cursor), stop)),
             ClientCommand.Create("remove", "Drop all events and cursors of a topic", [topic], (parsed, cluster, stop) =>
                 cluster.Topic(parsed.GetRequiredValue(topic)).RemoveAsync(stop)),
+            ClientCommand.Create("unlink", "Give the name to a new topic; present readers keep the old one", [topic],
+                (parsed, cluster, stop) => cluster.Topic(parsed.GetRequiredValue(topic)).UnlinkAsync(stop)),
         };
     }
 

@@ -10,6 +10,7 @@ namespace Ocf.Events;
 /// <param name="Retention">The event is dropped after this time; absent to keep it while there is room.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
+/// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 16), Since(2)]
 public sealed partial record PublishEvent(
     [Max(Topics.MaxName)] string Topic,
@@ -19,7 +20,8 @@ public sealed partial record PublishEvent(
     int Priority,
     TimeSpan? Retention,
     [Max(StateCommand.MaxOnce)] string Once,
-    TimeSpan Patience) : ClientRequest
+    TimeSpan Patience,
+    ulong? Generation = null) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -29,6 +31,7 @@ public sealed partial record PublishEvent(
 /// <param name="Number">That of an event; absent for the last one that was published.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
+/// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 17), Since(2)]
 public sealed partial record UseTopic(
     [Max(Topics.MaxName)] string Topic,
@@ -36,12 +39,14 @@ public sealed partial record UseTopic(
     [Max(Topics.MaxCursor)] string Cursor,
     ulong? Number,
     [Max(StateCommand.MaxOnce)] string Once,
-    TimeSpan Patience) : ClientRequest
+    TimeSpan Patience,
+    ulong? Generation = null) : ClientRequest
 {
     public override ClientAccess Needs =>
         Topic == Topics.Fencing || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
             ? ClientAccess.Administer
-            : Act == TopicAct.Open && Cursor == "" && Once == "" ? ClientAccess.Read : ClientAccess.Use;
+            : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" ? ClientAccess.Read
+            : ClientAccess.Use;
 }
 
 public enum TopicAct
@@ -60,6 +65,15 @@ public enum TopicAct
 
     /// <summary>Drops all events and cursors. Readers go on, and so do the numbers.</summary>
     Remove,
+
+    /// <summary>
+    /// Answers with the generation of the topic that has the name now. A request that names this number is for that
+    /// topic, also after it was unlinked. A request without a number is for the topic that has the name.
+    /// </summary>
+    Bind,
+
+    /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound programs keep the old one.</summary>
+    Unlink,
 }
 
 /// <summary>
@@ -71,12 +85,14 @@ public enum TopicAct
 /// An event must match one of these, if there are any. A <c>*</c> at the beginning or end stands for any text.
 /// </param>
 /// <param name="Priority">Events of a lower priority, which is a greater number, are left out; absent for none.</param>
+/// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
 [Wire(26, 18), Since(2)]
 public sealed partial record ReadEvents(
     [Max(Topics.MaxName)] string Topic,
     ulong After,
     [Max(ReadEvents.MaxSubjects, Topics.MaxName)] IReadOnlyList<string> Subjects,
-    int? Priority = null) : ClientRequest
+    int? Priority = null,
+    ulong? Generation = null) : ClientRequest
 {
     public const int MaxSubjects = 16;
 

@@ -101,6 +101,8 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
             or ReadEvents { Priority: < 0 or > Topics.LowestPriority } => "a priority is from 0, the highest, to 3",
         PublishEvent { Retention: { } kept } when kept < TimeSpan.Zero || kept > Topics.MaxRetention =>
             "a retention is from zero to ten years",
+        UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
+            "the topics of the cluster keep their names",
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
         ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
             "a '*' stands only at the beginning or the end of a filter",
@@ -127,12 +129,14 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
             case PublishEvent publish:
                 // Both the date and the retention are cut to seconds, and the event must not go early.
                 var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
-                var header = new EventHeader(publish.Subject, publish.Publisher, publish.Priority, _now, until);
+                var header = new EventHeader(
+                    publish.Subject, publish.Publisher, publish.Priority, _now, until, null, publish.Generation);
                 var command = Publishing(publish.Topic, publish.Text, header, publish.Once);
                 effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
                 break;
             case UseTopic use:
-                var call = Calling(Topics.KeyOf(use.Topic), new TopicCall(use.Act, use.Cursor, use.Number), use.Once);
+                var call = Calling(
+                    Topics.KeyOf(use.Topic), new(use.Act, use.Cursor, use.Number, 0, use.Generation), use.Once);
                 effects.Raise(new ProgramCommand(call, use.Call, use.Patience));
                 break;
             case ReadEvents read:

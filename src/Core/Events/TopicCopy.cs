@@ -11,7 +11,7 @@ internal sealed class TopicCopy
     /// <summary>What an event counts in an answer beside its text.</summary>
     private const int Overhead = 256;
 
-    public SortedList<ulong, EventTold> Events { get; } = [];
+    public SortedList<ulong, (EventTold Told, ulong? Generation)> Events { get; } = [];
 
     public TopicHead Head { get; set; } = new(0, []);
 
@@ -23,11 +23,12 @@ internal sealed class TopicCopy
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         for (; last < Head.Last && size < MaxAnswer; index++)
         {
-            var next = index < Events.Count ? Events.GetValueAtIndex(index) : null;
+            var (next, generation) = index < Events.Count ? Events.GetValueAtIndex(index) : default;
             var gap = (next?.Number - 1 ?? Head.Last) - last;
             if (gap > 0 && told.Count > 0) break;
             (lost, last) = (lost + gap, next?.Number ?? Head.Last);
             if (next is null || next.Priority > read.Priority) continue;
+            if (generation != (read.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, next.Subject))) continue;
             told.Add(next);
             size += Overhead + next.Text.Length;

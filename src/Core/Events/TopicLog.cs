@@ -16,11 +16,12 @@ internal sealed class TopicLog
     private readonly int[] _kept;
     private ulong _last;
     private bool _isRemoved;
+    private ulong _generation;
 
     public TopicLog(StateEditor state, string key)
     {
         var head = state.Find(key)?.Data.Unpack<TopicHead>() ?? new TopicHead(0, new int[Topics.LowestPriority + 1]);
-        (_state, _key, _last, _isRemoved) = (state, key, head.Last, head.IsRemoved);
+        (_state, _key, _last, _isRemoved, _generation) = (state, key, head.Last, head.IsRemoved, head.Generation);
         _kept = [.. head.Kept];
         Invariant.That(_kept.Length == Topics.LowestPriority + 1 && (ulong)_kept.Sum() <= _last);
     }
@@ -30,6 +31,7 @@ internal sealed class TopicLog
     public StateResult Publish(string text, EventHeader header)
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
+        if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
         if (bytes > _state.Room) return new StateResult(StateOutcome.Full, 0);
         // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
@@ -41,7 +43,9 @@ internal sealed class TopicLog
         }
 
         _kept[header.Priority]++;
-        _state.Put(StateTopic.KeyOf(_key, ++_last), text, (header with { Node = _state.Caller.Node }).Pack());
+        NodeId? node = _state.Caller.Life > 0 ? _state.Caller.Node : null;
+        header = header with { Node = node, Generation = header.Generation ?? _generation };
+        _state.Put(StateTopic.KeyOf(_key, ++_last), text, header.Pack());
         Invariant.That(_kept.Sum() <= Topics.MaxEvents);
         return Save(_last);
     }
@@ -50,6 +54,10 @@ internal sealed class TopicLog
     {
         var (cursor, number) = (_key + Topics.Cursor + call.Cursor, call.Number ?? _last);
         if (number > _last) return new StateResult(StateOutcome.Conflict, _last);
+        if (call.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
+        if (call.Act == TopicAct.Bind) return new StateResult(StateOutcome.Done, _generation);
+        // The name, with the cursors under it, belongs to a later topic.
+        if (call.Generation < _generation && call.Act != TopicAct.Clear) return Save(number);
         ulong? read = _state.Find(cursor) is { } known ? ulong.Parse(known.Value, CultureInfo.InvariantCulture) : null;
         Invariant.That(read is null || read <= _last);
         switch (call.Act)
@@ -76,9 +84,15 @@ internal sealed class TopicLog
                 break;
             case TopicAct.Remove:
                 foreach (var entry in Events.ToArray()) Drop(entry);
-                foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
+                RemoveCursors();
                 Invariant.That(_kept.Sum() == 0);
                 _isRemoved = true;
+                break;
+            case TopicAct.Unlink when _state.Room < Overhead:
+                return new StateResult(StateOutcome.Full, 0);
+            case TopicAct.Unlink:
+                RemoveCursors();
+                _generation++;
                 break;
         }
 
@@ -86,6 +100,11 @@ internal sealed class TopicLog
     }
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
+
+    private void RemoveCursors()
+    {
+        foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
+    }
 
     private void Drop(StateEntry entry)
     {
@@ -98,8 +117,9 @@ internal sealed class TopicLog
     {
         Invariant.That(number <= _last);
         // A user who may only read must not be able to fill the state with empty topics.
-        var isNeeded = _last > 0 || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var head = new TopicHead(_last, _kept, _isRemoved).Pack();
+        var isNeeded = _last > 0 || _generation > 0
+            || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
+        var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack();
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
         return new StateResult(StateOutcome.Done, number);
     }

@@ -74,12 +74,13 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             return;
         }
 
-        var (subject, publisher, priority, at, until, node) = entry.Data.Unpack<EventHeader>();
+        var (subject, publisher, priority, at, until, node, generation) = entry.Data.Unpack<EventHeader>();
         var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
         {
-            var name = configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "";
-            topic.Events[number] = new EventTold(number, entry.Value, subject, priority, publisher, name, at);
+            var name = node is { } known && configuration.AllNodes.Contains(known) ? configuration.NameOf(known) : "";
+            var told = new EventTold(number, entry.Value, subject, priority, publisher, name, at);
+            topic.Events[number] = (told, generation);
             if (until > 0) _retained.Add((until, entry.Created), key);
         }
         else

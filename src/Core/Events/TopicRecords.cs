@@ -6,12 +6,14 @@ namespace Ocf.Events;
 /// <param name="Last">The number of the last event.</param>
 /// <param name="Kept">By priority: how many events the topic keeps.</param>
 /// <param name="IsRemoved">The cluster publishes nothing there until a program opens the topic again.</param>
+/// <param name="Generation">How often the topic was unlinked. All generations share the numbers and the room.</param>
 [Wire]
 public sealed partial record TopicHead(
-    ulong Last, [Max(Topics.LowestPriority + 1)] IReadOnlyList<int> Kept, bool IsRemoved = false);
+    ulong Last, [Max(Topics.LowestPriority + 1)] IReadOnlyList<int> Kept, bool IsRemoved = false, ulong Generation = 0);
 
 /// <summary>What the replicated state keeps of an event beside its text (<see cref="EventTold"/>).</summary>
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
+/// <param name="Generation">Absent only in a request, for the present one.</param>
 [Wire]
 public sealed partial record EventHeader(
     [Max(Topics.MaxName)] string Subject,
@@ -19,13 +21,14 @@ public sealed partial record EventHeader(
     int Priority,
     long At,
     long Until = 0,
-    NodeId Node = default);
+    NodeId? Node = null,
+    ulong? Generation = null);
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
 /// <param name="Now">If above zero, the events are cleared whose retention is over by that time.</param>
 [Wire]
 public sealed partial record TopicCall(
-    TopicAct Act, [Max(Topics.MaxCursor)] string Cursor, ulong? Number, long Now = 0);
+    TopicAct Act, [Max(Topics.MaxCursor)] string Cursor, ulong? Number, long Now = 0, ulong? Generation = null);
 
 /// <summary>The retention of an event is over; stale once an earlier time is waited for.</summary>
 internal sealed record RetentionDue(long At) : Alarm;

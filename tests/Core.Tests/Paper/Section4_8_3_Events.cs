@@ -96,6 +96,22 @@ public sealed class Section4_8_3_Events
         Assert.Equal(2UL, reader.Last<EventsTold>().Events.Single().Number);
     }
 
+    /// <summary>EV7: as with a file that is open, the old topic loses only its name.</summary>
+    [Fact]
+    public void Programs_keep_an_unlinked_topic_to_themselves()
+    {
+        var old = Use(TopicAct.Bind).Revision;
+        Ask(News);
+        Use(TopicAct.Unlink);
+        Use(TopicAct.Open, "c");
+        Ask(News);
+        Ask(News with { Generation = old });
+        Ask(new UseTopic("t", TopicAct.Acknowledge, "c", 3, "", News.Patience, old));
+        Assert.Equal(("1 3", "2"), (Read(new ReadEvents("t", 0, [], Generation: old)), Read()));
+        Assert.Equal(1UL, Use(TopicAct.Open, "c").Revision);
+        Assert.Equal(StateOutcome.Invalid, Ask(News with { Generation = 2 }).Last<StateChanged>().Result.Outcome);
+    }
+
     /// <summary>EV9.</summary>
     [Fact]
     public void A_reader_is_told_that_its_node_leaves()

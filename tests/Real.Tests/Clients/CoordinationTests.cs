@@ -91,6 +91,21 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 
+    /// <summary>EV7.</summary>
+    [Fact]
+    public async Task A_reader_stays_with_its_topic_when_the_name_is_given_to_a_new_one()
+    {
+        var (named, open) = (Cluster.Topic("t"), await Cluster.Topic("t").OpenAsync());
+        await named.PublishAsync("first");
+        await using var reader = named.ReadAsync(after: 0).GetAsyncEnumerator();
+        Assert.True(await reader.MoveNextAsync());
+        await named.UnlinkAsync();
+        await named.PublishAsync("new");
+        await open.PublishAsync("old");
+        Assert.True(await reader.MoveNextAsync());
+        Assert.Equal(("old", "new"), (reader.Current.Text, (await named.ReadAsync(after: 0).FirstAsync()).Text));
+    }
+
     /// <summary>EV6, EV8: the event at which a reader has stopped comes again.</summary>
     [Fact]
     public async Task A_reader_goes_on_at_its_cursor()
