@@ -16,6 +16,7 @@ internal static class EventCommand
         {
             Publish(topic),
             Read(topic, terminal),
+            ListTopics(terminal),
             ClientCommand.Create("clear", "Drop one event", [topic, number], (parsed, cluster, stop) =>
                 cluster.Topic(parsed.GetRequiredValue(topic)).ClearAsync(parsed.GetRequiredValue(number), stop)),
             ClientCommand.Create("forget", "Remove a cursor", [topic, cursor], (parsed, cluster, stop) =>
@@ -25,6 +26,17 @@ internal static class EventCommand
             ClientCommand.Create("unlink", "Give the name to a new topic; present readers keep the old one", [topic],
                 (parsed, cluster, stop) => cluster.Topic(parsed.GetRequiredValue(topic)).UnlinkAsync(stop)),
         };
+    }
+
+    private static Command ListTopics(Terminal terminal)
+    {
+        var command = new Command("topics", "Print the topics of the cluster, with the schema of their lines");
+        command.SetAction(parsed =>
+        {
+            foreach (var (name, when, schema, isSecret, _) in ClusterTopic.All)
+                terminal.Output.WriteLine($"{name}: {when}{(isSecret ? "; for administrators" : "")}\n  {schema}");
+        });
+        return command;
     }
 
     private static Command Publish(Argument<string> topic)

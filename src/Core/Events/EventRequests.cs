@@ -43,7 +43,7 @@ public sealed partial record UseTopic(
     ulong? Generation = null) : ClientRequest
 {
     public override ClientAccess Needs =>
-        Topic == Topics.Fencing || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
+        Topics.IsSecret(Topic) || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
             ? ClientAccess.Administer
             : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" ? ClientAccess.Read
             : ClientAccess.Use;
@@ -96,7 +96,7 @@ public sealed partial record ReadEvents(
 {
     public const int MaxSubjects = 16;
 
-    public override ClientAccess Needs => Topic == Topics.Fencing ? ClientAccess.Administer : ClientAccess.Read;
+    public override ClientAccess Needs => Topics.IsSecret(Topic) ? ClientAccess.Administer : ClientAccess.Read;
 }
 
 /// <summary>The next events of a topic, in the order of their numbers.</summary>

@@ -44,7 +44,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         Hears =
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(ConfigurationAgreed), typeof(LeaveBegun),
-            typeof(CallEnded),
+            typeof(CallEnded), typeof(GroupSizeChanged), typeof(Announcement),
         ],
         Raises = [typeof(ProgramCommand)],
         Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
@@ -71,6 +71,13 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 break;
             case ConfigurationAgreed agreed when _led is not null && Readers.IsOpen(Topics.Configuration):
                 Announce(Topics.Configuration, "change", $"{agreed.Number}", "", effects);
+                break;
+            case GroupSizeChanged(var group, var members) when _led is not null && IsOpen(Topics.Groups):
+                var text = $"group={ClusterTopic.Quote(group)} members={members}";
+                Announce(new Announcement(Topics.Groups, "members", text), effects);
+                break;
+            case Announcement news when IsOpen(news.Topic):
+                Announce(news, effects);
                 break;
             case RetentionDue due when due.At == _due:
                 OnRetentionDue(effects);
@@ -103,6 +110,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
             "a retention is from zero to ten years",
         UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
             "the topics of the cluster keep their names",
+        UseTopic { Topic: Topics.Audit, Act: TopicAct.Clear or TopicAct.Remove } => "the audit trail cannot be erased",
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
         ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
             "a '*' stands only at the beginning or the end of a filter",
@@ -171,6 +179,11 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
             effects.Raise(new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, "", null, _now))));
     }
+
+    private bool IsOpen(string topic) => _readers?.IsOpen(topic) == true;
+
+    private void Announce(Announcement news, Effects effects) => effects.Raise(
+        new ProgramCommand(Publishing(news.Topic, news.Text, new EventHeader(news.Subject, "", 0, _now), "")));
 
     /// <param name="id">Of the view or change. A second coordinator that announces the same one adds nothing.</param>
     private void Announce(string topic, string subject, string id, string more, Effects effects) => effects.Raise(

@@ -117,7 +117,7 @@ internal sealed class TopicLog
     {
         Invariant.That(number <= _last);
         // A user who may only read must not be able to fill the state with empty topics.
-        var isNeeded = _last > 0 || _generation > 0
+        var isNeeded = _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
             || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
         var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack();
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);

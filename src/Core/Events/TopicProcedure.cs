@@ -8,7 +8,9 @@ internal sealed class TopicProcedure : StateProcedure
     internal override bool IsMirrored => true;
 
     internal override bool Owns(string key) =>
-        key.StartsWith(Topics.Prefix, StringComparison.Ordinal) || Topics.TopicOf(key) is Topics.Fencing;
+        key.StartsWith(Topics.Prefix, StringComparison.Ordinal) || Topics.IsSecret(Topics.TopicOf(key));
+
+    internal override void OnChanged(StateEditor state, StateAuthor? author) => StateChronicle.Note(state, author);
 
     internal override StateResult Call(StateEditor state, StateAction call)
     {

@@ -50,8 +50,9 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             _retained.Clear();
         }
 
-        foreach (var entry in changed.Removed) Copy(entry, isThere: false);
+        // A command with several events may have dropped the first one for the next.
         foreach (var entry in changed.Written) Copy(entry, isThere: true);
+        foreach (var entry in changed.Removed) Copy(entry, isThere: false);
         if (_waiting.Count == 0) return;
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);

@@ -29,15 +29,26 @@ public static class Topics
     /// <summary>The orders of the resource manager, in lines "SECONDS RESOURCE ACTION NODE REASON".</summary>
     public const string Resources = ClusterEntry.Prefix + "resources";
 
+    /// <summary>The number of members of a group after each change, once a program has opened the topic.</summary>
+    public const string Groups = ClusterEntry.Prefix + "groups";
+
+    /// <summary>Each deadlock of transactions that is ended, once a program has opened the topic.</summary>
+    public const string Locks = ClusterEntry.Prefix + "locks";
+
+    /// <summary>Which user has changed which entries of the replicated state, where and when.</summary>
+    public const string Audit = ClusterEntry.Prefix + "audit";
+
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);
 
-    /// <summary>What the keys of all topics begin with, except that of <see cref="Fencing"/>.</summary>
+    /// <summary>What the keys of all topics begin with, except those that only administrators read.</summary>
     internal const string Prefix = "events/";
 
     /// <summary>Between the key of a topic and the name of a cursor.</summary>
     internal const char Cursor = '@';
 
-    internal static string KeyOf(string topic) => topic == Fencing ? topic : Prefix + topic;
+    internal static bool IsSecret(ReadOnlySpan<char> topic) => ClusterTopic.Find(topic) is { IsSecret: true };
+
+    internal static string KeyOf(string topic) => IsSecret(topic) ? topic : Prefix + topic;
 
     /// <summary>The key of the topic to which the entry of an event or cursor belongs.</summary>
     internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key) =>
@@ -46,8 +57,8 @@ public static class Topics
     internal static string? Objection(string topic)
     {
         if (topic == "" || TopicOf(topic).Length < topic.Length) return "a topic has a name without '#' and '@'";
-        return ClusterEntry.IsMeant(topic) && topic is not (Membership or Configuration or Resources or Fencing)
-            ? $"the topics of the cluster are {Membership}, {Configuration}, {Resources} and {Fencing}"
+        return ClusterEntry.IsMeant(topic) && ClusterTopic.Find(topic) is null
+            ? $"the topics of the cluster are {string.Join(", ", ClusterTopic.All.Select(each => each.Name))}"
             : null;
     }
 }

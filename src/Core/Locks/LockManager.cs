@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Events;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -60,6 +61,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             PurgeDone.Wire,
         ],
         Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded)],
+        Raises = [typeof(Announcement)],
         Tells = [typeof(LockMasterOpened)],
         Commands =
         [
@@ -218,6 +220,8 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
                 Invariant.That(from == _term.View.Coordinator);
                 _report.AddVictim(victim, found.Cycle, now);
+                var text = $"deadlock={ClusterTopic.Quote(found.Cycle)}";
+                effects.Raise(new Announcement(Topics.Locks, "deadlock", text));
                 _wishes.Withdraw(victim, LockOutcome.Deadlock, effects);
                 break;
             case PurgeWanted wanted:

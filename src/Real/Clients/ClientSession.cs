@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -21,6 +22,7 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
 
     // Nothing waits for the program, and nothing is being written to it.
     private bool _isIdle = true;
+    private string? _user;
 
     public async Task ServeAsync(CancellationToken stopping)
     {
@@ -36,6 +38,7 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
+                if (ask?.Request is ChangeState change) ask = ask with { Request = Signed(change) };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
@@ -77,6 +80,9 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
                 await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
+
+    private ChangeState Signed(ChangeState change) =>
+        change with { Author = new(_user ??= PeerAccess.Describe(socket), DateTimeOffset.UtcNow.ToUnixTimeSeconds()) };
 
     /// <summary>Writes it at once where nothing waits before it: one thread less until the program has it.</summary>
     private bool TrySend(ClientTold told)

@@ -47,6 +47,14 @@ internal sealed class PeerAccess
             [BitConverter.ToUInt32(credentials[8..]), .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))]);
     }
 
+    /// <summary>The user and process at the other end, in the words of the kernel's audit log.</summary>
+    public static string Describe(Socket peer)
+    {
+        Span<byte> credentials = stackalloc byte[12];
+        peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
+        return $"uid={BitConverter.ToUInt32(credentials[4..])} pid={BitConverter.ToUInt32(credentials)}";
+    }
+
     internal ClientAccess? Of(uint user, IReadOnlyList<uint> groups)
     {
         if (user == 0 || user == _self) return ClientAccess.Administer;

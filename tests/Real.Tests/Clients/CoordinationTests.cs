@@ -91,6 +91,16 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 
+    /// <summary>CF9: the kernel says which program has asked.</summary>
+    [Fact]
+    public async Task The_audit_trail_names_the_process_that_has_changed_an_entry()
+    {
+        var revision = await Cluster.State.SetAsync("color", "blue");
+        var told = await Cluster.Topic("cluster/audit").ReadAsync(after: 0).FirstAsync();
+        Assert.Equal(($"revision={revision} change=set key=\"color\"", "only"), (told.Text, told.Node));
+        Assert.Matches($"^uid=[0-9]+ pid={Environment.ProcessId}$", told.Publisher);
+    }
+
     /// <summary>EV7.</summary>
     [Fact]
     public async Task A_reader_stays_with_its_topic_when_the_name_is_given_to_a_new_one()

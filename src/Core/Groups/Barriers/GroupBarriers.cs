@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// </summary>
 public sealed class GroupBarriers(ClusterConfiguration configuration) : IComponent
 {
-    private const string Prefix = "barriers/";
+    internal const string Prefix = "barriers/";
 
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<BarrierHead, PartyEntry>(Prefix, (state, key) => new CyclicBarrier(state, key));

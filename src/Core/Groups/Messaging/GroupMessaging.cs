@@ -55,7 +55,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             MessageAbandoned.Wire,
         ],
         Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
-        Raises = [typeof(GroupNodesChanged)],
+        Raises = [typeof(GroupNodesChanged), typeof(GroupSizeChanged)],
         Tells = [typeof(OrderBegun), typeof(ItemsSent), typeof(ItemDelivered)],
         Commands =
         [

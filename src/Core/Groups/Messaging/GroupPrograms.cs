@@ -230,6 +230,7 @@ internal sealed class GroupPrograms
         var state = isFirst ? MemberState.Kept : item.State;
         var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About);
         if (!_table.Add(item.Group, item.From, member)) return;
+        effects.Raise(new GroupSizeChanged(item.Group, _table.MembersOf(item.Group).Count));
         foreach (var seat in _seats.Of(item.Group))
             if (seat != mine || seat.IsIn)
                 seat.TellJoined(_view, item.From, item.Content, item.Kind == GroupItemKind.Present, effects);
@@ -271,6 +272,7 @@ internal sealed class GroupPrograms
         foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
         foreach (var seat in _seats.Of(group))
             seat.Tell(new GroupChanged(_view, [], part), effects);
+        effects.Raise(new GroupSizeChanged(group, _table.MembersOf(group).Count));
         _states.Ask(group);
         if (_table.MembersOf(group).Count > 0) return;
         // No member is left that could let a program in.

@@ -5,6 +5,9 @@ namespace Ocf.Groups;
 /// <summary>Other nodes than before have members of a group. Told anew in each view.</summary>
 public sealed record GroupNodesChanged(string Group, GroupRules Rules, GroupNodes Nodes) : Event;
 
+/// <summary>Members of a group have come or gone, as this node sees the group.</summary>
+public sealed record GroupSizeChanged(string Group, int Members) : Event;
+
 /// <summary>Whether the members of a group on this node may act for the group (paper 4.3.2).</summary>
 public sealed record GroupQuorumDecided(string Group, bool IsQuorate) : Event;
 

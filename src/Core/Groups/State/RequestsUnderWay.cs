@@ -53,7 +53,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
                 ? new StateAction(StateActionKind.Set, write.Key, value)
                 : new StateAction(StateActionKind.Remove, write.Key)),
         ];
-        var command = new StateCommand(change.Conditions, actions, change.Once);
+        var command = new StateCommand(change.Conditions, actions, change.Once, change.Author);
         Change(new ProgramCommand(command, change.Call, change.Patience), effects);
     }
 

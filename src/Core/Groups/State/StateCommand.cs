@@ -9,11 +9,13 @@ namespace Ocf.Groups;
 /// Chosen by the program: a second command with the same text changes nothing and gets the result of the first. Empty
 /// if the command is no repetition and will not be repeated. Texts that begin with <c>cluster/</c> are for components.
 /// </param>
+/// <param name="Author">For the audit trail; absent if no program has written the command itself.</param>
 [Wire]
 public sealed partial record StateCommand(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateAction> Actions,
-    [Max(StateCommand.MaxOnce)] string Once = "")
+    [Max(StateCommand.MaxOnce)] string Once = "",
+    StateAuthor? Author = null)
 {
     public const int MaxOnce = 64;
 
@@ -34,6 +36,12 @@ public sealed partial record StateCommand(
         return bytes;
     }
 }
+
+/// <summary>The program that has asked for a change, as its node knows it.</summary>
+/// <param name="User">Its user and process, as the kernel names them.</param>
+/// <param name="At">When, in seconds since 1970 by the clock of the node.</param>
+[Wire]
+public sealed partial record StateAuthor([Max(32)] string User, long At);
 
 /// <summary>An entry must have been changed last by that revision.</summary>
 /// <param name="Revision">Zero: there must be no such entry.</param>

@@ -15,6 +15,9 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
     /// <summary>How many more bytes the state can hold.</summary>
     public int Room => StateLimits.Total - machine.Bytes;
 
+    /// <summary>What the command has changed so far, in order.</summary>
+    public IReadOnlyList<StateChange> Changes => machine.Changes;
+
     /// <summary>What the command means for programs. Each node passes on what is for its own.</summary>
     public List<SessionNotice> Notices { get; } = [];
 
@@ -42,6 +45,14 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
         Invariant.That(call.IsCall && Revision > 0);
         Caller = caller;
         return machine.OwnerOf(call.Key)?.Call(this, call) ?? new StateResult(StateOutcome.Invalid, Revision);
+    }
+
+    /// <summary>A command has changed entries.</summary>
+    public void TellChanged(IReadOnlyList<StateProcedure> procedures, LogEntry entry)
+    {
+        Invariant.That(entry.At.Position == Revision);
+        Caller = entry.Caller ?? default;
+        for (var i = 0; i < procedures.Count; i++) procedures[i].OnChanged(this, entry.Command.Author);
     }
 
     /// <summary>The leader has taken back what the programs of lost nodes held.</summary>

@@ -101,6 +101,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             foreach (var action in command.Actions)
                 CarryOut(action, entry.Caller ?? default);
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
+        if (_changes.Count > 0) editor.TellChanged(procedures, entry);
         if (once != "") Keep(new KeptResult(once, result));
         Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Total + StateLimits.Reserve);
         return result;

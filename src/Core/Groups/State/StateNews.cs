@@ -13,21 +13,21 @@ internal static class StateNews
     /// <summary>Tells what the last command has changed.</summary>
     public static void TellChanges(StateMachine machine, Effects effects)
     {
-        if (machine.Changes is not [var first, ..] changes) return;
-        // A procedure changes only its own entries, and nothing else changes those.
-        if (IsMirrored(machine, first.Key))
+        var (changes, others) = (machine.Changes, machine.Changes.Count);
+        // The events that tell of a change come behind it.
+        while (others > 0 && IsMirrored(machine, changes[others - 1].Key)) others--;
+        if (others < changes.Count)
         {
-            Invariant.That(IsMirrored(machine, changes[^1].Key));
+            Invariant.That(others == 0 || !IsMirrored(machine, changes[0].Key));
             var (written, removed) = (new List<StateEntry>(changes.Count), new List<StateEntry>());
-            for (var i = 0; i < changes.Count; i++)
+            for (var i = others; i < changes.Count; i++)
                 if (changes[i].After is { } after) written.Add(after);
                 else if (changes[i].Before is { } before) removed.Add(before);
             effects.Raise(new MirroredEntriesChanged(written, removed, IsWhole: false));
-            return;
         }
 
         List<ClusterEntry>? changed = null;
-        for (var i = 0; i < changes.Count; i++)
+        for (var i = 0; i < others; i++)
             if (changes[i] is var (key, _, after, _) && ClusterEntry.IsMeant(key))
                 (changed ??= new(changes.Count)).Add(new ClusterEntry(key, after?.Value, after?.Changed ?? 0));
         if (changed is not null) effects.Raise(new ClusterEntriesChanged(changed, IsWhole: false));

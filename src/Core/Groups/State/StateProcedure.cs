@@ -21,6 +21,11 @@ public abstract class StateProcedure
 
     internal abstract StateResult Call(StateEditor state, StateAction call);
 
+    /// <summary>A command has changed entries of any kind. The procedure may add changes of its own entries.</summary>
+    internal virtual void OnChanged(StateEditor state, StateAuthor? author)
+    {
+    }
+
     /// <summary>Entries that programs held have gone with their node.</summary>
     internal virtual void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
     {

@@ -15,6 +15,9 @@ public sealed partial record ChangeState(
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
+    /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
+    public StateAuthor? Author { get; init; }
+
     public override ClientAccess Needs =>
         Writes.Any(write => ClusterEntry.IsMeant(write.Key)) ? ClientAccess.Administer : ClientAccess.Use;
 }

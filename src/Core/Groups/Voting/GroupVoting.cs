@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// </summary>
 public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
-    private const string Prefix = "votes/";
+    internal const string Prefix = "votes/";
 
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key));

@@ -1,0 +1,67 @@
+using System.Globalization;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>
+/// Publishes what a command has changed in the replicated state, within that command. So no change is without its
+/// event, whichever node is lost.
+/// </summary>
+internal static class StateChronicle
+{
+    /// <summary>So many of the longest lines fit an event.</summary>
+    private const int MaxLines = 24;
+
+    public static void Note(StateEditor state, StateAuthor? author)
+    {
+        var count = state.Changes.Count;
+        Invariant.That(count > 0);
+        if (author is not null) Audit(state, author);
+        for (var i = 0; i < ClusterTopic.All.Count; i++)
+        {
+            if (ClusterTopic.All[i] is not { Follows: { } prefix } topic || !Concerns(state, prefix, count)) continue;
+            var key = Topics.KeyOf(topic.Name);
+            if (state.Find(key)?.Data.Unpack<TopicHead>() is { IsRemoved: false }) Follow(state, key, prefix, count);
+        }
+    }
+
+    private static bool Concerns(StateEditor state, string prefix, int count)
+    {
+        for (var i = 0; i < count; i++)
+            if (state.Changes[i].Key.StartsWith(prefix, StringComparison.Ordinal))
+                return true;
+        return false;
+    }
+
+    /// <summary>Values are left out, because they may be secrets that were removed for good.</summary>
+    private static void Audit(StateEditor state, StateAuthor author)
+    {
+        Invariant.That(state.Caller.Life > 0);
+        // No flood of writes by other users pushes out those of administrators.
+        var priority = state.Changes.Any(change => ClusterEntry.IsMeant(change.Key)) ? 0 : Topics.LowestPriority;
+        var revision = state.Revision.ToString(CultureInfo.InvariantCulture);
+        var lines = state.Changes.Select(change => $"revision={revision} {LineOf(change)}");
+        Publish(state, Topics.KeyOf(Topics.Audit), lines, new EventHeader("state", author.User, priority, author.At));
+    }
+
+    private static void Follow(StateEditor state, string key, string prefix, int count)
+    {
+        // Of the entries of single programs only the coming and going tells a reader anything.
+        var lines =
+            from change in state.Changes.Take(count)
+            where change.Key.StartsWith(prefix, StringComparison.Ordinal)
+            where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
+            select LineOf(change) + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
+        Publish(state, key, lines, new EventHeader("state", "", 0, 0));
+    }
+
+    private static string LineOf(StateChange change) =>
+        $"change={(change.After is null ? "removed" : "set")} key={ClusterTopic.Quote(change.Key)}";
+
+    private static void Publish(StateEditor state, string key, IEnumerable<string> lines, EventHeader header)
+    {
+        foreach (var part in lines.Chunk(MaxLines).ToArray())
+            new TopicLog(state, key).Publish(string.Join('\n', part), header);
+    }
+}

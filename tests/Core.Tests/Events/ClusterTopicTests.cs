@@ -1,0 +1,93 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Locks;
+using Ocf.Tests.Groups;
+
+namespace Ocf.Tests;
+
+/// <summary>The topics to which the cluster publishes. Each line is held against its schema.</summary>
+public sealed class ClusterTopicTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(9);
+
+    private MiniCluster _cluster = TestProgram.Formed(3);
+
+    /// <summary>EV10.</summary>
+    [Fact]
+    public void The_components_publish_their_changes()
+    {
+        foreach (var topic in ClusterTopic.All) Ask(new UseTopic(topic.Name, TopicAct.Open, "", null, "", Patience));
+        Ask(new JoinGroup("g", "", IsMember: true), node: 2);
+        Ask(new HoldEntry("elections/e", "me \"too\"", IsExclusive: true), node: 2);
+        Ask(new JoinVoting("v", "", 1)).Ask(new ProposeVote(1, new Proposal("", null, "v2")));
+        Ask(new JoinBarrier("b", BarrierParties.Count, 2, [], PartyLoss.Break));
+        Ask(new BeginTransaction(Patience, "t"));
+        Ask(new PutInQueue("q", "text", 0, "", Patience));
+        _cluster.Nodes[0].Set(new AttributeName("forever", "n0", "rack").Key, "7");
+        _cluster.Nodes[2].Crash();
+        _cluster.RunSeconds(10);
+        Assert.Equal(["group=\"g\" members=1", "group=\"g\" members=0"], LinesOf(Topics.Groups));
+        Assert.Equal(
+            ["change=set key=\"elections/e\" value=\"me 'too'\"", "change=removed key=\"elections/e\""],
+            LinesOf("cluster/elections"));
+        Assert.Equal("change=set key=\"votes/v\" value=\"v2\"", LinesOf("cluster/votes")[^1]);
+        Assert.Equal(["change=set key=\"queues/q\" value=\"1\""], LinesOf("cluster/queues"));
+        Assert.EndsWith("/n0/rack\" value=\"7\"", LinesOf("cluster/attributes")[0]);
+        string[] others = ["cluster/barriers", "cluster/transactions", Topics.Membership, Topics.Fencing];
+        Assert.All(others, topic => Assert.NotEmpty(LinesOf(topic)));
+    }
+
+    /// <summary>EV10.</summary>
+    [Fact]
+    public void A_deadlock_is_published()
+    {
+        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Patience));
+        foreach (var (name, owner) in ((string, string)[])[("x", "a"), ("y", "b"), ("y", "a"), ("x", "b")])
+            Ask(new TakeLock(name, LockMode.Exclusive, TimeSpan.FromMinutes(1), "", owner));
+        _cluster.RunSeconds(5);
+        Assert.Single(LinesOf(Topics.Locks));
+    }
+
+    /// <summary>CF9: a repetition and a refused change leave no trace, and no user can erase one.</summary>
+    [Fact]
+    public void Each_change_is_in_the_audit_trail_with_its_user_node_and_time()
+    {
+        var change = Change("a") with { Once = "once" };
+        var revision = Ask(change, node: 1).Last<StateChanged>().Result.Revision;
+        Ask(change);
+        Ask(Change("b") with { Conditions = [new("a", 0)] });
+        Ask(new UseTopic(Topics.Audit, TopicAct.Remove, "", 1, "", Patience));
+        Ask(Change(StateTopic.KeyOf(Topics.Audit, 1)));
+        foreach (var node in _cluster.Nodes) node.Crash();
+        _cluster.BootAll().RunSeconds(10);
+        var read = new ReadEvents(Topics.Audit, 0, []);
+        var line = $"revision={revision} change=set key=\"a\"";
+        Assert.Equal([new EventTold(1, line, "state", 3, "uid=7", "n1", 1234)], Ask(read).Last<EventsTold>().Events);
+        Assert.Equal((ClientAccess.Administer, "a=x"), (read.Needs, _cluster.Nodes[0].Read()));
+    }
+
+    /// <summary>CF9.</summary>
+    [Fact]
+    public void A_flood_of_changes_does_not_push_that_of_an_administrator_out()
+    {
+        _cluster = TestProgram.Formed(1);
+        Ask(Change("cluster/secret"));
+        for (var i = 0; i < Topics.MaxEvents; i++) Ask(Change("a"));
+        Assert.EndsWith("key=\"cluster/secret\"", Assert.Single(LinesOf(Topics.Audit)));
+    }
+
+    private static ChangeState Change(string key) =>
+        new([], [new(key, "x")], "", Patience) { Author = new StateAuthor("uid=7", 1234) };
+
+    private TestProgram Ask(ClientRequest request, int node = 0) => new TestProgram(_cluster, node).Ask(request);
+
+    /// <summary>Up to the first gap.</summary>
+    private string[] LinesOf(string topic)
+    {
+        var told = Ask(new ReadEvents(topic, 0, [])).Last<EventsTold>();
+        string[] lines = [.. told.Events.SelectMany(each => each.Text.Split('\n'))];
+        Assert.All(lines, line => Assert.Matches($"^{ClusterTopic.Find(topic)?.Schema}$", line));
+        return lines;
+    }
+}
