@@ -144,13 +144,13 @@ public sealed class Executor : IInstantiation, IDescribed
             case NodeReportWanted wanted when _resources.IsFromMember(input.From, wanted.View):
                 _resources.ReportAll(input.From, effects);
                 break;
-            case ForgetFailures forget:
-                OnForgetFailures(input.From, forget, effects);
+            case ForgetFailures forget when _resources.TryTake(input.From, forget):
+                OnForgetFailures(forget, effects);
                 break;
-            case RestartWanted wanted when _resources.IsFromCoordinator(input.From, wanted.View):
+            case RestartWanted wanted when _resources.TryTake(input.From, wanted):
                 OnRestartWanted(wanted, effects);
                 break;
-            case ReloadWanted wanted when _resources.IsFromCoordinator(input.From, wanted.View):
+            case ReloadWanted wanted when _resources.TryTake(input.From, wanted):
                 if (_resources.Find(wanted.Resource) is { } changed) _reloads.Take(changed, effects);
                 break;
         }
@@ -222,9 +222,8 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources.Report(resource, effects);
     }
 
-    private void OnForgetFailures(NodeId from, ForgetFailures forget, Effects effects)
+    private void OnForgetFailures(ForgetFailures forget, Effects effects)
     {
-        if (!_resources.IsFromCoordinator(from, forget.View)) return;
         if (_resources.Find(forget.Resource) is not { } resource) return;
         resource.Forgive();
         _watch.ForgetEvidence(resource);

@@ -30,9 +30,11 @@ public sealed partial record RunAction(
 
 /// <summary>What has become of one resource on the sender, told to the coordinator of its view.</summary>
 /// <param name="Refused">The action of that id was not carried out: the node may not or cannot do it now.</param>
+/// <param name="Heard">The node has taken the orders to restart, reload or forget up to this number.</param>
 [Wire(7, 6)]
 public sealed partial record ResourceReport(
-    ViewId View, [Max(WireBounds.Id)] string Resource, ResourceStatus Status, bool Refused) : Message
+    ViewId View, [Max(WireBounds.Id)] string Resource, ResourceStatus Status, bool Refused,
+    [Since(2)] ulong Heard = 0) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -66,16 +68,30 @@ public sealed partial record NodeReportWanted(ViewId View) : Message
     public override Channel Channel => Channel.Repeated;
 }
 
+/// <summary>What an operator wants of a resource, as the coordinator tells all members.</summary>
+/// <remarks>
+/// The link can deliver across a gap, and a report may be older than the wish. So wishes count from one in each view,
+/// and reports say how far their node has come. At protocol level 1 all numbers are zero.
+/// </remarks>
+internal interface IResourceWish
+{
+    ViewId View { get; }
+
+    ulong Number { get; }
+}
+
 /// <summary>An operator wants a resource to be stopped and started again, wherever it runs.</summary>
 [Wire(6, 3), Since(2)]
-public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] string Resource) : Message
+public sealed partial record RestartWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
+    : Message, IResourceWish
 {
     public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>The parameters of a resource have changed, and its agent can take them up while it runs.</summary>
 [Wire(6, 4), Since(2)]
-public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource) : Message
+public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] string Resource, ulong Number = 0)
+    : Message, IResourceWish
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -84,7 +100,8 @@ public sealed partial record ReloadWanted(ViewId View, [Max(WireBounds.Id)] stri
 /// <param name="LooksAlways">Also where it runs well.</param>
 [Wire(6, 2)]
 public sealed partial record ForgetFailures(
-    ViewId View, [Max(WireBounds.Id)] string Resource, [Since(2)] bool LooksAlways = false) : Message
+    ViewId View, [Max(WireBounds.Id)] string Resource, [Since(2)] bool LooksAlways = false,
+    [Since(2)] ulong Number = 0) : Message, IResourceWish
 {
     public override Channel Channel => Channel.Reliable;
 }

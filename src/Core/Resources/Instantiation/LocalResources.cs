@@ -15,6 +15,7 @@ internal sealed class LocalResources
     private readonly int[] _groupOf;
     private readonly NodeId _self;
     private IReadOnlyList<FencingDevice> _cutBy = [];
+    private ulong _heard;
 
     public LocalResources(ClusterConfiguration configuration, NodeId self)
     {
@@ -104,6 +105,7 @@ internal sealed class LocalResources
         View = decided.View;
         IsQuorate = decided.Quorate || Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         if (!isNew) return;
+        _heard = 0;
         foreach (var resource in _resources)
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
@@ -127,6 +129,14 @@ internal sealed class LocalResources
 
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
         View is not null && View.Id == view && View.Coordinator == from;
+
+    /// <summary>After a gap no more is taken. The view is renewed then, and the operator's node asks again.</summary>
+    public bool TryTake(NodeId from, IResourceWish wish)
+    {
+        if (!IsFromCoordinator(from, wish.View) || wish.Number > _heard + 1) return false;
+        _heard = wish.Number;
+        return true;
+    }
 
     public bool IsFromMember(NodeId from, ViewId view) => View is not null && View.Id == view && View.Contains(from);
 
@@ -221,7 +231,7 @@ internal sealed class LocalResources
         if (View is null) return;
         Invariant.That(!refused || resource.ActionView == View.Id); // The coordinator knows a refusal by its action.
         var status = StatusOf(resource, View.Id);
-        effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused));
+        effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _heard));
     }
 
     /// <summary>A level that was carried out in part may have left the resource a second path.</summary>

@@ -122,7 +122,7 @@ internal sealed class Coordinator
         if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
         else Replan(effects);
         Invariant.That(Actions.Count == 0 || _askAgainArmed); // Else an order that is lost would be waited for.
-        Requests.OnReport(from, resource, report.Status, effects);
+        Requests.OnReport(from, resource, report, effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)

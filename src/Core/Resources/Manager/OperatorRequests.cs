@@ -18,15 +18,19 @@ internal sealed class OperatorRequests(
     /// <summary>No more can be waiting on all nodes together.</summary>
     private const int MaxUnconfirmed = OperatorCommand.MaxWaiting * NodeSet.Capacity;
 
+    /// <summary>The protocol level since which orders have numbers.</summary>
+    private const int Level = 2;
+
     private readonly List<Unconfirmed> _unconfirmed = [];
     private readonly long[] _takenUpTo = new long[view.Configuration.Nodes.Count];
     private NodeSet _awaitingCalm;
+    private ulong _lastWish;
 
     public void Forget()
     {
         _unconfirmed.Clear();
         Array.Clear(_takenUpTo);
-        _awaitingCalm = NodeSet.Empty;
+        (_awaitingCalm, _lastWish) = (NodeSet.Empty, 0);
     }
 
     /// <summary>True if it was taken, now or before; the sender repeats what was not.</summary>
@@ -53,7 +57,7 @@ internal sealed class OperatorRequests(
         {
             isDecision = isKept;
             if (isKept) decisions.Change(request, view.Current, effects);
-            else effects.Send(view.Members, OrderFor(request, view.Current.Id));
+            else effects.Send(view.Members, OrderFor(request, view.Id, view.Current.Level < Level ? 0 : ++_lastWish));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
@@ -68,6 +72,7 @@ internal sealed class OperatorRequests(
         _unconfirmed.Add(new Unconfirmed(from, request.Id, resource, request.Action)
         {
             Asked = asked,
+            Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
             Once = isKept ? "" : request.Once,
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
@@ -75,12 +80,12 @@ internal sealed class OperatorRequests(
     }
 
     /// <summary>A member may have heard what it was told, such as to forget failures.</summary>
-    public void OnReport(NodeId from, int resource, in ResourceStatus status, Effects effects)
+    public void OnReport(NodeId from, int resource, ResourceReport report, Effects effects)
     {
         Invariant.That(view.IsHead && resource >= 0);
         if (_unconfirmed.Count == 0) return;
         foreach (var each in _unconfirmed)
-            if (each.Resource == resource && HasHeard(each.Action, status))
+            if (each.Resource == resource && report.Heard >= each.Wish && HasHeard(each.Action, report.Status))
                 each.Asked -= from;
         ConfirmKept(effects);
     }
@@ -92,11 +97,11 @@ internal sealed class OperatorRequests(
         _ => status.FailCount == 0,
     };
 
-    private static Message OrderFor(OperatorRequest request, ViewId view) => request.Action switch
+    private static Message OrderFor(OperatorRequest request, ViewId view, ulong number) => request.Action switch
     {
-        OperatorAction.Restart => new RestartWanted(view, request.Subject),
-        OperatorAction.Reload => new ReloadWanted(view, request.Subject),
-        _ => new ForgetFailures(view, request.Subject, request.Action == OperatorAction.Refresh),
+        OperatorAction.Restart => new RestartWanted(view, request.Subject, number),
+        OperatorAction.Reload => new ReloadWanted(view, request.Subject, number),
+        _ => new ForgetFailures(view, request.Subject, request.Action == OperatorAction.Refresh, number),
     };
 
     /// <summary>Confirms what has been done, if every member of the view holds the newest state.</summary>
@@ -139,6 +144,9 @@ internal sealed class OperatorRequests(
     {
         /// <summary>Members that have yet to do what the command asks of them.</summary>
         public NodeSet Asked { get; set; }
+
+        /// <summary>The number under which they were told.</summary>
+        public ulong Wish { get; init; }
 
         /// <summary>The key of the command, while the operator state has yet to get it; else empty.</summary>
         public string Once { get; set; } = "";

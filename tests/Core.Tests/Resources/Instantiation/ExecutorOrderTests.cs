@@ -156,6 +156,17 @@ public sealed class ExecutorOrderTests
         Assert.Equal((AgentAction.Notify, OnFail.Restart), (bench.Call().Action, bench.LastReport().Status.Demands));
     }
 
+    /// <summary>The link can deliver later messages before the view is renewed.</summary>
+    [Fact]
+    public void No_report_names_an_order_that_was_lost_in_a_gap()
+    {
+        var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
+        var view = ExecutorBench.First.Id;
+        bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(view, "r0", Number: 1));
+        bench.Tell(ExecutorBench.Coordinator, new RestartWanted(view, "r0", Number: 3));
+        Assert.Equal((1UL, OnFail.Ignore), (bench.LastReport().Heard, bench.LastReport().Status.Demands));
+    }
+
     [Fact]
     public void Replies_without_a_request_change_nothing()
     {

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
@@ -54,7 +55,7 @@ public sealed class RestartTests
         var cluster = ResourceCluster.Up(TestResources.Cluster(3, 1));
         cluster[1].Raise(new OperatorCommand(OperatorAction.Move, new NodeId(1), 0));
         cluster.Run(3).Agents.Calls.Clear();
-        cluster.World.Lose = (from, _, message) => from.Index == 0 && message is RestartWanted;
+        cluster.World.Lose = (from, _, message) => from.Index == 0 && message is Data { Payload: RestartWanted };
         cluster[2].Raise(new OperatorCommand(OperatorAction.Restart, default, 0) { Once = "a" });
         cluster.Run(1)[0].PowerOff();
         cluster.Run(15).AssertAllRun();
