@@ -65,6 +65,19 @@ internal sealed class Connection : IDisposable
         }
     }
 
+    /// <summary>Sends a request that is encoded already, from several buffers in one system call.</summary>
+    public async Task AskAsync(IList<ArraySegment<byte>> frame)
+    {
+        try
+        {
+            await _stream.Socket.SendAsync(frame).ConfigureAwait(false);
+        }
+        catch (SocketException)
+        {
+            // As above.
+        }
+    }
+
     /// <summary>The next answer; null if the connection has ended, or is about to.</summary>
     /// <exception cref="RequestRefusedException">The node does not take the request.</exception>
     public async Task<ClientTold?> ReadAsync(CancellationToken cancellation) =>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Threading.Channels;
@@ -48,7 +49,8 @@ public sealed class Group : IAsyncDisposable
 
     /// <summary>
     /// Says something to the group. It is in the common order when the task ends. Messages that are sent without
-    /// waiting for each other keep their order, and travel together.
+    /// waiting for each other keep their order, and travel together. The content is not copied, so it must stay as it
+    /// is until the task ends.
     /// </summary>
     /// <exception cref="NodeUnavailableException">The node has ended, and with it this place in the group.</exception>
     /// <exception cref="RequestRefusedException">
@@ -57,38 +59,25 @@ public sealed class Group : IAsyncDisposable
     /// <exception cref="OutcomeUnknownException">
     /// It was to be sent with quorum, and the members changed before it had its place.
     /// </exception>
-    public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed)
-    {
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, SayInGroup.MaxLength);
-        return _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
-    }
+    public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
+        SayAsync(new ReadOnlySequence<byte>(content), how);
 
-    /// <summary>Says several buffers as one message. They are copied once, and can be used again at once.</summary>
-    public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed)
-    {
-        var content = new byte[buffers.Sum(buffer => buffer.Length)];
-        var rest = content.AsMemory();
-        foreach (var buffer in buffers)
-        {
-            buffer.CopyTo(rest);
-            rest = rest[buffer.Length..];
-        }
-
-        return SendAsync(content, how);
-    }
+    /// <summary>Says several buffers as one message. They must stay as they are until the task ends.</summary>
+    public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed) =>
+        SayAsync(BufferChain.Of(buffers), how);
 
     /// <summary>Answers a message with at most 32 KiB. Its sender alone gets a <see cref="GroupReply"/>.</summary>
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
-        return _sender.SendAsync(content, GroupItemKind.Replied, message.Sender, about: message.Number);
+        return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Sender, about: message.Number);
     }
 
     /// <summary>Tells the others something new about this member, in at most 128 bytes.</summary>
     public Task SetTextAsync(string text)
     {
         TextLimit.Check(text, GroupItem.MaxName, "the text of a member");
-        return _sender.SendAsync(Encoding.UTF8.GetBytes(text), GroupItemKind.Changed);
+        return _sender.SendAsync(new(Encoding.UTF8.GetBytes(text)), GroupItemKind.Changed);
     }
 
     /// <summary>Sends another member away. It can join again.</summary>
@@ -154,13 +143,20 @@ public sealed class Group : IAsyncDisposable
         return new Group(connection, name, options);
     }
 
-    private Task AboutAsync(GroupMember member, GroupItemKind kind) => _sender.SendAsync(default, kind, member.Call);
+    private Task SayAsync(ReadOnlySequence<byte> content, GroupSend how)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, SayInGroup.MaxLength);
+        return _sender.SendAsync(content, GroupItemKind.Said, how: GroupService.Serve(how));
+    }
+
+    private Task AboutAsync(GroupMember member, GroupItemKind kind) =>
+        _sender.SendAsync(ReadOnlySequence<byte>.Empty, kind, member.Call);
 
     private async Task GiveStateAsync(StateAsked asked, ReadOnlyMemory<byte> state)
     {
         try
         {
-            await _sender.SendAsync(state, GroupItemKind.StateGiven, asked.By, about: asked.Request)
+            await _sender.SendAsync(new(state), GroupItemKind.StateGiven, asked.By, about: asked.Request)
                 .ConfigureAwait(false);
         }
         catch (Exception end) when (end is NodeUnavailableException or RequestRefusedException)

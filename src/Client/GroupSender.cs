@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Threading.Channels;
 using Ocf.Groups;
@@ -20,27 +21,28 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
     private readonly SemaphoreSlim _mayAsk = new(MaxOpen);
     private readonly SemaphoreSlim _turn = new(1);
+    private readonly GatheredFrame _frame = new();
     private ulong _requests;
 
     /// <summary>Says something, or does something else that is about a member.</summary>
     public async Task SendAsync(
-        ReadOnlyMemory<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
+        ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
         ulong about = 0)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var whole = new Item(new Payload(content), done, kind, to, how, about);
+        var whole = new Item(content, done, kind, to, how, about);
         // The parts of two long messages must not mix.
         await _turn.WaitAsync().ConfigureAwait(false);
         try
         {
             while (content.Length > GroupItem.MaxContent)
             {
-                var part = new Payload(content[..GroupItem.MaxContent]);
+                var part = content.Slice(0, GroupItem.MaxContent);
                 await AddAsync(whole with { Content = part, IsPart = true }).ConfigureAwait(false);
-                content = content[GroupItem.MaxContent..];
+                content = content.Slice(GroupItem.MaxContent);
             }
 
-            await AddAsync(whole with { Content = new Payload(content) }).ConfigureAwait(false);
+            await AddAsync(whole with { Content = content }).ConfigureAwait(false);
         }
         finally
         {
@@ -61,7 +63,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
                 var items = Gather();
                 var call = place + ++_requests;
                 _open[call] = items;
-                await connection.AskAsync(RequestOf(items), ending, call).ConfigureAwait(false);
+                await AskAsync(items, call, ending).ConfigureAwait(false);
             }
         }
         catch (Exception end) when (
@@ -106,14 +108,15 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         }
     }
 
-    private ClientRequest RequestOf(Item[] items)
+    private Task AskAsync(Item[] items, ulong call, CancellationToken ending)
     {
-        var last = items[^1];
-        return last.Kind == GroupItemKind.Said
-            ? new SayInGroup(
-                group, place, [.. items.Select(item => item.Content)], last.How.HasFlag(GroupSend.Safe), last.IsPart,
-                last.How.HasFlag(GroupSend.WithQuorum))
-            : new ActInGroup(group, place, last.Kind, last.To, last.Content, last.IsPart, last.About);
+        var (content, _, kind, to, how, about, isPart) = items[^1];
+        if (kind != GroupItemKind.Said)
+            return connection.AskAsync(
+                new ActInGroup(group, place, kind, to, new Payload(content.ToArray()), isPart, about), ending, call);
+        var say = new SayInGroup(
+            group, place, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+        return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome switch
@@ -134,7 +137,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         while (bytes < Length && items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryRead(out var item))
         {
             items.Add(item);
-            bytes += item.Content.Bytes.Length;
+            bytes += (int)item.Content.Length;
             if (item.IsPart || item.Kind != GroupItemKind.Said) break;
             if (_waiting.Reader.TryPeek(out var next) && (next.Kind, next.How) != (item.Kind, item.How)) break;
         }
@@ -144,6 +147,6 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
 
     /// <summary>What is said, or a part of it. A message fails with any part, and is done with the last.</summary>
     private sealed record Item(
-        Payload Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How, ulong About,
-        bool IsPart = false);
+        ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
+        ulong About, bool IsPart = false);
 }

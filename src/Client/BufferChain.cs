@@ -1,0 +1,21 @@
+using System.Buffers;
+
+namespace Ocf.Client;
+
+/// <summary>Several buffers as one sequence of bytes, without a copy.</summary>
+internal sealed class BufferChain : ReadOnlySequenceSegment<byte>
+{
+    public static ReadOnlySequence<byte> Of(IEnumerable<ReadOnlyMemory<byte>> buffers)
+    {
+        var first = new BufferChain();
+        var last = first;
+        foreach (var buffer in buffers)
+        {
+            var next = new BufferChain { Memory = buffer, RunningIndex = last.RunningIndex + last.Memory.Length };
+            last.Next = next;
+            last = next;
+        }
+
+        return new ReadOnlySequence<byte>(first, 0, last, last.Memory.Length);
+    }
+}

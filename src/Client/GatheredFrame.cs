@@ -1,0 +1,90 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Numerics;
+using System.Runtime.InteropServices;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// The frame of a <see cref="SayInGroup"/> as a list of buffers for one system call. The kernel reads the messages
+/// from the memory of the program. Protocol Buffers allow fields in any order, so the messages come last.
+/// </summary>
+internal sealed class GatheredFrame
+{
+    /// <summary>To copy a shorter buffer takes less than to pin it.</summary>
+    private const int LeastBorrowed = 2048;
+
+    private const byte CallKey = 1 << 3;
+    private const byte RequestKey = 2 << 3 | 2;
+    private const byte MessageKey = 3 << 3 | 2;
+
+    private readonly WireWriter _writer = new();
+    private readonly List<ArraySegment<byte>> _buffers = [];
+    private byte[] _own = new byte[512];
+    private int _begin;
+    private int _end;
+
+    /// <param name="call">The number of the call.</param>
+    /// <param name="request">Without its messages.</param>
+    /// <param name="messages">They must stay as they are until the frame is sent.</param>
+    /// <returns>Good until the next call.</returns>
+    public IList<ArraySegment<byte>> Of(ulong call, SayInGroup request, IReadOnlyList<ReadOnlySequence<byte>> messages)
+    {
+        _writer.Clear();
+        Codec.Encode(request, _writer);
+        var length = _writer.Length;
+        foreach (var message in messages) length += LengthOfField((ulong)message.Length) + (int)message.Length;
+        var frame = LengthOfField(call) + LengthOfField((ulong)length) + length;
+        if (_own.Length < ClientFrames.HeaderLength + frame) _own = new byte[2 * frame];
+        BinaryPrimitives.WriteInt32BigEndian(_own, frame);
+        (_begin, _end) = (0, ClientFrames.HeaderLength);
+        _buffers.Clear();
+        AddField(CallKey, call);
+        AddField(RequestKey, (ulong)length);
+        Copy(_writer.Written);
+        foreach (var message in messages)
+        {
+            AddField(MessageKey, (ulong)message.Length);
+            foreach (var buffer in message) Add(buffer);
+        }
+
+        EndOwn();
+        return _buffers;
+    }
+
+    private static int LengthOfField(ulong number) => 2 + BitOperations.Log2(number) / 7;
+
+    private void AddField(byte key, ulong number)
+    {
+        _own[_end++] = key;
+        for (; number >= 0x80; number >>= 7) _own[_end++] = (byte)(number & 0x7f | 0x80);
+        _own[_end++] = (byte)number;
+    }
+
+    private void Add(ReadOnlyMemory<byte> buffer)
+    {
+        if (buffer.Length < LeastBorrowed || !MemoryMarshal.TryGetArray(buffer, out var borrowed))
+        {
+            Copy(buffer.Span);
+            return;
+        }
+
+        EndOwn();
+        _buffers.Add(borrowed);
+    }
+
+    private void Copy(ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(_own.AsSpan(_end));
+        _end += bytes.Length;
+    }
+
+    private void EndOwn()
+    {
+        if (_end > _begin) _buffers.Add(new ArraySegment<byte>(_own, _begin, _end - _begin));
+        _begin = _end;
+    }
+}
