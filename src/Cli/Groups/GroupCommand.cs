@@ -31,6 +31,7 @@ internal static class GroupCommand
                 await place.SendAsync(parsed.GetRequiredValue(text));
             }),
             GroupBench.Create(terminal),
+            GroupReport.Create(terminal),
         };
     }
 

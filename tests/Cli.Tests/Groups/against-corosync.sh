@@ -1,12 +1,16 @@
 #!/bin/sh
 # against-corosync.sh [SECONDS]: messages a second that three nodes agree on, for Ocf and for Corosync, one after the
-# other on this machine: reports/groups.md. Needs root, and Debian's corosync, libcpg-dev, gcc and iproute2.
+# other on this machine: reports/groups.md and groups.png, in under three minutes. LOADS and TO replace the loads and
+# the folder. Needs root, and Debian's corosync, libcpg-dev, gcc and iproute2.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 root=$here/../../..
-seconds=${1:-5}
-# Bytes of a message, senders, and the messages that each sender has under way.
-loads="64,1,256 1024,1,128 16384,1,16 65536,1,4 64,1,4096 1024,1,1024 16384,1,128 64,3,256 1024,3,128 16384,3,16 65536,3,4"
+seconds=${1:-2}
+# Bytes of a message, senders, and for each sender the messages under way and those in a second (0: as many as it can).
+# The fixed rates are about half of what Corosync carries.
+loads=${LOADS:-"64,1,4096,0 1024,1,1024,0 16384,1,128,0 65536,1,32,0 64,3,1024,0 1024,3,256,0 16384,3,32,0 65536,3,8,0
+    64,1,4096,12000 1024,1,1024,12000 16384,1,128,1200 65536,1,32,300
+    64,3,1024,4000 1024,3,256,4000 16384,3,32,400 65536,3,8,100"}
 nodes="1 2 3"
 ocf=${OCF:-$root/ocf}
 . "$here/../network.sh"
@@ -16,7 +20,7 @@ measure_ocf() {
     for load in $loads; do (
         IFS=, && set -- $load && unset IFS
         for node in $(seq "$2"); do
-            "$ocf" group bench "$load" --size "$1" --window "$3" --seconds "$seconds" --csv \
+            "$ocf" group bench "$load" --size "$1" --window "$3" --rate "$4" --seconds "$seconds" --csv \
                 --socket "$folder/n$node.sock" | sed "s/^/Ocf,$load,/" &
         done
         wait
@@ -52,12 +56,12 @@ measure_corosync() {
             folder=$1 node=$2 seconds=$4 transport=$5
             meet() {
                 touch "$folder/$transport-$1-$node"
-                until [ "$(ls "$folder/$transport-$1"-* | wc -l)" = 3 ]; do sleep 0.2; done
+                until [ "$(ls "$folder/$transport-$1"-* | wc -l)" = 3 ]; do sleep 0.02; done
             }
             for load in $3; do
                 meet $load
                 IFS=, && set -- $load && unset IFS
-                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 | sed "s/^/Corosync over $transport,$load,/"
+                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 $4 | sed "s/^/Corosync over $transport,$load,/"
             done
             meet end
             ' sh "$folder" "$node" "$loads" "$seconds" "$transport" &
@@ -75,23 +79,4 @@ measure_corosync() {
     measure_corosync udpu
 } > "$folder/measured"
 
-{
-    cat <<EOF
-# Messages that all members of a group hear in one order
-
-Made by \`tests/Cli.Tests/Groups/against-corosync.sh\`, in one sitting: three nodes on $(nproc) processors, each in a
-namespace of its own. Each sender is on a node of its own, and has up to a window of messages under way. The delays are
-those until the slowest sender hears its own messages. Ocf encrypts, and so does Corosync over \`knet\`, but not over
-\`udpu\`.
-
-| bytes | senders | window | stack | messages/s | p50 | p99 | p50 of one at a time |
-|--:|--:|--:|---|--:|--:|--:|--:|
-EOF
-    awk -F, -v OFS=' | ' '
-        function most(known, value) { return value + 0 > known + 0 ? value : known }
-        { row = $2 OFS $3 OFS $4 OFS $1 }
-        /one at a time/ { alone[row] = most(alone[row], $7) }
-        /as fast/ { rate[row] += $6; half[row] = most(half[row], $7); tail[row] = most(tail[row], $8) }
-        END { for (row in rate) print "| " row, rate[row], half[row] " us", tail[row] " us", alone[row] " us |" }
-        ' "$folder/measured" | sort -t '|' -k 2,2n -k 3,3n -k 4,4n -k 5,5r
-} > "$root/reports/groups.md"
+"$ocf" group report "$folder/measured" --to "${TO:-$root/reports}"

@@ -1,0 +1,44 @@
+using ScottPlot;
+using ScottPlot.TickGenerators;
+
+namespace Ocf.Cli;
+
+/// <summary>Group messages beside Corosync: the greatest rates above, and the delays at equal load below.</summary>
+internal static class GroupPlot
+{
+    private static readonly string[] Colors = ["#4477AA", "#EE6677", "#CCBB44"];
+
+    public static void Save(IReadOnlyList<GroupFigure> figures, string path)
+    {
+        var plots = new Multiplot();
+        plots.AddPlots(2);
+        Draw(plots.GetPlot(0), [.. figures.Where(each => each.Offered == 0)], each => each.Rate, "messages a second");
+        Draw(plots.GetPlot(1), [.. figures.Where(each => each.Offered > 0)], each => each.Most, "p99, microseconds");
+        plots.SavePng(path, 1100, 760);
+    }
+
+    /// <summary>As points on a logarithmic axis, because the rates span three powers of ten.</summary>
+    private static void Draw(Plot plot, GroupFigure[] figures, Func<GroupFigure, long> value, string label)
+    {
+        var loads = figures.Select(each => (each.Bytes, each.Senders)).Distinct().ToList();
+        foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
+        {
+            double[] places = [.. stack.Select(each => loads.IndexOf((each.Bytes, each.Senders)) + (index - 1) * 0.12)];
+            double[] heights = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
+            var points = plot.Add.ScatterPoints(places, heights, Color.FromHex(Colors[index % Colors.Length]));
+            (points.MarkerSize, points.LegendText) = (12, stack.Key);
+        }
+
+        plot.Axes.Bottom.TickGenerator = new NumericManual(
+            [.. loads.Select((load, at) => new Tick(at, $"{load.Bytes} B\n{Words.Count(load.Senders, "sender")}"))]);
+        plot.Axes.Left.TickGenerator = new NumericManual(
+        [
+            .. from power in Enumerable.Range(1, 6)
+               from digit in (int[])[1, 2, 5]
+               let number = digit * (long)Math.Pow(10, power)
+               select new Tick(Math.Log10(number), Words.Number(number)),
+        ]);
+        plot.YLabel(label);
+        plot.ShowLegend(Edge.Right);
+    }
+}

@@ -1,0 +1,23 @@
+namespace Ocf.Tests;
+
+/// <summary>The page about group messages beside Corosync.</summary>
+public sealed class GroupReportTests
+{
+    [Fact]
+    public async Task The_bars_are_held_against_the_better_of_two_transports()
+    {
+        var folder = Directory.CreateTempSubdirectory().FullName;
+        var file = Path.Combine(folder, "measured");
+        await File.WriteAllLinesAsync(
+            file,
+            [
+                "Ocf,1024,2,9,0,450,1,1", "Ocf,1024,2,9,0,450,1,1",
+                "knet,1024,2,9,0,100,1,1", "udpu,1024,2,9,0,200,1,1",
+                "Ocf,1024,2,9,5,5,1,30", "Ocf,1024,2,9,5,5,1,70", "knet,1024,2,9,5,5,1,60", "udpu,1024,2,9,5,5,1,80",
+            ]);
+        var run = await ProgramRun.Of("group", "report", file, "--to", folder);
+        Assert.Contains("| 1024 | 2 | 4.5 | 5: missed | 10 | 70 us | 60 us | no |", run.Output);
+        Assert.True(File.Exists(Path.Combine(folder, "groups.png")));
+        Directory.Delete(folder, recursive: true);
+    }
+}
