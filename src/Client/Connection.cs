@@ -12,8 +12,10 @@ internal sealed class Connection : IDisposable
 
     private readonly NetworkStream _stream;
 
-    // Of the frame that is being read, by one reader at a time.
-    private byte[] _frame = new byte[512];
+    // What has come and is not read yet, by one reader at a time.
+    private byte[] _bytes = new byte[512];
+    private int _begin;
+    private int _end;
 
     private Connection(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
 
@@ -106,11 +108,19 @@ internal sealed class Connection : IDisposable
 
     public void Dispose() => _stream.Dispose();
 
+    /// <summary>Takes all that has come at once, which saves system calls for the next frames.</summary>
     private async ValueTask<ReadOnlyMemory<byte>> ReadAsync(int length, CancellationToken cancellation)
     {
-        if (length > _frame.Length) _frame = new byte[Math.Max(length, 2 * _frame.Length)];
-        var bytes = _frame.AsMemory(0, length);
-        await _stream.ReadExactlyAsync(bytes, cancellation).ConfigureAwait(false);
-        return bytes;
+        cancellation.ThrowIfCancellationRequested();
+        while (_end - _begin < length)
+        {
+            var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
+            _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
+            (_bytes, _begin, _end) = (target, 0, _end - _begin);
+            _end += await _stream.ReadAtLeastAsync(_bytes.AsMemory(_end), 1, true, cancellation).ConfigureAwait(false);
+        }
+
+        _begin += length;
+        return _bytes.AsMemory(_begin - length, length);
     }
 }

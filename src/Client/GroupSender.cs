@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
+using System.Text;
 using System.Threading.Channels;
 using Ocf.Groups;
 using Ocf.Kernel;
@@ -14,14 +15,12 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     /// <summary>Requests without an answer yet.</summary>
     private const int MaxOpen = 32;
 
-    /// <summary>A request that has reached so many bytes is full.</summary>
-    private const int Length = 24 << 10;
-
     private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(4096);
     private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
     private readonly SemaphoreSlim _mayAsk = new(MaxOpen);
     private readonly SemaphoreSlim _turn = new(1);
     private readonly GatheredFrame _frame = new();
+    private readonly int _overhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
     private ulong _requests;
 
     /// <summary>Says something, or does something else that is about a member.</summary>
@@ -61,6 +60,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
             {
                 await _mayAsk.WaitAsync(ending).ConfigureAwait(false);
                 var items = Gather();
+                if (items.Length == 0) break; // The end of the connection has taken them.
                 var call = place + ++_requests;
                 _open[call] = items;
                 await AskAsync(items, call, ending).ConfigureAwait(false);
@@ -129,17 +129,18 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         _ => new RequestRefusedException("the program is not a member yet, or not any more"),
     };
 
-    /// <summary>As much as fits one request; a part of a long message ends it.</summary>
+    /// <summary>As much as fits one message between nodes; a part of a long message ends it.</summary>
     private Item[] Gather()
     {
         var items = new List<Item>();
         var bytes = 0;
-        while (bytes < Length && items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryRead(out var item))
+        while (items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryPeek(out var next))
         {
+            bytes += _overhead + (int)next.Content.Length;
+            if (items is [var first, ..] && (next.Kind, next.How) != (first.Kind, first.How)) break;
+            if (bytes > ItemsOrdered.Length || !_waiting.Reader.TryRead(out var item)) break;
             items.Add(item);
-            bytes += (int)item.Content.Length;
             if (item.IsPart || item.Kind != GroupItemKind.Said) break;
-            if (_waiting.Reader.TryPeek(out var next) && (next.Kind, next.How) != (item.Kind, item.How)) break;
         }
 
         return [.. items];

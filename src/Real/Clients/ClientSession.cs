@@ -13,9 +13,6 @@ namespace Ocf.Real;
 internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls calls, Action<ProgramCalls> onAsked)
     : IClientSession
 {
-    /// <summary>The kernel takes a frame of this length whole, or not at all.</summary>
-    private const int MaxWhole = 4096;
-
     /// <summary>Says that something waits for the program. To say so twice is to say it once.</summary>
     private readonly Channel<bool> _wake = System.Threading.Channels.Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
@@ -23,6 +20,9 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     // Nothing waits for the program, and nothing is being written to it.
     private bool _isIdle = true;
     private string? _user;
+
+    // The end of a frame whose beginning the kernel has taken.
+    private ReadOnlyMemory<byte> _rest;
 
     public async Task ServeAsync(CancellationToken stopping)
     {
@@ -88,10 +88,14 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     private bool TrySend(ClientTold told)
     {
         if (!_isIdle) return false;
-        var frame = ClientFrames.Encode(told);
+        var frame = ClientFrames.EncodeForNow(told);
         try
         {
-            return frame.Length <= MaxWhole && socket.Send(frame, SocketFlags.None, out _) == frame.Length;
+            var sent = socket.Send(frame, SocketFlags.None, out _);
+            if (sent <= 0 || sent == frame.Length) return sent > 0;
+            (_rest, _isIdle) = (frame[sent..].ToArray(), false);
+            _wake.Writer.TryWrite(true);
+            return true;
         }
         catch (ObjectDisposedException)
         {
@@ -131,7 +135,7 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
             while (await _wake.Reader.WaitToReadAsync(ending).ConfigureAwait(false))
             {
                 _wake.Reader.TryRead(out _);
-                while (Next() is { } told) await WriteAsync(ClientFrames.Encode(told), ending).ConfigureAwait(false);
+                while (Next() is { IsEmpty: false } frame) await WriteAsync(frame, ending).ConfigureAwait(false);
             }
         }
         catch (Exception end) when (end is SocketException or OperationCanceledException or ObjectDisposedException)
@@ -149,13 +153,17 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
             frame = frame[await socket.SendAsync(frame, patience.Token).ConfigureAwait(false)..];
     }
 
-    private ClientTold? Next()
+    private ReadOnlyMemory<byte> Next()
     {
+        ClientTold? told;
         lock (calls)
         {
-            var told = calls.Next();
+            (var rest, _rest) = (_rest, default);
+            if (!rest.IsEmpty) return rest;
+            told = calls.Next();
             _isIdle = told is null;
-            return told;
         }
+
+        return told is null ? default : ClientFrames.Encode(told);
     }
 }

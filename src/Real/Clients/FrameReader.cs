@@ -46,7 +46,7 @@ internal sealed class FrameReader(Socket socket)
 
     private void MakeRoom(int needed)
     {
-        var target = needed <= _bytes.Length ? _bytes : new byte[needed];
+        var target = needed <= _bytes.Length ? _bytes : new byte[2 * needed];
         _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
         (_bytes, _begin, _end) = (target, 0, _end - _begin);
     }

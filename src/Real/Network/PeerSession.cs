@@ -1,6 +1,3 @@
-using System.Buffers.Binary;
-using System.Security.Cryptography;
-
 namespace Ocf.Real;
 
 /// <summary>
@@ -9,13 +6,13 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class PeerSession : IDisposable
 {
-    public const int TagLength = 16;
+    public const int TagLength = PacketCipher.TagLength;
     private const int KeyLength = 32;
 
-    private readonly AesGcm _sending;
+    private readonly PacketCipher _sending;
 
     // The peer may have been shown another key than it has shown to this node.
-    private readonly AesGcm[] _receiving;
+    private readonly PacketCipher[] _receiving;
     private readonly ReplayWindow _window = new();
     private ulong _counter;
 
@@ -27,10 +24,10 @@ internal sealed class PeerSession : IDisposable
         Theirs = theirs.ToArray();
         HasShown = new bool[keys.Length];
         HasShown[known] = true;
-        _sending = new AesGcm(DirectionKey(keys[known], self, peer, own, theirs), TagLength);
-        _receiving = new AesGcm[keys.Length];
+        _sending = new PacketCipher(DirectionKey(keys[known], self, peer, own, theirs));
+        _receiving = new PacketCipher[keys.Length];
         for (var i = 0; i < keys.Length; i++)
-            _receiving[i] = new AesGcm(DirectionKey(keys[i], peer, self, theirs, own), TagLength);
+            _receiving[i] = new PacketCipher(DirectionKey(keys[i], peer, self, theirs, own));
     }
 
     public byte[] Theirs { get; }
@@ -44,32 +41,15 @@ internal sealed class PeerSession : IDisposable
     public ulong NextCounter() => ++_counter;
 
     /// <summary>Encrypts in place behind the header that is already in the frame.</summary>
-    public void Seal(Span<byte> frame, ulong counter, ReadOnlySpan<byte> plain)
-    {
-        Span<byte> nonce = stackalloc byte[12];
-        BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
-        var cipher = frame.Slice(FrameHeader.Length, plain.Length);
-        var tag = frame.Slice(FrameHeader.Length + plain.Length, TagLength);
-        _sending.Encrypt(nonce, plain, cipher, tag, frame[..FrameHeader.Length]);
-    }
+    public void Seal(Span<byte> frame, ulong counter, ReadOnlySpan<byte> plain) =>
+        _sending.Seal(counter, frame[..FrameHeader.Length], plain, frame[FrameHeader.Length..]);
 
     /// <summary>Decrypts into <paramref name="plain"/>; says what is wrong with the packet, if anything is.</summary>
     public FrameFault TryOpen(ReadOnlySpan<byte> frame, ulong counter, Span<byte> plain)
     {
-        Span<byte> nonce = stackalloc byte[12];
-        BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
-        var cipher = frame[FrameHeader.Length..^TagLength];
         foreach (var key in _receiving)
-            try
-            {
-                key.Decrypt(nonce, cipher, frame[^TagLength..], plain[..cipher.Length], frame[..FrameHeader.Length]);
+            if (key.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain))
                 return _window.TryAccept(counter) ? FrameFault.None : FrameFault.Replayed;
-            }
-            catch (AuthenticationTagMismatchException)
-            {
-                // Made with the other key, or forged.
-            }
-
         return FrameFault.Forged;
     }
 

@@ -93,7 +93,10 @@ public sealed partial record GroupItem(
     /// <summary>The longest content, in bytes. A longer message is sent in parts.</summary>
     public const int MaxContent = 32 << 10;
 
-    /// <summary>About how many bytes it takes in a message.</summary>
+    /// <summary>What numbers and framing take at most, in bytes.</summary>
+    public const int Overhead = 128;
+
+    /// <summary>How many bytes it takes in a message at most.</summary>
     public int CountBytes() =>
-        40 + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0);
+        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0);
 }

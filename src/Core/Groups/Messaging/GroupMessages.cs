@@ -12,7 +12,7 @@ public sealed partial record ItemsGiven(
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The sequencer has put items in order.</summary>
+/// <summary>The sequencer has put items in order. Those of the receiver may lack their contents.</summary>
 /// <param name="First">The place of the first of them. Places count from one in each view.</param>
 /// <param name="Stable">Every member has the items up to that place.</param>
 [Wire(11, 1), Since(2)]
@@ -21,10 +21,22 @@ public sealed partial record ItemsOrdered(
 {
     public const int MaxItems = 512;
 
-    /// <summary>A message that has reached so many bytes is full.</summary>
-    public const int Length = 24 << 10;
+    /// <summary>The most bytes of all items. Each message costs a system call and wakes several threads.</summary>
+    public const int Length = 52_000;
 
     public override Channel Channel => Channel.Reliable;
+
+    /// <summary>Whether a message of items takes another one.</summary>
+    /// <param name="bytes">Those of its items. The new one is counted.</param>
+    internal static bool TryAdd(List<GroupItem> items, ref int bytes, GroupItem item)
+    {
+        var more = item.CountBytes();
+        Invariant.That(more <= Length);
+        if (items.Count == MaxItems || bytes + more > Length) return false;
+        items.Add(item);
+        bytes += more;
+        return true;
+    }
 }
 
 /// <summary>There is a new view. A member tells its coordinator how much it has of the order of its last one.</summary>

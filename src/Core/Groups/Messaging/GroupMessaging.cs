@@ -241,13 +241,14 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         foreach (var items in Messages(_own.Give()))
         {
             effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, items));
+            _stream.Echoes.Expect(items);
             effects.Raise(new ItemsSent(_stream.Id, items));
             _unconfirmed = 0;
         }
 
         if (_unconfirmed > 0) effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, []));
         _unconfirmed = 0;
-        while (_sequencer is { CanGoOn: true }) effects.Send(_view.Nodes, _sequencer.Next());
+        while (_sequencer is { CanGoOn: true }) Echoes.Send(_sequencer.Next(), _view.Nodes, _self, effects);
     }
 
     private static IEnumerable<IReadOnlyList<GroupItem>> Messages(IEnumerable<GroupItem> items)
@@ -255,13 +256,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         var message = new List<GroupItem>();
         var bytes = 0;
         foreach (var item in items)
-        {
-            message.Add(item);
-            bytes += item.CountBytes();
-            if (bytes < ItemsOrdered.Length && message.Count < ItemsOrdered.MaxItems) continue;
-            yield return message;
-            (message, bytes) = ([], 0);
-        }
+            while (!ItemsOrdered.TryAdd(message, ref bytes, item))
+            {
+                yield return message;
+                (message, bytes) = ([], 0);
+            }
 
         if (message.Count > 0) yield return message;
     }

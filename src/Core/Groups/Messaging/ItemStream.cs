@@ -15,6 +15,9 @@ internal sealed class ItemStream(OrderId id)
 
     public OrderId Id => id;
 
+    /// <summary>What this node has given to the sequencer of that view.</summary>
+    public Echoes Echoes { get; } = new();
+
     /// <summary>The last place that this node has.</summary>
     public ulong Received => _before + (ulong)_items.Count;
 
@@ -33,7 +36,7 @@ internal sealed class ItemStream(OrderId id)
     {
         Invariant.That(first > 0);
         if (first > Received + 1) return false;
-        for (var i = (int)(Received + 1 - first); i < items.Count; i++) _items.Add(items[i]);
+        for (var i = (int)(Received + 1 - first); i < items.Count; i++) _items.Add(Echoes.Restore(items[i]));
         return true;
     }
 
@@ -67,12 +70,8 @@ internal sealed class ItemStream(OrderId id)
         var items = new List<GroupItem>();
         var bytes = 0;
         for (var i = (int)(place - _before - 1); i < _items.Count; i++)
-        {
-            if (bytes >= ItemsOrdered.Length || items.Count == ItemsOrdered.MaxItems) break;
-            items.Add(_items[i]);
-            bytes += _items[i].CountBytes();
-        }
-
+            if (!ItemsOrdered.TryAdd(items, ref bytes, _items[i]))
+                break;
         return items;
     }
 }

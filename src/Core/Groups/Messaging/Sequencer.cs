@@ -49,11 +49,9 @@ internal sealed class Sequencer(View view)
         var canOrder = CanOrder;
         var items = new List<GroupItem>();
         var first = _last + 1;
-        for (var bytes = 0; canOrder && bytes < ItemsOrdered.Length && items.Count < ItemsOrdered.MaxItems;)
+        for (var bytes = 0; canOrder && _waiting.TryPeek(out var item) && ItemsOrdered.TryAdd(items, ref bytes, item);)
         {
-            if (!_waiting.TryDequeue(out var item)) break;
-            items.Add(item);
-            bytes += item.CountBytes();
+            _waiting.Dequeue();
             _last++;
             if (item.IsSafe) _lastSafe = _last;
         }

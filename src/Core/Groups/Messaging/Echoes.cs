@@ -1,0 +1,44 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The sequencer does not send a member the contents that this member has given. In a cluster of three this saves a
+/// third of all that is encrypted and sent.
+/// </summary>
+internal sealed class Echoes
+{
+    /// <summary>For fewer bytes a message of its own is not worth encoding.</summary>
+    private const int Least = 2048;
+
+    private readonly Queue<GroupItem> _given = new();
+
+    public static void Send(ItemsOrdered ordered, NodeSet members, NodeId sequencer, Effects effects)
+    {
+        Invariant.That(members.Contains(sequencer));
+        Span<int> bytes = stackalloc int[NodeSet.Capacity];
+        foreach (var item in ordered.Items) bytes[item.From.Node.Index] += item.Content.Bytes.Length;
+        foreach (var member in members - sequencer)
+        {
+            if (bytes[member.Index] < Least) continue;
+            members -= member;
+            var items = ordered.Items.Select(item => item.From.Node == member ? item with { Content = default } : item);
+            effects.Send(member, ordered with { Items = [.. items] });
+        }
+
+        effects.Send(members, ordered);
+    }
+
+    public void Expect(IReadOnlyList<GroupItem> given)
+    {
+        foreach (var item in given) _given.Enqueue(item);
+    }
+
+    /// <summary>Takes each item of the order once. The items of a node keep their order.</summary>
+    public GroupItem Restore(GroupItem item)
+    {
+        if (!_given.TryPeek(out var own) || own.From.Node != item.From.Node) return item;
+        Invariant.That(own.Number == item.Number);
+        return _given.Dequeue();
+    }
+}

@@ -1,0 +1,130 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>AES-256-GCM under one key, for one thread at a time.</summary>
+/// <remarks>
+/// <see cref="AesGcm"/> calls OpenSSL too, but clears its queue of errors before each of five steps. For a packet that
+/// takes longer than the encryption. So OpenSSL 3 is called directly where the system has it.
+/// </remarks>
+internal sealed partial class PacketCipher : IDisposable
+{
+    public const int TagLength = 16;
+
+    private const string OpenSsl = "libcrypto.so.3";
+    private const int NonceLength = 12;
+    private const int GetTag = 0x10;
+    private const int SetTag = 0x11;
+
+    private static readonly bool HasOpenSsl = NativeLibrary.TryLoad(OpenSsl, out _);
+
+    private readonly AesGcm? _portable;
+    private nint _context;
+
+    /// <param name="isPortable">The runtime's class is used in any case.</param>
+    public PacketCipher(byte[] key, bool isPortable = false)
+    {
+        Invariant.That(key.Length == 32);
+        if (isPortable || !HasOpenSsl)
+        {
+            _portable = new AesGcm(key, TagLength);
+            return;
+        }
+
+        _context = NewContext();
+        Invariant.That(_context != 0 && Begin(_context, Aes256Gcm(), 0, key, null, 1) == 1);
+    }
+
+    /// <param name="counter">Makes the nonce, so it must never repeat under this key.</param>
+    /// <param name="header">Authenticated, and not encrypted.</param>
+    /// <param name="sealedBytes">Gets the encrypted bytes, and the tag behind them.</param>
+    public void Seal(ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes)
+    {
+        var nonce = NonceOf(counter, stackalloc byte[NonceLength]);
+        var cipher = sealedBytes[..plain.Length];
+        var tag = sealedBytes.Slice(plain.Length, TagLength);
+        if (_portable is not null)
+        {
+            _portable.Encrypt(nonce, plain, cipher, tag, header);
+            return;
+        }
+
+        Run(nonce, header, plain, cipher, encrypts: 1);
+        Invariant.That(End(_context, tag, out _) == 1 && Control(_context, GetTag, TagLength, tag) == 1);
+    }
+
+    /// <returns>False if the bytes were not sealed with this key, counter and header.</returns>
+    public bool TryOpen(ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> sealedBytes, Span<byte> plain)
+    {
+        var nonce = NonceOf(counter, stackalloc byte[NonceLength]);
+        Span<byte> tag = stackalloc byte[TagLength];
+        sealedBytes[^TagLength..].CopyTo(tag);
+        var cipher = sealedBytes[..^TagLength];
+        plain = plain[..cipher.Length];
+        if (_portable is null)
+        {
+            Run(nonce, header, cipher, plain, encrypts: 0);
+            if (Control(_context, SetTag, TagLength, tag) == 1 && End(_context, tag, out _) == 1) return true;
+            plain.Clear();
+            return false;
+        }
+
+        try
+        {
+            _portable.Decrypt(nonce, cipher, tag, plain, header);
+            return true;
+        }
+        catch (AuthenticationTagMismatchException)
+        {
+            return false;
+        }
+    }
+
+    public void Dispose()
+    {
+        _portable?.Dispose();
+        if (_context != 0) FreeContext(_context);
+        _context = 0;
+    }
+
+    private static Span<byte> NonceOf(ulong counter, Span<byte> nonce)
+    {
+        nonce.Clear();
+        BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
+        return nonce;
+    }
+
+    private void Run(
+        ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> header, ReadOnlySpan<byte> from, Span<byte> to, int encrypts)
+    {
+        ObjectDisposedException.ThrowIf(_context == 0, this);
+        Invariant.That(Begin(_context, 0, 0, null, nonce, encrypts) == 1);
+        Invariant.That(Update(_context, null, out _, header, header.Length) == 1);
+        Invariant.That(Update(_context, to, out var written, from, from.Length) == 1 && written == to.Length);
+    }
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CIPHER_CTX_new")]
+    private static partial nint NewContext();
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CIPHER_CTX_free")]
+    private static partial void FreeContext(nint context);
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_aes_256_gcm")]
+    private static partial nint Aes256Gcm();
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherInit_ex")]
+    private static partial int Begin(
+        nint context, nint cipher, nint engine, ReadOnlySpan<byte> key, ReadOnlySpan<byte> nonce, int encrypts);
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherUpdate")]
+    private static partial int Update(nint context, Span<byte> to, out int done, ReadOnlySpan<byte> from, int count);
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CipherFinal_ex")]
+    private static partial int End(nint context, Span<byte> unused, out int written);
+
+    [LibraryImport(OpenSsl, EntryPoint = "EVP_CIPHER_CTX_ctrl")]
+    private static partial int Control(nint context, int what, int length, Span<byte> tag);
+}
