@@ -8,7 +8,8 @@ limit: 3m
 
 cluster:
   nodes: [n1, n2, n3]
-  properties: {fencing-enabled: false, no-quorum-policy: ignore}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s}
   resources:
     - {id: web, agent: "ocf:heartbeat:nginx", clone: {}, monitor: 60s}
 
@@ -19,6 +20,8 @@ steps:
   - {at: 20150ms, id: change, config: {reload: web}}
 
 expect:
+  never:
+    - {id: no-restart, that: "fence_attempts(n2) > 0"}
   sometimes:
     - {id: had-the-old-one, that: "outdated(web) > 0", from: change}
   eventually:

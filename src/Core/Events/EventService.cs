@@ -77,6 +77,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 Announce(new Announcement(Topics.Groups, "members", text), effects);
                 break;
             case Announcement news when IsOpen(news.Topic):
+                Invariant.That(ClusterTopic.Find(news.Topic) is { Follows: null });
                 Announce(news, effects);
                 break;
             case RetentionDue due when due.At == _due:

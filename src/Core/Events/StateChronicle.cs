@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -47,6 +48,7 @@ internal static class StateChronicle
 
     private static void Follow(StateEditor state, string key, string prefix, int count)
     {
+        Invariant.That(!key.StartsWith(prefix, StringComparison.Ordinal));
         // Of the entries of single programs only the coming and going tells a reader anything.
         var lines =
             from change in state.Changes.Take(count)
@@ -62,6 +64,11 @@ internal static class StateChronicle
     private static void Publish(StateEditor state, string key, IEnumerable<string> lines, EventHeader header)
     {
         foreach (var part in lines.Chunk(MaxLines).ToArray())
-            new TopicLog(state, key).Publish(string.Join('\n', part), header);
+        {
+            var text = string.Join('\n', part);
+            // A snapshot would cut a longer text, and its receiver would have another state.
+            Invariant.That(Encoding.UTF8.GetByteCount(text) <= StateLimits.Value);
+            new TopicLog(state, key).Publish(text, header);
+        }
     }
 }

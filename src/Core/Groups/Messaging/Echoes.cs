@@ -16,11 +16,11 @@ internal sealed class Echoes
     public static void Send(ItemsOrdered ordered, NodeSet members, NodeId sequencer, Effects effects)
     {
         Invariant.That(members.Contains(sequencer));
-        Span<int> bytes = stackalloc int[NodeSet.Capacity];
-        foreach (var item in ordered.Items) bytes[item.From.Node.Index] += item.Content.Bytes.Length;
-        foreach (var member in members - sequencer)
+        var senders = ordered.Items.Aggregate(NodeSet.Empty, (nodes, item) => nodes + item.From.Node);
+        Invariant.That(members.Contains(senders));
+        foreach (var member in senders - sequencer)
         {
-            if (bytes[member.Index] < Least) continue;
+            if (ordered.Items.Sum(item => item.From.Node == member ? item.Content.Bytes.Length : 0) < Least) continue;
             members -= member;
             var items = ordered.Items.Select(item => item.From.Node == member ? item with { Content = default } : item);
             effects.Send(member, ordered with { Items = [.. items] });
@@ -39,6 +39,7 @@ internal sealed class Echoes
     {
         if (!_given.TryPeek(out var own) || own.From.Node != item.From.Node) return item;
         Invariant.That(own.Number == item.Number);
+        Invariant.That(item.Content.Bytes.IsEmpty || item.Content.Bytes.Length == own.Content.Bytes.Length);
         return _given.Dequeue();
     }
 }

@@ -60,6 +60,7 @@ internal sealed class WorkQueue(StateEditor state, string key) : Gathering<Queue
         var free = State.Below(_messages).Where(entry => !Members.Exists(each => each.Data.Message == entry.Key));
         foreach (var (worker, message) in idle.Zip(free).ToArray()) Give(worker, message);
         Invariant.That(Members.Count(each => each.Data.Message != "") <= Head.Length);
+        Invariant.That(Head.Length > 0 == State.Below(_messages).Any());
     }
 
     private static bool IsIdle(Worker worker) => worker.Data is { Wish: not null, Message: "" };

@@ -26,6 +26,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     protected override void OnJoin(Payload data)
     {
+        Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
         if (voter.Quorum is { } named && Members.Count == 0) State.Put(_ruleKey, "", named.Pack());
         if (voter.Quorum is not null && (Quorum is not { } known || voter.Quorum != known with { Last = default }))
@@ -158,6 +159,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     private void Decide(Proposal proposal, CountedVote[] votes, bool isApproved, bool lacksQuorum = false)
     {
         Invariant.That(Head.Proposal is not null && (votes.Length == 0) == (proposal.Limit is null));
+        Invariant.That(!lacksQuorum || (!isApproved && Quorum is not null));
         var value = isApproved ? proposal.State ?? Head.State : Head.State;
         var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value, lacksQuorum);
         foreach (var member in Members) Tell(member.Call, decided);

@@ -164,7 +164,8 @@ public sealed class ExecutorOrderTests
         var view = ExecutorBench.First.Id;
         bench.Tell(ExecutorBench.Coordinator, new ForgetFailures(view, "r0", Number: 1));
         bench.Tell(ExecutorBench.Coordinator, new RestartWanted(view, "r0", Number: 3));
-        Assert.Equal((1UL, OnFail.Ignore), (bench.LastReport().Heard, bench.LastReport().Status.Demands));
+        var report = bench.LastReport();
+        Assert.Equal((1UL, OnFail.Ignore), (report.Heard, report.Status.Demands));
     }
 
     [Fact]
