@@ -33,6 +33,7 @@ expect:
     - event-order
     - vote-agreement
     - barrier-agreement
+    - queue-delivery
     - converges
     - no-needless-fencing
     - operators-answered
