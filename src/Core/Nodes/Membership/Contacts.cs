@@ -10,7 +10,7 @@ namespace Ocf.Nodes;
 internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 {
     /// <summary>The protocol level since which heartbeats tell of bad links, and the oldest member leads.</summary>
-    private const int DoubtsSince = 2;
+    public const int DoubtsSince = 2;
 
     private readonly NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);

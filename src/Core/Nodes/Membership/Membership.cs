@@ -24,9 +24,13 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
-            typeof(RemotesWanted),
+            typeof(RemotesWanted), typeof(NodesBarred),
         ],
-        Raises = [typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered)],
+        Raises =
+        [
+            typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
+            typeof(NodesKeptOut),
+        ],
     };
 
     private readonly MembershipState _state;
@@ -73,6 +77,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         state.Add("may have forgotten older promises", _promise.IsNew);
         state.Add("highest epoch", Math.Max(_promise.Epoch, _promise.Highest));
         if (!_state.Refusals.Nodes.IsEmpty) state.Add("refuses for a while", _state.Refusals.Nodes);
+        if (!_state.KeptOut.IsEmpty) state.Add("keeps out until fencing is over", _state.KeptOut);
         if (_awaited is { } awaited) state.Add("awaits a view from", awaited.Leader);
         if (_agreement.Proposal is { } proposal)
         {
@@ -101,24 +106,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case RemotesWanted wanted:
                 _state.Take(wanted);
                 return true;
+            case NodesBarred barred:
+                var keptOut = _state.KeptOut;
+                _state.Barred = barred.Nodes;
+                return _state.KeptOut != keptOut;
             case LookDue:
                 return true;
-            case Propose propose:
-                _agreement.OnPropose(input.Now, input.From, propose, effects);
-                return false;
-            case Accept accept:
-                return _agreement.OnAccept(input.Now, input.From, accept, effects);
-            case Reject reject:
-                return _agreement.OnReject(input.Now, input.From, reject, effects);
-            case Install install:
-                if (!_agreement.OnInstall(install.View, effects)) return false;
-                _dueSince = null;
-                return true;
-            case Withdraw withdraw:
-                return _agreement.OnWithdraw(input.From, withdraw);
-            case Renew renew when renew.View == _state.Beacon:
-                _state.IsSpent = true;
-                return true;
+            case Message:
+                return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRepeatDue(due, effects);
                 return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
@@ -141,6 +136,31 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case Started started:
                 OnStarted(started, effects);
                 return false;
+            default:
+                return false;
+        }
+    }
+
+    private bool StepMessage(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Propose propose:
+                _agreement.OnPropose(input.Now, input.From, propose, effects);
+                return false;
+            case Accept accept:
+                return _agreement.OnAccept(input.Now, input.From, accept, effects);
+            case Reject reject:
+                return _agreement.OnReject(input.Now, input.From, reject, effects);
+            case Install install:
+                if (!_agreement.OnInstall(install.View, effects)) return false;
+                _dueSince = null;
+                return true;
+            case Withdraw withdraw:
+                return _agreement.OnWithdraw(input.From, withdraw);
+            case Renew renew when renew.View == _state.Beacon:
+                _state.IsSpent = true;
+                return true;
             default:
                 return false;
         }

@@ -84,6 +84,12 @@ public sealed record PastIsKnown(ViewId View) : Event;
 /// <param name="Outdated">A view that names other ones, or has lost messages to one; else none.</param>
 public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated) : Event;
 
+/// <summary>Told by fencing: a device may cut these nodes off at any moment, so no view is to take them in.</summary>
+public sealed record NodesBarred(NodeSet Nodes) : Event;
+
+/// <summary>These barred nodes are heard again, and would have joined.</summary>
+public sealed record NodesKeptOut(NodeSet Nodes) : Event;
+
 /// <summary>A disk of this node has held up an agreement for longer than a heartbeat, and works again.</summary>
 public sealed record AgreementHeldUp : Event;
 

@@ -39,12 +39,27 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public Refusals Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
+    /// <summary>The nodes that a fence device is cutting off.</summary>
+    public NodeSet Barred { get; set; }
+
+    /// <summary>
+    /// The barred nodes that would join now, and are refused instead. Members without most votes may need them, or may
+    /// be fenced by them in turn (two nodes), so these members take each node in.
+    /// </summary>
+    public NodeSet KeptOut =>
+        !Barred.IsEmpty && View is { Level: >= Contacts.DoubtsSince } view && Connectivity is { } picture
+        && Contacts.HaveMostVotes(view.Nodes & picture.Reachable)
+            ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
+            : NodeSet.Empty;
+
     public Contacts Contacts { get; } = new(self, configuration);
 
     /// <summary>The id of the view as one number.</summary>
     public ulong Beacon => View?.Id.Packed ?? 0;
 
     public bool IsListeningOrDeparted => Phase is MembershipPhase.Listening or MembershipPhase.Departed;
+
+    private NodeSet Refused => Refusals.Nodes | KeptOut;
 
     public void See(Connectivity connectivity)
     {
@@ -96,7 +111,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public NodeSet Group(Instant now, Effects effects, out bool isLeftOver)
     {
         Refusals.Expire(now);
-        if (Connectivity is { } picture) Contacts.See(now, picture, View, Refusals.Nodes, IsSpent, effects);
+        if (Connectivity is { } picture) Contacts.See(now, picture, View, Refused, IsSpent, effects);
         var group = Contacts.OwnGroup(out isLeftOver);
         Invariant.That(group.Contains(self) && Configured.Contains(group));
         return group;
@@ -170,10 +185,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(Speaks.Contains(level));
         Invariant.That((Beacon & ViewId.Spent) == 0); // No founder has that bit.
-        var telling = (Beacon | (IsSpent ? ViewId.Spent : 0), level, Refusals.Nodes);
+        var telling = (Beacon | (IsSpent ? ViewId.Spent : 0), level, Refused);
         if (telling == _told) return;
         _told = telling;
         var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);
-        effects.Raise(new BeaconSet(telling.Item1, level, Refusals.Nodes, isMajority));
+        effects.Raise(new BeaconSet(telling.Item1, level, Refused, isMajority));
+        if (!KeptOut.IsEmpty) effects.Raise(new NodesKeptOut(KeptOut));
     }
 }

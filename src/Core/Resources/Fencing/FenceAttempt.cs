@@ -26,6 +26,16 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
 
     public bool IsExecuting { get; set; }
 
+    /// <summary>
+    /// The present try ends whichever life of the target it finds. A watchdog spares a member. A life that only loses
+    /// its storage must be a member for the confirmation to cover it, or each next life is cut off again
+    /// (a-node-that-cannot-stop-a-resource-keeps-no-storage).
+    /// </summary>
+    public bool CutsPower { get; set; }
+
+    /// <summary>The target would have joined during the present try.</summary>
+    public bool KeepsOut { get; set; }
+
     /// <summary>The levels take turns; null if nothing reaches the target.</summary>
     public FencingLevel? LevelAmong(IReadOnlyList<FencingLevel> levels) =>
         levels.Count == 0 ? null : levels[Turn % levels.Count];

@@ -23,6 +23,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private ulong _incarnation;
     private ulong _nextId;
     private TimeSpan _delay;
+    private NodeSet _barred;
 
     /// <summary>The nodes that the resource manager wants gone.</summary>
     public NodeSet Wanted { get; private set; }
@@ -51,6 +52,27 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     }
 
     public void Take(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
+
+    public void Take(NodesKeptOut keptOut)
+    {
+        Invariant.That(configuration.MemberNodes.Contains(keptOut.Nodes));
+        foreach (var attempt in All) attempt.KeepsOut |= keptOut.Nodes.Contains(attempt.Target);
+    }
+
+    /// <summary>
+    /// An order cannot be taken back from a device. A node that joined meanwhile would get resources, and lose them
+    /// with its power (a-node-is-not-taken-in-while-its-power-switch-is-at-work).
+    /// </summary>
+    public void TellBarred(Effects effects)
+    {
+        var barred = NodeSet.Empty;
+        foreach (var attempt in _attempts)
+            if (attempt is { IsExecuting: true, CutsPower: true })
+                barred += attempt.Target;
+        if (barred == _barred) return;
+        _barred = barred;
+        effects.Raise(new NodesBarred(barred));
+    }
 
     public void OnWanted(Instant now, FenceWanted wanted, Effects effects)
     {
@@ -208,6 +230,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
         Invariant.That(executor != attempt.Target && view.Contains(executor));
         attempt.IsExecuting = true;
+        attempt.CutsPower = level.Devices.Any(device => !device.IsWatchdog && !device.LeavesPower);
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
             view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, ReasonFor(attempt.Target));
@@ -234,7 +257,11 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         }
 
         attempt.Id = NextId();
-        effects.After(Backoff(attempt.Number), new FenceDue(attempt.Target, attempt.Id));
+        // A node that was kept out has the time to join before the next try.
+        var pause = Backoff(attempt.Number);
+        if (attempt.KeepsOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
+        attempt.KeepsOut = false;
+        effects.After(pause, new FenceDue(attempt.Target, attempt.Id));
     }
 
     private FenceAttempt? Current(NodeId target, ulong id) =>

@@ -30,9 +30,13 @@ public sealed class Fencer : IFencing, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
-            typeof(DeviceDoubted),
+            typeof(DeviceDoubted), typeof(NodesKeptOut),
         ],
-        Raises = [typeof(FencingChanged), typeof(NodesKnownOff), typeof(ComponentCommand), typeof(DeclaredOff)],
+        Raises =
+        [
+            typeof(FencingChanged), typeof(NodesKnownOff), typeof(ComponentCommand), typeof(DeclaredOff),
+            typeof(NodesBarred),
+        ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded)],
         Commands = [typeof(FenceNode)],
     };
@@ -90,6 +94,9 @@ public sealed class Fencer : IFencing, IDescribed
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
                 break;
+            case NodesKeptOut keptOut:
+                _attempts.Take(keptOut);
+                break;
             case NodeLeaving:
                 _off.IsLeaving = true;
                 break;
@@ -105,6 +112,7 @@ public sealed class Fencer : IFencing, IDescribed
         }
 
         _orders.Settle(effects);
+        _attempts.TellBarred(effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The manager recovers nothing before it was told about its own view.
         Invariant.That(_off.View is null || _attempts.Told.View == _off.View.Id);

@@ -1,0 +1,31 @@
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>Each of these rules of liveness and membership has a scenario that notices when the rule is gone.</summary>
+public sealed class LivenessBugTests
+{
+    [Fact]
+    public void A_node_that_joins_while_it_is_cut_off_is_noticed() => AssertFails(
+        "fencing/a-node-is-not-taken-in-while-its-power-switch-is-at-work",
+        Planting.Hears<NodesBarred>("membership", _ => null),
+        "taken-in");
+
+    [Fact]
+    public void A_second_attempt_that_leaves_no_time_to_join_is_noticed() => AssertFails(
+        "fencing/a-node-that-was-kept-out-joins-when-its-fencing-has-failed",
+        Planting.Hears<NodesKeptOut>("fencing", _ => null),
+        "second-attempt");
+
+    private static void AssertFails(string name, RunOptions planted, string claim)
+    {
+        var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));
+        var failed =
+            from seed in scenario.Seeds.All().Take(10)
+            from result in ScenarioRunner.Run(scenario, seed, planted).Claims
+            where result.Verdict == Verdict.Failed
+            select result.Claim.Id;
+        Assert.Contains(claim, failed);
+    }
+}
