@@ -16,7 +16,8 @@ internal static class LivenessCommand
                     : (await cluster.Liveness.GetAsync(stop)).ToAsyncEnumerable();
                 await foreach (var peer in peers)
                 {
-                    terminal.Output.WriteLine($"{peer.Node}: {peer.Verdict}");
+                    var trip = peer.RoundTrip is { } took ? $" (round trip {took.TotalMilliseconds:F2} ms)" : "";
+                    terminal.Output.WriteLine($"{peer.Node}: {peer.Verdict}{trip}");
                     terminal.Output.Flush();
                 }
 

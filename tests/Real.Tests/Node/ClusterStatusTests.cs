@@ -25,6 +25,7 @@ public sealed class ClusterStatusTests : ChangingCluster
     public async Task A_program_and_the_status_say_why_a_peer_counts_as_dead()
     {
         await StartAsync("a b", Text("a b", "web", Network));
+        await UntilStatusSaysAsync("microseconds to b and back: ");
         Nodes["b"].Dispose();
         Nodes.Remove("b");
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));

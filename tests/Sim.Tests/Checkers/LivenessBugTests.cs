@@ -18,6 +18,12 @@ public sealed class LivenessBugTests
         Planting.Hears<NodesKeptOut>("fencing", _ => null),
         "second-attempt");
 
+    [Fact]
+    public void A_slow_processor_that_is_kept_secret_is_noticed() => AssertFails(
+        "liveness/a-node-with-a-slow-processor-hands-its-resources-over",
+        Planting.Does<Heartbeat>("liveness", beat => beat with { HasSlowProcessor = false }),
+        "handed-over");
+
     private static void AssertFails(string name, RunOptions planted, string claim)
     {
         var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));

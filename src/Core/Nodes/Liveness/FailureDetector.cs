@@ -23,6 +23,8 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
     /// <summary>The peers of which many heartbeats are lost or late.</summary>
     public NodeSet Lossy { get; private set; }
 
+    public ProcessorWatch Processor { get; } = new(timing);
+
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
     /// <summary>

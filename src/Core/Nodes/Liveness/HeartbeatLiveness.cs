@@ -33,6 +33,7 @@ public sealed class HeartbeatLiveness(
     private readonly Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private readonly NodeSet _others = members - self;
     private readonly DiskWatch _disk = new(timing);
+    private readonly RoundTrips _trips = new(self, members - self);
     private readonly Farewell _farewell = new(members - self, timing);
     private readonly Fitness _fitness = new(configuration);
     private ulong _incarnation;
@@ -49,7 +50,9 @@ public sealed class HeartbeatLiveness(
 
     public IEnumerable<string> Warnings => _disk.IsSlow ? ["has a slow disk, so the others recover without it"] : [];
 
-    private PeerReports Reports => field ??= new PeerReports(self, _others, _peers, _heard, nameOf);
+    public IEnumerable<StatusValue> Status => Reports.Status();
+
+    private PeerReports Reports => field ??= new PeerReports(self, _others, _peers, _trips, _heard, nameOf);
 
     public void Step(in Input input, Effects effects)
     {
@@ -61,7 +64,7 @@ public sealed class HeartbeatLiveness(
             case BeatDue:
                 OnBeatDue(input.Now, effects);
                 break;
-            case SilenceDue due when input.Now - due.At <= timing.Heartbeat / 4:
+            case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
                 // A node whose own alarm is late judges with its next heartbeat, when it has read what waits for it.
                 NoteSilence(input.Now, effects);
                 break;
@@ -79,7 +82,7 @@ public sealed class HeartbeatLiveness(
                 break;
             case BeaconSet beacon:
                 _beacon = beacon;
-                Beat(effects);
+                Beat(input.Now, effects);
                 break;
             case GetLiveness request:
                 effects.Answer(request.Call, Reports.All(input.Now));
@@ -91,7 +94,7 @@ public sealed class HeartbeatLiveness(
                 _incarnation = started.Incarnation;
                 _fitness.Speaks = started.Speaks;
                 _beacon = _beacon with { Level = started.Level };
-                Beat(effects);
+                Beat(input.Now, effects);
                 ArmBeat(input.Now, effects);
                 break;
         }
@@ -104,6 +107,7 @@ public sealed class HeartbeatLiveness(
             state.Add($"{state.NameOf(peer)} hears", _heard[peer.Index].Hears);
         if (!(Doubts - self).IsEmpty) state.Add("loses many heartbeats of", Doubts - self);
         if (_disk.IsSlow) state.Add("has a slow disk", true);
+        if (_peers.Processor.IsSlow) state.Add("has a slow processor", true);
         state.Add("departed", _farewell.HasBegun);
     }
 
@@ -123,6 +127,7 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation == 0 || !members.Contains(heartbeat.Hears)) return;
         if (heartbeat.Incarnation > peer.Incarnation)
             peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));
+        if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
         if (peer.HasDeparted || !peer.Hear(now, heartbeat.Round, timing.Token)) return;
 
         var known = _heard[from.Index].SaysTheSameAs(heartbeat);
@@ -147,7 +152,7 @@ public sealed class HeartbeatLiveness(
             _peers.Returning -= from;
             _peers.Hears += from;
             // An extra heartbeat with the nodes that we hear lets both sides agree within a round trip, not two beats.
-            Beat(effects);
+            Beat(now, effects);
         }
 
         Tell(effects);
@@ -168,12 +173,13 @@ public sealed class HeartbeatLiveness(
         // Late by more than a beat: this node was stalled, and what its peers said meanwhile still waits to be read.
         if (late > timing.Heartbeat) Excuse(late);
 
-        var doubts = Doubts;
+        var (doubts, wasSlow) = (Doubts, _peers.Processor.IsSlow);
+        _peers.Processor.OnAlarm(late);
         _peers.JudgeLinks(now);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
         Doubts = _disk.IsSlow ? _peers.Lossy + self : _peers.Lossy;
-        if (!NoteSilence(now, effects)) Beat(effects);
-        if (Doubts != doubts) Tell(effects);
+        if (!NoteSilence(now, effects)) Beat(now, effects);
+        if (Doubts != doubts || _peers.Processor.IsSlow != wasSlow) Tell(effects);
         ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
     }
@@ -185,7 +191,7 @@ public sealed class HeartbeatLiveness(
         if (_farewell.HasBegun || silent.IsEmpty) return false;
         _peers.Hears -= silent;
         Invariant.That(_others.Contains(Hears));
-        Beat(effects);
+        Beat(now, effects);
         Reports.HasNews = true;
         Reports.TellChanges(now, effects); // The log names the reason before its consequences.
         Tell(effects);
@@ -230,7 +236,7 @@ public sealed class HeartbeatLiveness(
         effects.Raise(new PeerLeft(from, goodbye.Incarnation));
         if (!Hears.Contains(from)) return;
         _peers.Hears -= from;
-        Beat(effects);
+        Beat(now, effects);
         Tell(effects);
     }
 
@@ -248,18 +254,20 @@ public sealed class HeartbeatLiveness(
         _disk.Excuse(late);
     }
 
-    private void Beat(Effects effects)
+    private void Beat(Instant now, Effects effects)
     {
         if (_farewell.HasBegun) return;
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
-        var said = _heard[self.Index];
-        if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || !ReferenceEquals(_told, _beacon))
+        var (said, isSlow) = (_heard[self.Index], _peers.Processor.IsSlow);
+        if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
+            || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest, _fitness.Speaks.Newest,
-                _beacon.Level, round, Doubts, _beacon.Refuses);
+                _beacon.Level, round, Doubts, _beacon.Refuses, isSlow);
         _told = _beacon;
-        effects.Send(_others, _heard[self.Index]);
+        var beat = _heard[self.Index];
+        effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });
     }
 
     private void Tell(Effects effects)

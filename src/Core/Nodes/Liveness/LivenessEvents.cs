@@ -14,6 +14,8 @@ namespace Ocf.Nodes;
 /// The nodes of which the sender misses many heartbeats, and the sender itself if its disk is slow.
 /// </param>
 /// <param name="Refuses">The nodes with which the sender does not want to be in a view.</param>
+/// <param name="HasSlowProcessor">Many alarms of the sender are late.</param>
+/// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -25,14 +27,17 @@ public sealed partial record Heartbeat(
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong Round = 0,
     [Since(2)] NodeSet Doubts = default,
-    [Since(2)] NodeSet Refuses = default) : Message
+    [Since(2)] NodeSet Refuses = default,
+    [Since(2)] bool HasSlowProcessor = false,
+    [Since(2)] Echo? Echo = null) : Message
 {
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
 
-    /// <summary>Whether only the round differs.</summary>
+    /// <summary>Whether only the round and its echo differ.</summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
-        && Beacon == other.Beacon && Newest == other.Newest && Doubts == other.Doubts && Refuses == other.Refuses;
+        && Beacon == other.Beacon && Newest == other.Newest && Doubts == other.Doubts && Refuses == other.Refuses
+        && HasSlowProcessor == other.HasSlowProcessor;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>

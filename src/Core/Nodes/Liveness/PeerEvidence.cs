@@ -32,6 +32,8 @@ public enum PeerCondition
 /// <param name="IsLossyThere">The peer counts the link from this node as bad.</param>
 /// <param name="IsOneWay">The peer is heard, and says that it does not hear this node.</param>
 /// <param name="HasSlowDisk">The peer says that its own disk is slow.</param>
+/// <param name="HasSlowProcessor">The peer says that many of its own alarms are late.</param>
+/// <param name="RoundTrip">The last time to the peer and back, if the peer is heard and has answered.</param>
 [Wire]
 public sealed partial record PeerEvidence(
     [Max(255)] string Node,
@@ -43,10 +45,13 @@ public sealed partial record PeerEvidence(
     bool IsLossy,
     bool IsLossyThere,
     bool IsOneWay,
-    bool HasSlowDisk)
+    bool HasSlowDisk,
+    bool HasSlowProcessor,
+    TimeSpan? RoundTrip)
 {
     /// <summary>The peer is alive, and neither end has a complaint.</summary>
-    public bool IsWell => Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk);
+    public bool IsWell =>
+        Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk || HasSlowProcessor);
 
     /// <summary>The condition and its reasons for people, as in "dead: no heartbeat within 1000 ms".</summary>
     public string Verdict
@@ -61,6 +66,7 @@ public sealed partial record PeerEvidence(
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
             if (IsOneWay) reasons.Add("it does not hear this node");
             if (HasSlowDisk) reasons.Add("its disk is slow");
+            if (HasSlowProcessor) reasons.Add("its processor is slow");
             var word = Condition.ToString().ToLowerInvariant();
             return reasons.Count == 0 ? word : $"{word}: {string.Join("; ", reasons)}";
         }

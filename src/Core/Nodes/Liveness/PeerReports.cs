@@ -8,7 +8,8 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <param name="heard">By node index: the last heartbeat of each peer.</param>
 internal sealed class PeerReports(
-    NodeId self, NodeSet others, FailureDetector detector, Heartbeat[] heard, Func<NodeId, string> nameOf)
+    NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, Heartbeat[] heard,
+    Func<NodeId, string> nameOf)
 {
     private readonly Judgement[] _told = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
@@ -42,6 +43,17 @@ internal sealed class PeerReports(
         return new LivenessTold(all);
     }
 
+    public List<StatusValue> Status()
+    {
+        Invariant.That(others.Contains(detector.Hears));
+        var values = new List<StatusValue>();
+        if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
+        foreach (var peer in detector.Hears)
+            if (trips.To(peer) is { } trip)
+                values.Add(new($"microseconds to {nameOf(peer)} and back", trip.Ticks / TimeSpan.TicksPerMicrosecond));
+        return values;
+    }
+
     private PeerEvidence EvidenceOf(NodeId peer, Instant now)
     {
         var (state, judged) = (detector[peer], Judge(peer));
@@ -49,7 +61,8 @@ internal sealed class PeerReports(
         var silence = state.IsHeard && state.LastHeard < now ? now - state.LastHeard : TimeSpan.Zero;
         return new PeerEvidence(
             nameOf(peer), judged.Condition, silence, detector.SuspicionOf(peer, silence), state.Missed, state.IsClosed,
-            judged.IsLossy, judged.IsLossyThere, judged.IsOneWay, judged.HasSlowDisk);
+            judged.IsLossy, judged.IsLossyThere, judged.IsOneWay, judged.HasSlowDisk, judged.HasSlowProcessor,
+            detector.Hears.Contains(peer) ? trips.To(peer) : null);
     }
 
     /// <summary>What a silent peer said last is out of date, so it is left out.</summary>
@@ -59,9 +72,10 @@ internal sealed class PeerReports(
         var (said, isHeard) = (heard[peer.Index], detector.Hears.Contains(peer));
         return new Judgement(
             detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && said.Doubts.Contains(self),
-            isHeard && !said.Hears.Contains(self), isHeard && said.Doubts.Contains(peer));
+            isHeard && !said.Hears.Contains(self), isHeard && said.Doubts.Contains(peer),
+            isHeard && said.HasSlowProcessor);
     }
 
     private readonly record struct Judgement(
-        PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk);
+        PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk, bool HasSlowProcessor);
 }

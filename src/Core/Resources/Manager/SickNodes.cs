@@ -5,8 +5,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The nodes that hand their resources over while they still can (<c>sick-node-handover</c>, paper 4.2.1): their
-/// heartbeats have long told of a slow disk, or of bad links to most peers. Every node keeps this set, because a sick
-/// coordinator is soon replaced.
+/// heartbeats have long told of a slow disk or processor, or of bad links to most peers. Every node keeps this set,
+/// because a sick coordinator is soon replaced.
 /// </summary>
 /// <param name="handover">For how long a node must show its symptoms.</param>
 internal sealed class SickNodes(NodeSet all, TimeSpan handover)
@@ -24,7 +24,7 @@ internal sealed class SickNodes(NodeSet all, TimeSpan handover)
     public void OnHeard(Connectivity contacts, Effects effects)
     {
         Invariant.That(handover > TimeSpan.Zero);
-        var found = contacts.SlowDisks | WithBadLinks(contacts);
+        var found = contacts.SlowDisks | WithOtherSymptoms(contacts);
         // Else resources would flee from the node that noticed first (no-resource-moves-when-all-disks-are-slow).
         if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
         foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
@@ -48,13 +48,14 @@ internal sealed class SickNodes(NodeSet all, TimeSpan handover)
     }
 
     /// <summary>A single bad link does not say which of its ends is at fault.</summary>
-    private static NodeSet WithBadLinks(Connectivity contacts)
+    private static NodeSet WithOtherSymptoms(Connectivity contacts)
     {
         var (heard, bad) = (contacts.Hears + contacts.Self, NodeSet.Empty);
         foreach (var node in heard)
         {
             var doubted = contacts.BadLinksOf(node, heard, heard);
             if (doubted.Count > 1 && 2 * doubted.Count >= heard.Count) bad += node;
+            if (contacts.Said[node.Index].HasSlowProcessor) bad += node;
         }
 
         Invariant.That(heard.Contains(bad));

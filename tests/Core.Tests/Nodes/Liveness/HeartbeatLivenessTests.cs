@@ -90,6 +90,34 @@ public sealed class HeartbeatLivenessTests
         Assert.Contains("slow disk", Assert.Single(_liveness.Warnings));
     }
 
+    /// <summary>LV5.</summary>
+    [Fact]
+    public void A_node_says_that_its_processor_is_slow_while_many_alarms_are_late()
+    {
+        var said = new List<bool>();
+        for (var (beat, now) = (0, 0); beat < 26; beat++)
+        {
+            Step(now += beat < 5 ? 260 : 240, Ocf.Nodes.BeatDue.Instance, Self);
+            said.Add(Sent().HasSlowProcessor);
+        }
+
+        Assert.Equal((4, 23), (said.IndexOf(true), said.LastIndexOf(true)));
+    }
+
+    /// <summary>LV2. The peer has held the question of round 2, which left at 1000 ms, for 300 ms.</summary>
+    [Theory]
+    [InlineData(2, 300_000, 40_000L)]
+    [InlineData(2, 400_000, null)]
+    [InlineData(3, 0, null)]
+    public void A_round_trip_does_not_count_the_time_for_which_the_peer_held_the_answer(int round, int held, long? trip)
+    {
+        BeatDue(1200);
+        Step(1340, new Heartbeat(1, Digest, NodeSet.Of(Self), 0, Round: 15, Echo: new Echo(Self, round, held)), Peer);
+        Assert.Equal(trip, _liveness.Status.SingleOrDefault()?.Number);
+        BeatDue(2000);
+        Assert.Equal(new Echo(Peer, 7, 660_000), Sent().Echo);
+    }
+
     /// <summary>MB12: a link that comes and goes makes no view with each swing.</summary>
     [Fact]
     public void A_flapping_link_must_hold_longer_each_time()
@@ -131,8 +159,12 @@ public sealed class HeartbeatLivenessTests
         var writer = new WireWriter();
         var beacon = new ViewId(100, Self).Packed;
         var round = (ulong)days * 86_400;
-        Codec.Encode(new Heartbeat(9, ulong.MaxValue, NodeSet.FirstNodes(nodes), beacon, 1, 2, 2, round), writer);
+        var beat = new Heartbeat(9, ulong.MaxValue, NodeSet.FirstNodes(nodes), beacon, 1, 2, 2, round);
+        Codec.Encode(beat, writer);
         Assert.Equal(bytes, writer.Length);
+        writer.Clear();
+        Codec.Encode(beat with { Echo = new Echo(Peer, 7, 999_999) }, writer);
+        Assert.Equal(bytes + 10, writer.Length);
     }
 
     [Fact]
@@ -209,6 +241,9 @@ public sealed class HeartbeatLivenessTests
         if (!_isDiskStalled && Raised().OfType<DiskAsked>().Any())
             _liveness.Step(new Input(At(milliseconds), Self, DiskAnswered.Instance), new Effects());
     }
+
+    private Heartbeat Sent() =>
+        Enumerable.Range(0, _effects.Count).Select(index => _effects[index].Event).OfType<Heartbeat>().Single();
 
     private NodeSet Returning() => Assert.Single(Raised().OfType<ConnectivityChanged>()).Connectivity.Returning;
 

@@ -63,6 +63,17 @@ public sealed class LivenessWatchTests
         Assert.Equal("n2", _cluster.Nodes[0].Stack?.Of<LivenessWatch>().Status.Single().Name);
     }
 
+    /// <summary>LV2. Each packet takes a millisecond.</summary>
+    [Fact]
+    public void The_round_trip_to_each_peer_is_known_while_that_peer_is_heard()
+    {
+        Assert.All(["n1", "n2"], peer => Assert.Equal(TimeSpan.FromMilliseconds(2), Get(0, peer).RoundTrip));
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(2);
+        Assert.Null(Get(0, "n2").RoundTrip);
+        Assert.Equal([new("microseconds to n1 and back", 2000)], _cluster.Nodes[0].Stack?.Liveness.Status ?? []);
+    }
+
     /// <summary>LV8.</summary>
     [Fact]
     public void A_link_that_works_one_way_is_named()

@@ -1,0 +1,27 @@
+using System.Numerics;
+using Ocf.Configuration;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Whether the processor of this node is too slow: a quarter of the alarms of its last twenty heartbeats were late. One
+/// pause is no proof, and none of twenty may be late before the processor counts as quick again.
+/// </summary>
+internal sealed class ProcessorWatch(TimingOptions timing)
+{
+    private const uint Kept = (1u << BeatHistory.KeptBeats) - 1;
+
+    // One bit for each alarm, the newest lowest.
+    private uint _late;
+
+    public bool IsSlow { get; private set; }
+
+    /// <summary>An alarm that is later than this says that the node was not running.</summary>
+    public TimeSpan Tolerance { get; } = timing.Heartbeat / 4;
+
+    public void OnAlarm(TimeSpan late)
+    {
+        _late = (_late << 1 | (late > Tolerance ? 1u : 0)) & Kept;
+        IsSlow = IsSlow ? _late != 0 : 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;
+    }
+}

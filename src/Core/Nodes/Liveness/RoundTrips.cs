@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// How long a packet takes to each peer and back (paper 4.2.1), without a packet of its own. The first heartbeat of a
+/// round carries an <see cref="Echo"/>. It asks every peer, and answers one peer, each in its turn.
+/// </summary>
+internal sealed class RoundTrips(NodeId self, NodeSet others)
+{
+    public const int KeptRounds = 8;
+
+    private readonly Instant?[] _askedAt = new Instant?[KeptRounds];
+    private readonly (int Round, Instant At)[] _questions = new (int, Instant)[others.IndexLimit];
+    private readonly TimeSpan?[] _last = new TimeSpan?[others.IndexLimit];
+    private NodeSet _asking;
+    private NodeSet _answered;
+
+    /// <summary>The last round trip to that peer; null before the first one.</summary>
+    public TimeSpan? To(NodeId peer) => _last[peer.Index];
+
+    public Echo BeginRound(Instant now, ulong round)
+    {
+        Invariant.That(others.Contains(_asking));
+        _askedAt[round % KeptRounds] = now;
+        if (_asking.IsEmpty) return new Echo(self, 0, 0);
+        if (_answered.Contains(_asking)) _answered = NodeSet.Empty;
+        var peer = (_asking - _answered).Lowest;
+        (_asking, _answered) = (_asking - peer, _answered + peer);
+        var (asked, at) = _questions[peer.Index];
+        return new Echo(peer, asked, (int)Math.Min((now - at).Ticks / TimeSpan.TicksPerMicrosecond, int.MaxValue));
+    }
+
+    public void Hear(Instant now, NodeId from, ulong round, Echo echo)
+    {
+        Invariant.That(others.Contains(from) && echo.Round < KeptRounds);
+        _questions[from.Index] = ((int)(round % KeptRounds), now);
+        _asking += from;
+        if (echo.Node != self || _askedAt[echo.Round] is not { } askedAt) return;
+        // Below zero if the answer is for an earlier round with the same number, or for an earlier life.
+        var trip = now - askedAt - TimeSpan.FromMicroseconds(echo.HeldMicroseconds);
+        if (trip >= TimeSpan.Zero) _last[from.Index] = trip;
+    }
+}
+
+/// <summary>The answer to the first heartbeat of a round.</summary>
+/// <param name="Node">The node that is answered; the sender if it has none to answer.</param>
+/// <param name="Round">The last three bits of that round.</param>
+/// <param name="HeldMicroseconds">From the arrival of that heartbeat until this answer.</param>
+[Wire, Since(2)]
+public readonly partial record struct Echo(
+    NodeId Node, [Max(RoundTrips.KeptRounds - 1)] int Round, [Max(int.MaxValue)] int HeldMicroseconds);
