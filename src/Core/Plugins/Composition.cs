@@ -20,7 +20,8 @@ public static class Composition
     public static IReadOnlyList<ComponentKind> Kinds { get; } =
     [
         Link.Kind,
-        HeartbeatLiveness.Kind,
+        LivenessKinds.Fixed,
+        LivenessKinds.Adaptive,
         ConfigurationComparison.Kind,
         Membership.Kind,
         NodeQuorum.Majority,
@@ -60,7 +61,10 @@ public static class Composition
     /// <exception cref="CompositionFault">A plug-in uses a number that is not, or not only, its own.</exception>
     public static Codec CodecOf(ClusterConfiguration configuration)
     {
-        var added = configuration.Components.OfType<ComponentKind>().Except(Kinds).ToArray();
+        // A variant of a kind of the program says and keeps what that kind does.
+        var added = configuration.Components.OfType<ComponentKind>()
+            .Where(kind => !Kinds.Any(own => own.Messages == kind.Messages && own.Records == kind.Records))
+            .ToArray();
         if (added.Length == 0) return Codec;
         const int first = ComponentKind.FirstPluginFamily;
         const int last = ComponentKind.LastPluginFamily;

@@ -24,6 +24,12 @@ public sealed class LivenessBugTests
         Planting.Does<Heartbeat>("liveness", beat => beat with { HasSlowProcessor = false }),
         "handed-over");
 
+    [Fact]
+    public void An_adaptive_detector_that_ignores_the_load_of_a_peer_is_noticed() => AssertFails(
+        "liveness/the-adaptive-detector-waits-for-a-peer-under-load",
+        Planting.Hears<Heartbeat>("liveness", beat => beat with { HasSlowProcessor = false }),
+        "all-stay");
+
     private static void AssertFails(string name, RunOptions planted, string claim)
     {
         var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));

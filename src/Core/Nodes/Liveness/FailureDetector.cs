@@ -5,11 +5,12 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Judges each peer by the times at which its heartbeats came (paper 4.2.1): suspect after half a token of silence,
-/// dead after a token, and lossy if many heartbeats are missing.
+/// dead after a token, and lossy if many heartbeats are missing. The detector of a link may shorten these times.
 /// </summary>
-internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
+internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? detectors)
 {
     private readonly PeerState[] _peers = new PeerState[others.IndexLimit];
+    private readonly TimeSpan _shortest = timing.Heartbeat + timing.Heartbeat / 4;
 
     /// <summary>The peers that count as heard.</summary>
     public NodeSet Hears { get; set; }
@@ -27,11 +28,21 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
-    /// <summary>
-    /// How long a peer may be silent: a token, or a heartbeat and a bit if its machine says that its process has ended.
-    /// </summary>
-    public TimeSpan LimitOf(NodeId peer) =>
-        this[peer].IsClosed ? timing.Heartbeat + timing.Heartbeat / 4 : timing.Token;
+    /// <summary>How long a peer may be silent: a heartbeat and a bit after a hint that no more will come.</summary>
+    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed ? _shortest : UsualLimitOf(peer);
+
+    /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
+    public bool Hear(Instant now, NodeId from, Heartbeat heartbeat)
+    {
+        ref var peer = ref this[from];
+        Invariant.That(peer.Incarnation == heartbeat.Incarnation);
+        var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
+        if (!peer.Hear(now, heartbeat.Round, timing.Token)) return false;
+        peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
+        if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);
+        else peer.Detector = detectors?.Invoke(from);
+        return true;
+    }
 
     /// <summary>This node has stood still for so long, and what its peers said meanwhile waits to be read.</summary>
     public void Excuse(TimeSpan late)
@@ -60,19 +71,19 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
         foreach (var peer in Hears)
         {
             if (now - this[peer].LastHeard > LimitOf(peer)) silent += peer;
-            else if (this[peer].IsLate(now, timing.Token)) late += peer;
+            else if (this[peer].IsLate(now, UsualLimitOf(peer))) late += peer;
         }
 
         Suspects = late;
         return silent;
     }
 
-    /// <summary>When the first peer will have been silent for a token, but no later than that time.</summary>
+    /// <summary>When the first peer will have been silent for too long, but no later than that time.</summary>
     public Instant NextDeadline(Instant latest)
     {
         Invariant.That(others.Contains(Hears));
         foreach (var peer in Hears)
-            if (this[peer].LastHeard + timing.Token is var due && due < latest)
+            if (this[peer].LastHeard + UsualLimitOf(peer) is var due && due < latest)
                 latest = due;
         return latest;
     }
@@ -88,4 +99,10 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing)
     /// <summary>How much of the time between a missed heartbeat and the limit has passed, in percent.</summary>
     public int SuspicionOf(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
         100 * (silence - timing.Heartbeat).Ticks / (LimitOf(peer) - timing.Heartbeat).Ticks, 0, 100);
+
+    /// <summary>What a link has shown before says little once either end is under load.</summary>
+    private TimeSpan UsualLimitOf(NodeId peer) =>
+        this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasLate
+            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, _shortest.Ticks, timing.Token.Ticks))
+            : timing.Token;
 }

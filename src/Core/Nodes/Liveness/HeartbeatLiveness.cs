@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -10,26 +9,12 @@ namespace Ocf.Nodes;
 /// one has overtaken counts for nothing, so a peer whose packets are late is soon taken for one that loses them.
 /// </summary>
 /// <param name="configuration">The hash of its <see cref="SettingList"/>.</param>
+/// <param name="detectors">Makes the detector for the link from a peer; null leaves it at a token.</param>
 public sealed class HeartbeatLiveness(
-    NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf)
-    : IComponent, IDescribed, IReported
+    NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf,
+    Func<NodeId, ILinkDetector?>? detectors = null) : IComponent, IDescribed, IReported
 {
-    public static ComponentKind Kind { get; } = new("liveness", "heartbeat", 1)
-    {
-        RunsOnRemoteNodes = true,
-        Create = node => new HeartbeatLiveness(
-            node.Self, node.Configuration.AllNodes, node.Configuration.Timing,
-            SettingList.Of(node.Configuration).Hash, node.Configuration.NameOf),
-        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
-        Hears = [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(DiskAnswered)],
-        Commands = [typeof(PortClosed)],
-        Raises =
-            [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked), typeof(PeerJudged)],
-        Tells = [typeof(GoodbyeSaid)],
-        HearsLate = true,
-    };
-
-    private readonly FailureDetector _peers = new(members - self, timing);
+    private readonly FailureDetector _peers = new(members - self, timing, detectors);
     private readonly Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private readonly NodeSet _others = members - self;
     private readonly DiskWatch _disk = new(timing);
@@ -128,7 +113,7 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation > peer.Incarnation)
             peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
-        if (peer.HasDeparted || !peer.Hear(now, heartbeat.Round, timing.Token)) return;
+        if (peer.HasDeparted || !_peers.Hear(now, from, heartbeat)) return;
 
         var known = _heard[from.Index].SaysTheSameAs(heartbeat);
         var missed = (_heard[from.Index].Hears - heartbeat.Hears) & Hears;

@@ -30,6 +30,12 @@ internal struct PeerState
 
     public bool HasDeparted { get; set; }
 
+    /// <summary>As its last heartbeat said.</summary>
+    public bool HasSlowProcessor { get; set; }
+
+    /// <summary>Null if the peer may be silent for a token.</summary>
+    public ILinkDetector? Detector { get; set; }
+
     /// <summary>How many of its last twenty heartbeats were lost or late. Extra heartbeats make up for some.</summary>
     public readonly int Missed => IsHeard ? Math.Max(0, _beats.Missed) : 0;
 
@@ -66,8 +72,8 @@ internal struct PeerState
         return true;
     }
 
-    /// <summary>Whether the peer has been silent for half a token, which is two heartbeats in a row.</summary>
-    public readonly bool IsLate(Instant now, TimeSpan token) => 2 * (now - LastHeard).Ticks > token.Ticks;
+    /// <summary>Whether the peer has been silent for half of that time; in half a token two beats are due.</summary>
+    public readonly bool IsLate(Instant now, TimeSpan limit) => 2 * (now - LastHeard).Ticks > limit.Ticks;
 
     /// <summary>Whether the link has held for long enough after it came and went.</summary>
     /// <param name="isNeeded">Where the members are no majority they take each node after a token.</param>

@@ -16,12 +16,15 @@ internal sealed class ProcessorWatch(TimingOptions timing)
 
     public bool IsSlow { get; private set; }
 
+    /// <summary>Some of the last twenty alarms was late.</summary>
+    public bool WasLate => _late != 0;
+
     /// <summary>An alarm that is later than this says that the node was not running.</summary>
     public TimeSpan Tolerance { get; } = timing.Heartbeat / 4;
 
     public void OnAlarm(TimeSpan late)
     {
         _late = (_late << 1 | (late > Tolerance ? 1u : 0)) & Kept;
-        IsSlow = IsSlow ? _late != 0 : 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;
+        IsSlow = IsSlow ? WasLate : 4 * BitOperations.PopCount(_late) >= BeatHistory.KeptBeats;
     }
 }

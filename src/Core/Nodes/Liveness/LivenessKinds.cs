@@ -1,0 +1,36 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>The kinds of <see cref="HeartbeatLiveness"/>. They differ in how long a peer may be silent.</summary>
+public static class LivenessKinds
+{
+    /// <summary>Each peer may be silent for a token.</summary>
+    public static ComponentKind Fixed { get; } = new("liveness", "heartbeat", 1)
+    {
+        RunsOnRemoteNodes = true,
+        Create = node => Make(node, null),
+        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
+        Hears = [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(DiskAnswered)],
+        Commands = [typeof(PortClosed)],
+        Raises =
+            [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked), typeof(PeerJudged)],
+        Tells = [typeof(GoodbyeSaid)],
+        HearsLate = true,
+    };
+
+    /// <summary>A peer whose heartbeats come steadily is given up sooner.</summary>
+    public static ComponentKind Adaptive { get; } =
+        With("adaptive", (node, _) => new RhythmDetector(node.Configuration.Timing));
+
+    /// <summary>A kind with detectors of its own, as a plug-in exports it.</summary>
+    /// <param name="detectorOf">Makes the detector for the link from a peer; null leaves that link at a token.</param>
+    public static ComponentKind With(string name, Func<ComponentContext, NodeId, ILinkDetector?> detectorOf) =>
+        Fixed with { Name = name, Create = node => Make(node, peer => detectorOf(node, peer)) };
+
+    private static HeartbeatLiveness Make(ComponentContext node, Func<NodeId, ILinkDetector?>? detectors) => new(
+        node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
+        node.Configuration.NameOf, detectors);
+}

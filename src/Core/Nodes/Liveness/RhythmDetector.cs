@@ -1,0 +1,33 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Learns the rhythm of a link: the peer may be silent for twice its longest recent gap, and a quarter of a heartbeat.
+/// So a link that has lost nothing may lose one heartbeat, and a link that has lost one may lose three in a row.
+/// </summary>
+/// <remarks>
+/// The longest gap decides, and not mean and variance: a rare loss hardly moves these, and is what must be expected.
+/// </remarks>
+internal sealed class RhythmDetector(TimingOptions timing) : ILinkDetector
+{
+    private const int TokensToLearn = 20;
+    private const int TokensInPeriod = 300;
+
+    private TimeSpan _longest;
+    private TimeSpan _longestBefore = timing.Token;
+    private TimeSpan _restOfPeriod = TokensToLearn * timing.Token;
+
+    public TimeSpan Limit { get; private set; } = timing.Token;
+
+    public void Hear(TimeSpan gap)
+    {
+        Invariant.That(gap >= TimeSpan.Zero && _restOfPeriod > TimeSpan.Zero);
+        if (gap > _longest) _longest = gap;
+        _restOfPeriod -= gap;
+        if (_restOfPeriod <= TimeSpan.Zero)
+            (_longestBefore, _longest, _restOfPeriod) = (_longest, timing.Heartbeat, TokensInPeriod * timing.Token);
+        Limit = 2 * (_longest > _longestBefore ? _longest : _longestBefore) + timing.Heartbeat / 4;
+    }
+}
