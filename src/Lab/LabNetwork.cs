@@ -7,12 +7,14 @@ namespace Ocf.Lab;
 
 /// <summary>
 /// The lab's switch: a bridge in the lab's own network namespace, which has no way out. Cables are cut there by
-/// nftables, one rule for each direction of each pair, so the nodes notice nothing but silence.
+/// nftables, one rule for each direction of each pair, so the nodes notice nothing but silence. A pulled cable also
+/// takes the port of the bridge down.
 /// </summary>
 internal sealed class LabNetwork
 {
     private readonly LabShell _shell;
     private readonly NodeSet _all;
+    private NodeSet _unplugged;
 
     /// <param name="usual">What links are like at the start, and are again when they are healed.</param>
     /// <param name="changed">Is told when what a scenario did to links has come into force.</param>
@@ -40,9 +42,11 @@ internal sealed class LabNetwork
     /// <summary>Plugs a machine in: one end in its network namespace, the other in the bridge.</summary>
     public void Plug(NodeId node, int process) => _shell.Run(
         $"ip link add port{node.Index} type veth peer name eth0 netns {process}; " +
-        $"ip link set port{node.Index} master lab0 up; " +
+        $"ip link set port{node.Index} master lab0 {StateOf(node)}; " +
         $"nsenter -t {process} -n sh -ec 'ip link set lo up; ip addr add {AddressOf(node)}/24 dev eth0; " +
         "ip link set eth0 up'");
+
+    private string StateOf(NodeId node) => _unplugged.Contains(node) ? "down" : "up";
 
     /// <summary>All rules at once, in one transaction: no half-cut state is ever on the wire.</summary>
     private void Apply()
@@ -54,6 +58,11 @@ internal sealed class LabNetwork
                 Write(rules, $"ip saddr {AddressOf(from)} ip daddr {AddressOf(to)}", Cables[from, to]);
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
+        var before = _unplugged;
+        _unplugged = Cables.Unplugged;
+        // A machine without power has no port.
+        foreach (var node in (before - _unplugged) | (_unplugged - before))
+            _shell.Run($"ip link set port{node.Index} {StateOf(node)} 2> /dev/null || true");
     }
 
     private static void Write(StringBuilder rules, string pair, LinkState link)

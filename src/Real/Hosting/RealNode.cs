@@ -50,6 +50,7 @@ internal sealed class RealNode : IDisposable
     private readonly AgentRunner _agents;
     private readonly AgentVoice? _voice;
     private readonly FenceRunner _power;
+    private readonly CarrierWatch? _carrier;
     private int _ended;
 
     public RealNode(
@@ -68,6 +69,8 @@ internal sealed class RealNode : IDisposable
         Network = new UdpNetwork(
             self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message));
         Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
+        if (place.EndPoints[self.Index] is { Address: var own })
+            _carrier = new CarrierWatch(own, isUp => Pump.PostCommand(new CarrierChanged(isUp)));
         if (events is not null) Network.Refused.Told += events.OnPacketsRefused;
         _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable);
         var notes = new ChildNotes(place.DataDirectory);
@@ -141,6 +144,7 @@ internal sealed class RealNode : IDisposable
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
         Network.Start();
+        _carrier?.Start();
     }
 
     /// <summary>
@@ -195,6 +199,7 @@ internal sealed class RealNode : IDisposable
         Interlocked.Exchange(ref _ended, 1);
         Pump.Dispose();
         Network.Dispose();
+        _carrier?.Dispose();
         _children.Dispose();
         _agents.Processes?.Dispose();
         _voice?.Dispose();

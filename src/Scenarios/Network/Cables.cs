@@ -15,6 +15,24 @@ internal sealed class Cables(NodeSet all, int width, IReadOnlyList<LinkState> li
 
     public LinkState this[NodeId from, NodeId to] => links[from.Index * width + to.Index];
 
+    /// <summary>The machines without a carrier. A machine has it again as soon as one of its links is healed.</summary>
+    public NodeSet Unplugged
+    {
+        get
+        {
+            var unplugged = all.Count > 1 ? all : NodeSet.Empty;
+            foreach (var from in all)
+            foreach (var to in all - from)
+            {
+                if (this[from, to].Unplugged.Contains(from)) continue;
+                unplugged -= from;
+                break;
+            }
+
+            return unplugged;
+        }
+    }
+
     /// <summary>Whether both directions carry packets.</summary>
     public bool AreConnected(NodeId left, NodeId right) => !this[left, right].IsCut && !this[right, left].IsCut;
 

@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>One direction between two nodes: its usual quality, and the faults that lie on it.</summary>
@@ -12,6 +14,9 @@ internal sealed class LinkState(LinkQuality usual)
 
     /// <summary>It is cut, and not only because it flaps: nothing passes until it is mended.</summary>
     public bool IsCutForGood { get; private set; }
+
+    /// <summary>The machines whose cables a fault on this link has pulled.</summary>
+    public NodeSet Unplugged { get; private set; }
 
     public bool IsHealthy => _faults.Count == 0;
 
@@ -43,10 +48,12 @@ internal sealed class LinkState(LinkQuality usual)
         Quality = _usual;
         IsCut = false;
         IsCutForGood = false;
+        Unplugged = NodeSet.Empty;
         foreach (var fault in _faults)
         {
             Quality = Quality.With(fault.Change);
             IsCut |= fault.Cut;
+            Unplugged |= fault.Unplugs;
             IsCutForGood |= fault.Cut && !fault.ComesAndGoes;
         }
     }
@@ -63,6 +70,9 @@ internal sealed class LinkFault
 
     /// <summary>It changes by itself.</summary>
     public bool ComesAndGoes { get; init; }
+
+    /// <summary>The machines that lose their carrier by it.</summary>
+    public NodeSet Unplugs { get; init; }
 
     public LinkChange Change { get; init; } = LinkChange.None;
 }

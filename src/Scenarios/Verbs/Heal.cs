@@ -1,12 +1,12 @@
 namespace Ocf.Scenarios;
 
-/// <summary>Undoes every partition, drop, flap and change of the links that touch these nodes.</summary>
+/// <summary>Undoes every fault of the links that touch these nodes.</summary>
 public sealed record Heal(NodeSelector Nodes) : DirectVerb
 {
     internal static VerbKind Word { get; } = new(
         "heal", VerbFamily.Network,
         """
-        description: Undoes every partition, drop, flap and change of links that touches these nodes.
+        description: Undoes every partition, drop, unplug, flap and change of links that touches these nodes.
         $ref: "#/definitions/nodes"
         examples:
           - all

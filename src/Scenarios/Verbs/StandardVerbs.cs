@@ -10,6 +10,7 @@ public static class StandardVerbs
     public static VerbList All { get; } = new(
         Partition.Word,
         Drop.Word,
+        Unplug.Word,
         Flap.Word,
         ChangeLink.Word,
         Heal.Word,

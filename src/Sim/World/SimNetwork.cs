@@ -30,6 +30,7 @@ internal sealed class SimNetwork
     private readonly WireWriter _writer = new();
     private int[] _encoded = new int[WireForm.FamilySize];
     private Message? _written;
+    private NodeSet _unplugged;
 
     public SimNetwork(World world, NetworkModel model)
     {
@@ -46,8 +47,7 @@ internal sealed class SimNetwork
         }
 
         Cables = new Cables(
-            world.Configuration.AllNodes, count, [.. _links.Select(link => link.State)],
-            world.Truth.ConnectionsChanged);
+            world.Configuration.AllNodes, count, [.. _links.Select(link => link.State)], OnCablesChanged);
     }
 
     /// <summary>The same links, for those who lay faults on them.</summary>
@@ -111,6 +111,15 @@ internal sealed class SimNetwork
             if (!AreConnected(node, other) || BadLinks(other, isPoor: true).Count <= bad.Count)
                 return false;
         return true;
+    }
+
+    private void OnCablesChanged()
+    {
+        var before = _unplugged;
+        _unplugged = Cables.Unplugged;
+        foreach (var node in (before - _unplugged) | (_unplugged - before))
+            _world.Nodes[node.Index].Schedule(0, NodeInput.Command, 0, new CarrierChanged(before.Contains(node)));
+        _world.Truth.ConnectionsChanged();
     }
 
     /// <summary>The running nodes to which a node has a link with a fault, or with one that no node can miss.</summary>

@@ -125,6 +125,20 @@ public sealed partial class LabTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_node_whose_cable_is_pulled_knows_why_it_hears_nothing()
+    {
+        using var logs = new TemporaryFolder();
+        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("unplug.yaml"), "--logs", logs.At("all"));
+        output.WriteLine(run.Output);
+        Assert.Equal(0, await run.EndAsync(0));
+        var knowing =
+            from log in Directory.GetFiles(logs.At("all"), "log", SearchOption.AllDirectories)
+            where File.ReadAllText(log).Contains("the link of this node is down")
+            select Path.GetFileName(Path.GetDirectoryName(log));
+        Assert.Equal(["n3"], knowing);
+    }
+
+    [Fact]
     public async Task A_link_fault_that_ends_leaves_one_that_overlaps_it_in_force()
     {
         using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("overlapping-links.yaml"));

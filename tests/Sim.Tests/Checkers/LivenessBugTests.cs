@@ -30,6 +30,19 @@ public sealed class LivenessBugTests
         Planting.Hears<Heartbeat>("liveness", beat => beat with { HasSlowProcessor = false }),
         "all-stay");
 
+    [Fact]
+    public void A_lost_carrier_that_is_ignored_is_noticed() => AssertFails(
+        "liveness/a-node-without-a-carrier-stops-before-the-others-miss-it",
+        Planting.Hears<CarrierChanged>("liveness", _ => null),
+        "gives-up");
+
+    [Fact]
+    public void A_lost_carrier_that_hastens_one_of_two_nodes_is_noticed() => AssertFails(
+        "liveness/a-lost-carrier-wins-no-fencing-race",
+        Planting.In("liveness", site => new HeartbeatLiveness(
+            site.Self, site.Cluster.AllNodes, site.Cluster.Timing, 0, site.Cluster.NameOf)),
+        "alice-loses");
+
     private static void AssertFails(string name, RunOptions planted, string claim)
     {
         var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));

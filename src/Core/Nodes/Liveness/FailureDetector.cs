@@ -24,12 +24,14 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>The peers of which many heartbeats are lost or late.</summary>
     public NodeSet Lossy { get; private set; }
 
+    public bool HasCarrier { get; set; } = true;
+
     public ProcessorWatch Processor { get; } = new(timing);
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
     /// <summary>How long a peer may be silent: a heartbeat and a bit after a hint that no more will come.</summary>
-    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed ? _shortest : UsualLimitOf(peer);
+    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed || this[peer].IsCutOff ? _shortest : UsualLimitOf(peer);
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
     public bool Hear(Instant now, NodeId from, Heartbeat heartbeat)

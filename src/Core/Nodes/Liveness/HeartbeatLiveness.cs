@@ -27,6 +27,11 @@ public sealed class HeartbeatLiveness(
     private Instant _beatAt;
     private ulong _beats;
 
+    /// <summary>
+    /// Both sides of a cut may fence. A lost carrier then hastens nothing: the node with the fault would win that race.
+    /// </summary>
+    public bool MayActAlone { get; init; }
+
     /// <summary>The peers that this node hears at present.</summary>
     public NodeSet Hears => _peers.Hears;
 
@@ -57,7 +62,13 @@ public sealed class HeartbeatLiveness(
                 _farewell.Spare(closed.Node, input.Now, effects);
                 break;
             case PortClosed closed when Hears.Contains(closed.Node):
-                OnPortClosed(input.Now, closed.Node, effects);
+                _peers[closed.Node].IsClosed = true;
+                OnHint(input.Now, closed.Node, effects);
+                break;
+            case CarrierChanged carrier:
+                (_peers.HasCarrier, Reports.HasNews) = (carrier.IsUp, true);
+                foreach (var peer in _others) _peers[peer].IsCutOff = !carrier.IsUp && !MayActAlone;
+                foreach (var peer in Hears) OnHint(input.Now, peer, effects);
                 break;
             case DiskAnswered:
                 _disk.OnAnswer(input.Now);
@@ -192,15 +203,13 @@ public sealed class HeartbeatLiveness(
     }
 
     /// <summary>
-    /// The program of the peer has ended, though its machine works. The answer may be older than the last start of the
-    /// program, or forged: the peer is dead only if its next heartbeat does not come either.
+    /// A closed port may be older than the last start of the peer, or forged. The peer may be heard on another way than
+    /// that which has lost its carrier. So the peer is dead only if its next heartbeat does not come either.
     /// </summary>
-    private void OnPortClosed(Instant now, NodeId node, Effects effects)
+    private void OnHint(Instant now, NodeId node, Effects effects)
     {
-        ref var peer = ref _peers[node];
-        Invariant.That(peer.IsHeard);
-        peer.IsClosed = true;
-        var due = peer.LastHeard + _peers.LimitOf(node);
+        Invariant.That(_peers[node].IsHeard);
+        var due = _peers[node].LastHeard + _peers.LimitOf(node);
         if (due < now) NoteSilence(now, effects);
         else effects.After(due - now + new TimeSpan(1), new SilenceDue(due));
     }

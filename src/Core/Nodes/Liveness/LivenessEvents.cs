@@ -67,6 +67,9 @@ public sealed record DiskAnswered : Event
 /// </summary>
 public sealed record PortClosed(NodeId Node) : Event;
 
+/// <summary>The interface with the address of this node has lost its carrier, or has it again.</summary>
+public sealed record CarrierChanged(bool IsUp) : Event;
+
 /// <summary>Some peer may have been silent for too long then.</summary>
 public sealed record SilenceDue(Instant At) : Alarm;
 

@@ -13,8 +13,9 @@ public static class LivenessKinds
         RunsOnRemoteNodes = true,
         Create = node => Make(node, null),
         Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
-        Hears = [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(DiskAnswered)],
-        Commands = [typeof(PortClosed)],
+        Hears =
+            [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered)],
+        Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =
             [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked), typeof(PeerJudged)],
         Tells = [typeof(GoodbyeSaid)],
@@ -32,5 +33,9 @@ public static class LivenessKinds
 
     private static HeartbeatLiveness Make(ComponentContext node, Func<NodeId, ILinkDetector?>? detectors) => new(
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
-        node.Configuration.NameOf, detectors);
+        node.Configuration.NameOf, detectors)
+    {
+        MayActAlone = node.Configuration.Quorum.TwoNode
+            || node.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore,
+    };
 }

@@ -34,6 +34,7 @@ public enum PeerCondition
 /// <param name="HasSlowDisk">The peer says that its own disk is slow.</param>
 /// <param name="HasSlowProcessor">The peer says that many of its own alarms are late.</param>
 /// <param name="RoundTrip">The last time to the peer and back, if the peer is heard and has answered.</param>
+/// <param name="LacksCarrier">The peer is not heard, and the interface of this node has no carrier.</param>
 [Wire]
 public sealed partial record PeerEvidence(
     [Max(255)] string Node,
@@ -47,7 +48,8 @@ public sealed partial record PeerEvidence(
     bool IsOneWay,
     bool HasSlowDisk,
     bool HasSlowProcessor,
-    TimeSpan? RoundTrip)
+    TimeSpan? RoundTrip,
+    bool LacksCarrier)
 {
     /// <summary>The peer is alive, and neither end has a complaint.</summary>
     public bool IsWell =>
@@ -62,6 +64,7 @@ public sealed partial record PeerEvidence(
             if (Condition is PeerCondition.Suspect or PeerCondition.Dead)
                 reasons.Add($"no heartbeat within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
             if (IsPortClosed) reasons.Add("its machine says that the process has ended");
+            if (LacksCarrier) reasons.Add("the link of this node is down");
             if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
             if (IsOneWay) reasons.Add("it does not hear this node");

@@ -62,7 +62,7 @@ internal sealed class PeerReports(
         return new PeerEvidence(
             nameOf(peer), judged.Condition, silence, detector.SuspicionOf(peer, silence), state.Missed, state.IsClosed,
             judged.IsLossy, judged.IsLossyThere, judged.IsOneWay, judged.HasSlowDisk, judged.HasSlowProcessor,
-            detector.Hears.Contains(peer) ? trips.To(peer) : null);
+            detector.Hears.Contains(peer) ? trips.To(peer) : null, judged.LacksCarrier);
     }
 
     /// <summary>What a silent peer said last is out of date, so it is left out.</summary>
@@ -73,9 +73,10 @@ internal sealed class PeerReports(
         return new Judgement(
             detector.ConditionOf(peer), detector.Lossy.Contains(peer), isHeard && said.Doubts.Contains(self),
             isHeard && !said.Hears.Contains(self), isHeard && said.Doubts.Contains(peer),
-            isHeard && said.HasSlowProcessor);
+            isHeard && said.HasSlowProcessor, !isHeard && !detector.HasCarrier);
     }
 
     private readonly record struct Judgement(
-        PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk, bool HasSlowProcessor);
+        PeerCondition Condition, bool IsLossy, bool IsLossyThere, bool IsOneWay, bool HasSlowDisk,
+        bool HasSlowProcessor, bool LacksCarrier);
 }

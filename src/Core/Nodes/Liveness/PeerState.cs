@@ -28,6 +28,9 @@ internal struct PeerState
     /// <summary>Its machine has answered that no program listens there, and nothing was heard since.</summary>
     public bool IsClosed { get; set; }
 
+    /// <summary>This node has lost its carrier, and has heard nothing of the peer since.</summary>
+    public bool IsCutOff { get; set; }
+
     public bool HasDeparted { get; set; }
 
     /// <summary>As its last heartbeat said.</summary>
@@ -67,7 +70,7 @@ internal struct PeerState
 
         LastHeard = now;
         IsHeard = true;
-        IsClosed = false;
+        IsClosed = IsCutOff = false;
         Invariant.That(_heardSince <= now);
         return true;
     }

@@ -118,6 +118,21 @@ public sealed class HeartbeatLivenessTests
         Assert.Equal(new Echo(Peer, 7, 660_000), Sent().Echo);
     }
 
+    [Theory]
+    [InlineData(false, false, false)]
+    [InlineData(true, false, true)]
+    [InlineData(false, true, true)]
+    public void A_lost_carrier_ends_a_contact_unless_it_is_back_or_the_peer_is_heard(
+        bool isBack, bool beats, bool isHeard)
+    {
+        Beat(0);
+        Step(100, new CarrierChanged(false), Self);
+        if (isBack) Step(150, new CarrierChanged(true), Self);
+        if (beats) Beat(190);
+        BeatDue(800);
+        Assert.Equal(isHeard, _liveness.Hears.Contains(Peer));
+    }
+
     /// <summary>MB12: a link that comes and goes makes no view with each swing.</summary>
     [Fact]
     public void A_flapping_link_must_hold_longer_each_time()

@@ -1,0 +1,91 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Tells when the interface with the address of this node loses its carrier or has it again. Linux says over netlink
+/// that some interface has changed. Where that is forbidden nothing is told, and silence alone decides.
+/// </summary>
+internal sealed partial class CarrierWatch(IPAddress own, Action<bool> changed) : IDisposable
+{
+    private const int Netlink = 16;
+    private const int Raw = 3;
+    private const uint LowerUp = 0x10000;
+
+    // struct sockaddr_nl: the family, any port, and the group of the changes of links.
+    private static readonly int[] LinkChanges = [Netlink, 0, 1];
+
+    private Socket? _socket;
+
+    public void Start()
+    {
+        var descriptor = Open(Netlink, Raw | Libc.CloseOnExec, 0);
+        if (descriptor < 0) return;
+        _socket = new Socket(new SafeSocketHandle(descriptor, ownsHandle: true));
+        if (Bind(descriptor, LinkChanges, LinkChanges.Length * sizeof(int)) == 0) _ = WatchAsync(_socket);
+    }
+
+    public void Dispose() => _socket?.Dispose();
+
+    private async Task WatchAsync(Socket socket)
+    {
+        var ignored = new byte[1];
+        for (var had = true; ;)
+        {
+            if (HasCarrier() != had) changed(had = !had);
+            try
+            {
+                await socket.ReceiveAsync(ignored).ConfigureAwait(false);
+            }
+            catch (SocketException fault) when (fault.SocketErrorCode == SocketError.NoBufferSpaceAvailable)
+            {
+                // Too many changes at once: the next look finds their result.
+            }
+            catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>True also if no interface has the address, as with most of 127.0.0.0/8.</summary>
+    private unsafe bool HasCarrier()
+    {
+        if (List(out var first) != 0) return true;
+        var (family, offset) = own.AddressFamily == AddressFamily.InterNetworkV6 ? (10, 8) : (2, 4);
+        var (wanted, isFound, isUp) = (own.GetAddressBytes(), false, false);
+        for (var each = first; each is not null; each = each->Next)
+        {
+            if (each->Address is null || *(ushort*)each->Address != family) continue;
+            if (!new ReadOnlySpan<byte>(each->Address + offset, wanted.Length).SequenceEqual(wanted)) continue;
+            isFound = true;
+            isUp |= (each->Flags & LowerUp) != 0;
+        }
+
+        Free(first);
+        return isUp || !isFound;
+    }
+
+    [LibraryImport("libc", EntryPoint = "socket")]
+    private static partial int Open(int family, int type, int protocol);
+
+    [LibraryImport("libc", EntryPoint = "bind")]
+    private static partial int Bind(int socket, ReadOnlySpan<int> address, int length);
+
+    [LibraryImport("libc", EntryPoint = "getifaddrs")]
+    private static unsafe partial int List(out Entry* first);
+
+    [LibraryImport("libc", EntryPoint = "freeifaddrs")]
+    private static unsafe partial void Free(Entry* first);
+
+    /// <summary>The beginning of <c>struct ifaddrs</c> of a 64-bit Linux.</summary>
+    [StructLayout(LayoutKind.Explicit)]
+    private readonly unsafe struct Entry
+    {
+        [FieldOffset(0)] public readonly Entry* Next;
+        [FieldOffset(16)] public readonly uint Flags;
+        [FieldOffset(24)] public readonly byte* Address;
+    }
+}
