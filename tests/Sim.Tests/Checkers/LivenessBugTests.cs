@@ -43,6 +43,13 @@ public sealed class LivenessBugTests
             site.Self, site.Cluster.AllNodes, site.Cluster.Timing, 0, site.Cluster.NameOf)),
         "alice-loses");
 
+    [Fact]
+    public void A_manager_that_does_not_know_which_links_flap_is_noticed() => AssertFails(
+        "liveness/a-resource-does-not-fail-over-to-a-node-whose-link-flaps",
+        Planting.Hears<ConnectivityChanged>(
+            "manager", changed => new ConnectivityChanged(changed.Connectivity with { Flapping = default })),
+        "on-the-flapping-node");
+
     private static void AssertFails(string name, RunOptions planted, string claim)
     {
         var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));

@@ -29,6 +29,9 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     /// <summary>Nodes that were silent and are heard again, but not yet for long enough to count.</summary>
     public NodeSet Returning { get; init; }
 
+    /// <summary>Nodes whose link to the owner has come and gone of late.</summary>
+    public NodeSet Flapping { get; init; }
+
     /// <summary>The nodes that the owner hears, or one of these, as it said last, if it is in contact.</summary>
     public NodeSet HeardBy(NodeSet nodes)
     {
@@ -56,7 +59,7 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     {
         Invariant.That(nodes.Contains(Self));
         var said = Said.Select(each => each with { Hears = each.Hears & nodes, Doubts = each.Doubts & nodes });
-        return new Connectivity(Self, [.. said]) { Returning = Returning & nodes };
+        return new Connectivity(Self, [.. said]) { Returning = Returning & nodes, Flapping = Flapping & nodes };
     }
 
     private static NodeSet BothWays(NodeId self, ImmutableArray<Heartbeat> said)

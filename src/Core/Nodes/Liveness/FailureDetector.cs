@@ -24,6 +24,19 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>The peers of which many heartbeats are lost or late.</summary>
     public NodeSet Lossy { get; private set; }
 
+    /// <summary>The peers that are heard over a link that has come and gone of late.</summary>
+    public NodeSet Flapping
+    {
+        get
+        {
+            var flapping = NodeSet.Empty;
+            foreach (var peer in Hears)
+                if (this[peer].IsFlapping)
+                    flapping += peer;
+            return flapping;
+        }
+    }
+
     public bool HasCarrier { get; set; } = true;
 
     public ProcessorWatch Processor { get; } = new(timing);

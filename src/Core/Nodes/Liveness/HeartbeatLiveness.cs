@@ -269,7 +269,7 @@ public sealed class HeartbeatLiveness(
         Invariant.That(!Hears.Contains(self));
         Invariant.That(_heard[self.Index].Hears == Hears);
         Reports.HasNews = true;
-        var seen = new Connectivity(self, [.. _heard]) { Returning = _peers.Returning };
+        var seen = new Connectivity(self, [.. _heard]) { Returning = _peers.Returning, Flapping = _peers.Flapping };
         effects.Raise(new ConnectivityChanged(seen));
     }
 }

@@ -39,6 +39,9 @@ internal struct PeerState
     /// <summary>Null if the peer may be silent for a token.</summary>
     public ILinkDetector? Detector { get; set; }
 
+    /// <summary>The link has come and gone, and has not held for long since.</summary>
+    public readonly bool IsFlapping => _flaps > 0;
+
     /// <summary>How many of its last twenty heartbeats were lost or late. Extra heartbeats make up for some.</summary>
     public readonly int Missed => IsHeard ? Math.Max(0, _beats.Missed) : 0;
 

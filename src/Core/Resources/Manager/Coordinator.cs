@@ -234,7 +234,7 @@ internal sealed class Coordinator
         Reported = reports.Reported,
         KnownOff = _fencing.KnownOff, Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
-        Missed = Missing.Missed,
+        Missed = Missing.Missed, Flapping = Missing.Flapping,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
         Standby = _decisions.State.Standby,
         Maintenance = _decisions.State.Maintenance,

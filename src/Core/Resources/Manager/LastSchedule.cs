@@ -32,6 +32,7 @@ internal sealed class LastSchedule
         facts.Add(situation.Members.Bits);
         facts.Add((situation.Standby | situation.StandbyByFailure).Bits);
         facts.Add(situation.Unsteady.Bits);
+        facts.Add(situation.Flapping.Bits);
         facts.Add(situation.Maintenance.Bits);
         facts.Add(situation.Leaving.Bits);
         facts.Add(plan.Fence.Bits);

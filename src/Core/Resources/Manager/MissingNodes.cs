@@ -27,6 +27,12 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public NodeSet Missed { get; private set; }
 
+    /// <summary>See <see cref="Situation.Flapping"/>. If half of them flap, no node is to blame.</summary>
+    public NodeSet Flapping =>
+        _contacts is { Flapping: var nodes } && 2 * (nodes & view.Members).Count < view.Members.Count
+            ? nodes & view.Members
+            : NodeSet.Empty;
+
     /// <summary>
     /// A new view gives each node outside of it its time. A node that was missed and is heard may have been kept out by
     /// one that is not in this view.

@@ -60,6 +60,10 @@ internal static class SchedulerStatus
                 foreach (var node in situation.Members - situation.Unsteady)
                     if (group.Scores[node.Index] >= 0)
                         locations.Add(Location(situation, group, node, Steady));
+            if (!situation.Flapping.IsEmpty && NeedsPlace(situation, group))
+                foreach (var node in situation.Members - situation.Flapping)
+                    if (group.Scores[node.Index] >= 0)
+                        locations.Add(Location(situation, group, node, 1));
             if (WishOf(situation, plan, group) is (var place, var score))
                 locations.Add(Location(situation, group, place, score) with
                 {
@@ -133,6 +137,11 @@ internal static class SchedulerStatus
         // Between its stop and its start a group keeps the place that was chosen for it.
         return place is { } last && !IsActive(situation, group) ? (last, Math.Max(1, group.Stickiness)) : null;
     }
+
+    /// <summary>The group runs on no member, and no member has been chosen for it.</summary>
+    private static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
+        group.CloneOptions is null && !IsActive(situation, group)
+        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
     private static NodeId? PlaceOf(in Situation situation, ResourceGroup group)

@@ -42,6 +42,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
+    /// <summary>Members whose link has come and gone of late: the last choice among equally good new places.</summary>
+    public NodeSet Flapping { get; init; }
+
     /// <summary>Nodes on which everything is left alone.</summary>
     public required NodeSet Maintenance { get; init; }
 
