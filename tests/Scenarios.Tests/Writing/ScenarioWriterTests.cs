@@ -27,6 +27,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, fail-resource: {id: vip, how: die}}
         - {after: 1s, link: {to: bob, corrupt: 3%, bandwidth: 9600bit, queue: 2kB, drop-larger: 1200B}}
         - {after: 1s, partition: bridge}
+        - {after: 1s, unplug: bob, for: 2s}
         - {after: 1s, flap: {from: alice, up: 1s..2s, down: 500ms, both-ways: false}, for: 5s}
         - {after: 1s, kill: {node: bob, process: agent}}
         - {after: 1s, crash: {node: bob, down-for: 100ms, boots-in: 1s..2s}}
