@@ -52,6 +52,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         ref var peer = ref this[from];
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
         var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
+        Invariant.That(wasHeard || peer.Detector is null); // Each life of a peer is learnt anew.
         if (!peer.Hear(now, heartbeat.Round, timing.Token)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
         if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);

@@ -28,6 +28,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet others)
         var peer = (_asking - _answered).Lowest;
         (_asking, _answered) = (_asking - peer, _answered + peer);
         var (asked, at) = _questions[peer.Index];
+        Invariant.That(at <= now); // No peer could read a negative time.
         return new Echo(peer, asked, (int)Math.Min((now - at).Ticks / TimeSpan.TicksPerMicrosecond, int.MaxValue));
     }
 

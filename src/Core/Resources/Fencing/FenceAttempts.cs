@@ -69,6 +69,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         foreach (var attempt in _attempts)
             if (attempt is { IsExecuting: true, CutsPower: true })
                 barred += attempt.Target;
+        Invariant.That(Told.Pending.Contains(barred)); // The status names each node that is kept out.
         if (barred == _barred) return;
         _barred = barred;
         effects.Raise(new NodesBarred(barred));
