@@ -14,7 +14,7 @@ cluster:
 
 steps:
   - {at: 5s, power-off: n5}
-  - {at: 29s, disk: {node: n3, how: slow, takes: 300ms..380ms}}
+  - {at: 29s, disk: {node: n3, how: slow, takes: 600ms..700ms}}
   - {at: 29s, fail-device: {device: pdu, how: hang, count: 1}}
   - {at: 30s..31s, id: cut, for: 3s, partition: [[n1, n2, n4], [n3, n5]]}
 

@@ -36,6 +36,7 @@ public sealed class ScenarioExpanderTests
           - {at: 192s, flap: {from: random, up: 1s..2s, down: 100ms..300ms}, for: 3s..4s}
           - {at: 193s, suspend: {node: random, for: 100ms..900ms}}
           - {at: 195s, slow: {node: any, takes: 1ms..5ms}, for: 1s..2s}
+          - {at: 196s, unplug: random, for: 100ms..200ms}
           - {at: 197s, clock-freeze: {node: random, for: 100ms..400ms}}
           - {at: 198s, kill: {node: any, process: agent}}
           - {at: 198s, move: {resource: vip, to: random}, for: 1s}
