@@ -9,7 +9,7 @@ public sealed class AssertionTests
     [Theory]
     [InlineData(1.0, "Nodes", "Resources")]
     [InlineData(1.0, "Locks")]
-    [InlineData(0.85, "Groups", "Events")]
+    [InlineData(1.0, "Groups", "Events")]
     public void Components_have_about_as_many_assertions_as_methods(double least, params string[] folders)
     {
         var components = SourceTree.Core.Where(

@@ -24,6 +24,7 @@ internal sealed class TopicCopy
         for (; last < Head.Last && size < MaxAnswer; index++)
         {
             var (next, generation) = index < Events.Count ? Events.GetValueAtIndex(index) : default;
+            Invariant.That(next is null || next.Number <= Head.Last);
             var gap = (next?.Number - 1 ?? Head.Last) - last;
             if (gap > 0 && told.Count > 0) break;
             (lost, last) = (lost + gap, next?.Number ?? Head.Last);

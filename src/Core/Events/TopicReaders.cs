@@ -44,6 +44,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
 
     public void OnChanged(MirroredEntriesChanged changed, Effects effects)
     {
+        Invariant.That(!changed.IsWhole || changed.Removed.Count == 0);
         if (changed.IsWhole)
         {
             _topics.Clear();
@@ -71,7 +72,9 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
         if (key == entry.Key)
         {
             Invariant.That(isThere);
-            topic.Head = entry.Data.Unpack<TopicHead>();
+            var head = entry.Data.Unpack<TopicHead>();
+            Invariant.That(head.Last >= topic.Head.Last); // The number of an event is never used again.
+            topic.Head = head;
             return;
         }
 

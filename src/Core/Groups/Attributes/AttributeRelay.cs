@@ -70,8 +70,6 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 OnDone(given, done, effects);
                 break;
         }
-
-        Invariant.That(_headed is null || _headed.Coordinator == self);
     }
 
     /// <summary>What a remote node may have done: one change of one attribute.</summary>
@@ -121,13 +119,14 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             bytes += Encoding.UTF8.GetByteCount(entry.Key + entry.Value) + PageBytes / AttributesRelayed.MaxEntries;
         }
 
+        Invariant.That(page.Count <= AttributesRelayed.MaxEntries);
         effects.Send(node, new AttributesRelayed(_headed.Id, ++_sent[node.Index], isWhole, true, page));
     }
 
     /// <param name="revision">Of the mark of the node.</param>
     private void Give(NodeId from, CommandRelayed asked, ulong revision, Effects effects)
     {
-        Invariant.That(_headed is not null);
+        Invariant.That(_headed is not null && _headed.Remotes.Contains(from));
         if (!IsRelayed(asked.Command))
         {
             effects.Send(from, new RelayedCommandDone(asked.View, asked.Number, new(StateOutcome.Invalid, 0)));
@@ -145,6 +144,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(given.Asked.Number <= _taken[given.From.Index]);
         var mark = done.Seen.FirstOrDefault(entry => entry.Key == MarkOf(given.From));
+        Invariant.That((mark?.Changed ?? 0) >= given.Revision); // Else the command would be given for ever.
         // An earlier coordinator may have brought the same command to the log first.
         var result = mark?.Value == given.Mark ? new StateResult(StateOutcome.Done, mark.Changed) : done.Result;
         if (result.Outcome != StateOutcome.Done && (mark?.Changed ?? 0) != given.Revision)

@@ -53,6 +53,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         switch (input.Event)
         {
             case Started started:
+                Invariant.That(!_isBootTold);
                 _boot = started.Boot;
                 break;
             case SetAttribute set:
@@ -147,6 +148,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         {
             if (entry.Key == _bootKey) boot = entry.Value;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
+            Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
             values.Add(new AttributeValue(name, entry.Value));

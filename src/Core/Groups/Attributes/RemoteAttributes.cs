@@ -50,7 +50,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     /// <summary>A coordinator that has yet to catch up with the replicated state ignores what it is asked.</summary>
     private void Ask(View view, Effects effects)
     {
-        Invariant.That(view == _view);
+        Invariant.That(!view.Remotes.Contains(view.Coordinator));
         if (_received == 0) effects.Send(view.Coordinator, new AttributesWanted(view.Id));
         SendNext(effects);
         effects.After(timing.Heartbeat, new RelayDue(view.Id));
@@ -65,8 +65,8 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private void OnTold(AttributesRelayed told, Effects effects)
     {
         Invariant.That(_view is not null);
+        Invariant.That(_received > 0 || told.IsWhole); // A coordinator begins with all that it knows.
         _received++;
-        Invariant.That(told.Number == _received);
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_isCurrent));

@@ -138,6 +138,7 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     {
         Invariant.That(Head.Begun > 0 && Head.Condemned.IsEmpty);
         Invariant.That(parties.Length > 0);
+        Invariant.That(Head.Rules.Parties != BarrierParties.Count || parties.Length == Head.Count);
         BarrierParty[] all =
         [
             .. from party in parties

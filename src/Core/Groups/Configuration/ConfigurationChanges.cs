@@ -80,6 +80,5 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         if (number <= _newest) return;
         _newest = number;
         effects.Raise(new ConfigurationAgreed(number, text));
-        Invariant.That(_newest > configuration.Agreed.Number);
     }
 }

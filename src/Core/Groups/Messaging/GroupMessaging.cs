@@ -83,6 +83,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         switch (input.Event)
         {
             case ItemsOrdered ordered when ordered.View == _view?.Id:
+                Invariant.That(input.From == _view.Coordinator);
                 OnOrdered(ordered, effects);
                 break;
             case ItemsGiven given when given.View == _view?.Id && _sequencer is not null:
@@ -90,6 +91,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 if (_sequencer.CanGoOn) SendSoon(effects);
                 break;
             case ItemsDue:
+                Invariant.That(_isDue);
                 _isDue = false;
                 Send(effects);
                 break;
@@ -170,6 +172,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 _change.OnEnds(input.From, ends, effects);
                 break;
             case EndsPlanned planned when planned.View == view:
+                Invariant.That(input.From == _change.View.Coordinator);
                 _change.OnPlanned(planned, effects);
                 break;
             case ItemsWanted wanted when wanted.View == view:
@@ -182,6 +185,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 if (_change.OnEnded(input.From)) effects.Send(_change.View.Nodes, new OrderBegins(view));
                 break;
             case OrderBegins begins when begins.View == view:
+                Invariant.That(input.From == _change.View.Coordinator);
                 Begin(_change, effects);
                 break;
         }
@@ -190,6 +194,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void Begin(OrderChange change, Effects effects)
     {
         Invariant.That(_view is null);
+        Invariant.That(change.View.Id.CompareTo(_stream.Id.View) > 0);
         _programs.EndView(change.Together);
         Deliver(isEnding: true, effects);
         var (last, together) = (_stream, change.Together);

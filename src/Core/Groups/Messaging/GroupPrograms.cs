@@ -96,6 +96,7 @@ internal sealed class GroupPrograms
     /// <summary>A new view begins. Members on nodes that are not in it, or come from elsewhere, are gone.</summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
+        Invariant.That(_hearing.Count == 0); // No program hears something of the old view after the new one.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) TellEnds(group, effects);
@@ -254,6 +255,8 @@ internal sealed class GroupPrograms
 
     private void OnGone(GroupItem item, Effects effects)
     {
+        Invariant.That(item.Kind is GroupItemKind.Left or GroupItemKind.Died or GroupItemKind.Expelled
+            or GroupItemKind.Abandoned);
         var (gone, reason) = item.Kind switch
         {
             GroupItemKind.Expelled => (item.To, GoneReason.Expelled),

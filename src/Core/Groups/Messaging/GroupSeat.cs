@@ -82,6 +82,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>Its first news.</summary>
     public void TellAll(ulong view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
     {
+        Invariant.That(IsMember == members.ContainsKey(id));
         Invariant.That(!IsIn && _heard.Count == 0);
         IsIn = true;
         MemberJoined[] all = [.. members.Select(each => Told(each.Key, each.Value.Text, each.Key != id))];

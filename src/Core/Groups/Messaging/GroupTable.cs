@@ -68,7 +68,9 @@ internal sealed class GroupTable
     public MemberEntry? Change(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
     {
         if (!_groups.TryGetValue(group, out var members) || !members.TryGetValue(id, out var member)) return null;
-        return members[id] = change(member);
+        var changed = members[id] = change(member);
+        Invariant.That(changed.Rules == member.Rules); // Those of the first member stand for the group.
+        return changed;
     }
 
     /// <returns>False if it was no member.</returns>

@@ -42,9 +42,11 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
         switch (item.Kind)
         {
             case GroupItemKind.Flushed:
+                Invariant.That(_unflushed.Contains(from));
                 GoOn(_unflushed - from, _unannounced);
                 return false;
             case GroupItemKind.Announced:
+                Invariant.That(_unflushed.IsEmpty && _unannounced.Contains(from));
                 GoOn(_unflushed, _unannounced - from);
                 return false;
             default:

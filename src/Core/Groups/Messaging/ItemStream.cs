@@ -49,6 +49,7 @@ internal sealed class ItemStream(OrderId id)
         if (unneeded < 256 && unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _before += (ulong)unneeded;
+        Invariant.That(_before <= Stable && _before <= Delivered); // What is dropped, no member or program needs.
     }
 
     /// <summary>The next item that programs may be told; null if there is none.</summary>
@@ -59,7 +60,6 @@ internal sealed class ItemStream(OrderId id)
         var item = _items[(int)(Delivered - _before)];
         if (item.IsSafe && !isEnding && Delivered + 1 > Stable) return null;
         Delivered++;
-        Invariant.That(Delivered <= Received);
         return item;
     }
 
@@ -72,6 +72,7 @@ internal sealed class ItemStream(OrderId id)
         for (var i = (int)(place - _before - 1); i < _items.Count; i++)
             if (!ItemsOrdered.TryAdd(items, ref bytes, _items[i]))
                 break;
+        Invariant.That(items.Count > 0); // Else the member would ask for ever.
         return items;
     }
 }

@@ -73,12 +73,14 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
             if (end.Members.Contains(self))
                 _plan = end;
         Invariant.That(_plan is { } plan && plan.Last == last.Id && plan.Received >= last.Received);
+        Invariant.That(Together.Contains(_plan.Value.Source));
         GoOn(effects);
     }
 
     /// <summary>Another member lacks items of the view that both come from.</summary>
     public void OnWanted(NodeId from, ItemsWanted wanted, Effects effects)
     {
+        Invariant.That(from != self && view.Contains(from));
         // The plan may not be here yet.
         Invariant.That(wanted.Last == last.Id && wanted.From <= last.Received);
         effects.Send(from, new ItemsAgain(view.Id, wanted.From, last.From(wanted.From)));
@@ -94,6 +96,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     public bool OnEnded(NodeId from)
     {
         Invariant.That(view.Coordinator == self);
+        Invariant.That(_ends[from.Index] is not null); // A member ends by the plan, which waits for all.
         _ended += from;
         return _ended == view.Nodes;
     }
@@ -116,7 +119,8 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     private void GoOn(Effects effects)
     {
         Invariant.That(_plan is not null);
-        if (_plan is not { } plan) return;
+        var plan = _plan.Value;
+        Invariant.That(last.Received <= plan.Received); // Else this node would tell what the others never hear.
         if (last.Received == plan.Received) effects.Send(view.Coordinator, new OrderEnded(view.Id));
         else effects.Send(plan.Source, new ItemsWanted(view.Id, last.Id, last.Received + 1));
     }

@@ -116,6 +116,7 @@ internal sealed class OwnItems(NodeId self)
         if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
             speech.End(GroupOutcome.Done, effects);
         Invariant.That(_bytes >= 0 && _givenBytes >= 0);
+        Invariant.That(_given.Count > 0 || _givenBytes == 0); // Else the window would close by and by.
     }
 
     private void Add(Queue<Item> queue, GroupItem item, Speech? speech)

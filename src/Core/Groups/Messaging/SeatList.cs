@@ -35,7 +35,8 @@ internal sealed class SeatList
     public void Remove(GroupSeat seat)
     {
         var seats = _groups[seat.Group];
-        Invariant.That(seats.Remove(seat));
+        var wasSeated = seats.Remove(seat);
+        Invariant.That(wasSeated);
         _calls.Remove((seat.Call.Session, seat.Call.Number));
         if (seats.Count == 0) _groups.Remove(seat.Group);
     }

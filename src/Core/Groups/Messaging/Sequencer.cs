@@ -35,10 +35,16 @@ internal sealed class Sequencer(View view)
         // Contact was lost for a moment, and messages with it: there will be a new view, in which they come again.
         if (given.Turn != _turns[from.Index] + 1) return;
         _turns[from.Index]++;
-        foreach (var item in given.Items) _waiting.Enqueue(item);
+        foreach (var item in given.Items)
+        {
+            Invariant.That(item.From.Node == from);
+            _waiting.Enqueue(item);
+        }
+
         _received[from.Index] = Math.Max(_received[from.Index], given.Received);
         _stable = ulong.MaxValue;
         foreach (var member in view.Nodes) _stable = Math.Min(_stable, _received[member.Index]);
+        Invariant.That(_stable >= _told); // What was told to be safe stays so.
         while (_unstable.TryPeek(out var place) && place <= _stable) _unstable.Dequeue();
     }
 

@@ -70,6 +70,7 @@ public sealed class GroupQuorum : IComponent
                 OnNamesTold(input.From, told, effects);
                 break;
             case Started started:
+                Invariant.That(_votes.Count == 0);
                 _forgotten.Restore(started.Records.OfType<UnheardRecord>().SingleOrDefault());
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
@@ -85,6 +86,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
     {
+        Invariant.That(_configuration.MemberNodes.Contains(changed.Nodes.Nodes));
         Invariant.That(changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None);
         if (changed.Nodes.Nodes.IsEmpty)
         {

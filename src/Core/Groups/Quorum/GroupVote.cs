@@ -88,6 +88,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
             if (_known.TryGetValue(node, out var each) && each.Nodes == _now) said.Add(each);
             else return;
         var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
+        Invariant.That(last.Number >= known.Last.Number); // This node is among those that have spoken.
         GroupPrimary[] open =
         [
             .. said.SelectMany(each => each.Tried).Distinct()

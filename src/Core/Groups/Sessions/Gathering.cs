@@ -53,6 +53,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     {
         Session<TMember>[] lost = [.. entries.Select(Read)];
         Invariant.That(lost.Length > 0 && !Members.Exists(member => lost.Any(each => each.Id == member.Id)));
+        Invariant.That(lost.All(member => member.IsOpen)); // Only what has a holder goes with a node.
         Members.AddRange(lost);
         Members.Sort((left, right) => left.Id.CompareTo(right.Id));
         foreach (var member in lost)
@@ -134,6 +135,7 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     private void Take(Session<TMember> member, SessionCall call)
     {
         Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
+        Invariant.That(call.Step != SessionStep.Cancel || call.About > call.Session);
         switch (call.Step)
         {
             case SessionStep.Act:

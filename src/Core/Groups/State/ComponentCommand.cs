@@ -37,6 +37,7 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
     /// <summary>A command of this node has been applied.</summary>
     public void OnApplied(ulong number, StateResult result, Effects effects)
     {
+        Invariant.That(!requests.IsUnderWay(number));
         if (!_given.Remove(number, out var asked) || asked.Purpose is not { } purpose) return;
         StateEntry[] seen = asked.LooksAt is { } prefix ? [.. machine.Select(prefix, isPrefix: true)] : [];
         effects.Raise(new ComponentCommandDone(purpose, result, seen));

@@ -67,6 +67,7 @@ internal sealed class LogLeader
     /// <summary>A member says how far its log goes.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
     {
+        Invariant.That(report.Applied.Position <= report.Last.Position);
         Invariant.That(report.View == _view.Id && from != _self);
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
         // What was agreed on is in the log of every leader, or in its snapshot.
@@ -81,6 +82,7 @@ internal sealed class LogLeader
     /// </summary>
     public void Take(ProgramCall caller, ulong previous, StateCommand command, Effects effects)
     {
+        Invariant.That(_view.Contains(caller.Node));
         ref var last = ref _taken[caller.Node.Index];
         Invariant.That(caller.Life >= last.Life && previous < caller.Number);
         var known = caller.Life == last.Life ? last.Number : 0;
@@ -112,6 +114,7 @@ internal sealed class LogLeader
 
     public void OnKept(NodeId from, EntriesKept kept, Effects effects)
     {
+        Invariant.That(kept.Round <= _round); // A round that is yet to be asked would confirm a later read.
         Invariant.That(kept.Position <= _log.Last.Position);
         if (_followers[from.Index] is not { } follower) return;
         follower.Kept = Math.Max(follower.Kept, kept.Position);
@@ -145,7 +148,6 @@ internal sealed class LogLeader
     {
         var at = new LogPoint(_view.Id.Packed, _log.Last.Position + 1);
         _log.Append(new LogEntry(at, caller, command), effects);
-        Invariant.That(_log.Last == at);
         Give(_self, effects);
     }
 
@@ -168,7 +170,7 @@ internal sealed class LogLeader
 
     private void Answer(Effects effects)
     {
-        Invariant.That(_questions.Count <= (int)_round);
+        Invariant.That(_news <= Agreed); // A read waits for that position.
         while (IsOpen && _questions.TryPeek(out var next) && IsConfirmed(next.Round))
         {
             _questions.Dequeue();
@@ -230,6 +232,7 @@ internal sealed class LogLeader
             bytes += _log[next].Command.CountBytes();
         }
 
+        Invariant.That(entries.Count > 0 || follower.Next > _log.Last.Position); // Else it would never catch up.
         (follower.IsBusy, follower.Told, follower.Asked, follower.GivenAt) = (true, Agreed, _round, _now);
         var previous = _log.PointAt(follower.Next - 1);
         effects.Send(node, new EntriesGiven(_view.Id, previous, entries, Agreed, _round));

@@ -108,6 +108,7 @@ internal sealed class LogMember(
     public void OnReportDue(ReportDue due, Effects effects)
     {
         Invariant.That(due.Attempt is > 0 and <= MaxBackoff);
+        Invariant.That(due.View != View?.Id || View.Coordinator != self);
         if (due.View == View?.Id && Leader is null) Report(due.Attempt, effects);
     }
 
@@ -130,6 +131,7 @@ internal sealed class LogMember(
     {
         if (led.View != View?.Id || Leader is not null) return;
         Invariant.That(View.Contains(led.Leader));
+        Invariant.That(View.Coordinator != self);
         Follow(View, led.Leader, effects);
     }
 
@@ -144,6 +146,7 @@ internal sealed class LogMember(
         log.Take(entries, _agreed, effects);
         var last = previous.Position + (ulong)entries.Count;
         _agreed = Math.Max(_agreed, Math.Min(given.Agreed, last));
+        Invariant.That(_agreed <= log.Last.Position);
         if (log.Last.Term == View.Id.Packed) CatchUp(effects);
         effects.Send(from, new EntriesKept(View.Id, last, given.Round));
     }
@@ -200,6 +203,7 @@ internal sealed class LogMember(
     private void TryName(View view, Effects effects)
     {
         Invariant.That(view.Coordinator == self && Leader is null);
+        Invariant.That(_reports[self.Index] is not null); // Another log leads only if it goes further than this one.
         var (asked, behind, leader) = (NodeSet.Empty, NodeSet.Empty, self);
         foreach (var node in view.Nodes)
         {

@@ -68,6 +68,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         {
             var (node, life, number) = notice.To;
             if (node != self || life != requests.Life || !_calls.TryGetValue(number, out var call)) continue;
+            Invariant.That(!requests.IsUnderWay(number)); // A procedure knows only of calls that were applied.
             switch (notice)
             {
                 case SessionAnswer { IsLast: true } last when call.IsSession:
@@ -92,6 +93,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     public void OnDue(SessionDue due, Effects effects)
     {
         Invariant.That(due.Revision > 0);
+        Invariant.That(IsStale(due) || _calls[due.Session].IsSession);
         if (!IsStale(due)) Give(_calls[due.Session], SessionStep.Overdue, due.Revision, effects);
     }
 

@@ -131,6 +131,7 @@ internal sealed class ReplicatedLog
         _entries.RemoveRange(0, isPart ? (int)(snapshot.At.Position - Snapshot.At.Position) : _entries.Count);
         _bytes = _entries.Sum(entry => entry.Command.CountBytes());
         Snapshot = snapshot;
+        Invariant.That(Last.Position == Snapshot.At.Position + (ulong)_entries.Count);
     }
 
     private void KeepFolded(int count)
@@ -140,6 +141,7 @@ internal sealed class ReplicatedLog
         var first = _folded.Count;
         for (var bytes = 0; first > 0 && bytes < MaxFolded;) bytes += _folded[--first].Command.CountBytes();
         _folded.RemoveRange(0, first);
+        Invariant.That(_folded[^1].At.Position + 1 == Oldest + (ulong)_folded.Count); // They are found by their place.
     }
 
     private void CutFrom(ulong position, Effects effects)
@@ -149,6 +151,7 @@ internal sealed class ReplicatedLog
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, position, Last.Position));
         for (var i = kept; i < _entries.Count; i++) _bytes -= _entries[i].Command.CountBytes();
         _entries.RemoveRange(kept, _entries.Count - kept);
+        Invariant.That(Last.Position == position - 1 && _bytes >= 0);
     }
 
     private void Add(LogEntry entry)

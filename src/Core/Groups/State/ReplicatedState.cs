@@ -245,7 +245,6 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private void Apply(LogEntry entry, Effects effects)
     {
         var result = _machine.Apply(entry, _editor);
-        Invariant.That(_machine.At == entry.At);
         StateNews.TellChanges(_machine, effects);
         if (entry.Caller is { } caller && caller.Node == _self && caller.Life == _requests.Life)
         {
@@ -261,6 +260,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     private void OnReplaced(Effects effects)
     {
+        Invariant.That(_machine.At == _log.Snapshot.At);
         var last = _machine.LastOf(_self);
         if (last.Life == _requests.Life)
         {
@@ -282,6 +282,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private void EndLostHolders(LogLeader leading, Effects effects)
     {
         Invariant.That(_member.View is not null);
+        Invariant.That(!_fenced.Contains(_self));
         _mayHoldForLost = false;
         var actions = new List<StateAction>();
         foreach (var (node, oldest, newest, isOnlyExclusive) in _machine.Holders())

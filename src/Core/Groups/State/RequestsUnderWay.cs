@@ -37,6 +37,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <param name="here">The leader itself, if it is this node.</param>
     public void Follow(ViewId view, NodeId? leader, LogLeader? here, Effects effects)
     {
+        Invariant.That(leader is null || view != ViewId.None);
         Leader = leader is { } node ? (view, node, here) : null;
         Invariant.That(here is null || leader == self);
         if (Leader is null) return;
@@ -114,13 +115,13 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         foreach (var (number, read) in _reads.ToArray())
             if (read.Read.Call == call)
                 _reads.Remove(number);
-        Invariant.That(_reads.Count <= (int)Math.Min(_last, int.MaxValue));
     }
 
     public void OnPatienceOver(ulong number, Effects effects)
     {
         Invariant.That(number <= _last);
         if (!_commands.TryGetValue(number, out var command) || command.Call is not { } call) return;
+        Invariant.That(command.IsGiven == number <= _lastGiven); // Commands are given in the order of their numbers.
         var outcome = command.IsGiven ? StateOutcome.Unknown : StateOutcome.Unavailable;
         effects.Answer(call, new StateChanged(new StateResult(outcome, 0)));
         // What no leader was told is not done later either.
@@ -133,6 +134,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         Invariant.That(number <= _last);
         if (!_commands.Remove(number, out var command)) return;
+        Invariant.That(command.IsGiven); // Else a program may have been told that it will never be done.
         if (command.Call is { } call) effects.Answer(call, new StateChanged(result));
         if (_commands.Count < Window) return;
         var next = _commands.ElementAt(Window - 1);
@@ -182,6 +184,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         if (Leader is not var (view, node, here)) return;
         Invariant.That(number <= _last);
         if (!command.IsGiven) (command.IsGiven, command.Previous, _lastGiven) = (true, _lastGiven, number);
+        Invariant.That(command.Previous < number);
         if (here is not null)
             here.Take(new ProgramCall(self, Life, number), command.Previous, command.Content, effects);
         else effects.Send(node, new CommandGiven(view, number, command.Content, command.Previous));
@@ -190,7 +193,6 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     private void AskNewest(Effects effects)
     {
         if (_isAsking || _reads.Count == 0 || Leader is not var (view, node, here)) return;
-        Invariant.That(here is null || node == self);
         _isAsking = _reads.Values.Any(read => read.From is null);
         if (!_isAsking) return;
         if (here is not null) here.OnNewestWanted(self, _last, effects);

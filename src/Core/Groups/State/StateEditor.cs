@@ -31,12 +31,14 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
     /// <param name="holder">The request with whose node the entry goes; null if the entry stays.</param>
     public void Put(string key, string value, Payload data, ProgramCall? holder = null)
     {
+        Invariant.That(machine.OwnerOf(key) is not null); // A procedure changes only its own entries.
         Invariant.That(data.Bytes.Length <= StateLimits.Data);
         machine.Put(new StateEntry(key, value, Find(key)?.Created ?? Revision, Revision, holder, false, [], data));
     }
 
     public void Remove(string key)
     {
+        Invariant.That(machine.OwnerOf(key) is not null);
         if (Find(key) is { } entry) machine.PassOn(entry, StateChangeReason.Removed);
     }
 
@@ -60,6 +62,7 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
     {
         Caller = default;
         StateEntry[] lost = [.. machine.Changes.Select(change => change.Before).OfType<StateEntry>()];
+        Invariant.That(lost.Length == machine.Changes.Count); // The commands of the leader add nothing.
         foreach (var owned in lost.GroupBy(entry => machine.OwnerOf(entry.Key))) owned.Key?.OnLost(this, owned);
     }
 }

@@ -35,6 +35,7 @@ internal sealed class StateEntries
     {
         if (PlaceOf(entry.Key) is not { } place) _places.Add(place = new Place { Key = entry.Key });
         var known = place.Entry;
+        Invariant.That(known is null || known.Changed <= entry.Changed); // Conditions rely on growing revisions.
         place.Entry = entry;
         return known;
     }

@@ -24,7 +24,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
         }
 
         var number = requests.Give(command, null, effects);
-        Invariant.That(!_holds.ContainsKey(number));
+        Invariant.That(requests.IsUnderWay(number)); // Else the hold would miss its result.
         _holds.Add(number, new Hold(hold.Call, hold.Key, null));
     }
 
@@ -119,6 +119,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
 
     private void End(ulong number, Hold hold, StateOutcome outcome, Effects effects)
     {
+        Invariant.That(_isLeaving || !requests.IsUnderWay(number)); // Else the entry could be taken for no program.
         var isKnown = _holds.Remove(number);
         Invariant.That(isKnown);
         effects.Answer(hold.Call, new HoldTold(HoldState.Ended, 0, outcome));

@@ -104,6 +104,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (_changes.Count > 0) editor.TellChanged(procedures, entry);
         if (once != "") Keep(new KeptResult(once, result));
         Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Total + StateLimits.Reserve);
+        Invariant.That(_held <= Count);
         return result;
     }
 
@@ -126,6 +127,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
             pieces.Add(new StatePiece([], results));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces);
+        Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
         return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, Bytes, callers), pieces);
     }
@@ -180,6 +182,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         switch (action.Kind)
         {
             case StateActionKind.Set:
+                Invariant.That(known?.Holder is null);
                 Put(new StateEntry(
                     action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, []));
                 break;
@@ -198,6 +201,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                     action.Key, action.Value, At.Position, At.Position, caller, action.IsExclusive, []));
                 break;
             case StateActionKind.Hold:
+                Invariant.That(action.IsExclusive && known is { IsExclusive: true, Holder: not null });
                 Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
@@ -231,7 +235,6 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         if (entry?.Holder is not { } holder) return;
         var waiting = entry.Waiting.Where(each => !isOver(each.Caller)).ToArray();
-        Invariant.That(waiting.Length <= entry.Waiting.Count);
         if (waiting.Length < entry.Waiting.Count) Put(entry = entry with { Waiting = waiting });
         if (isOver(holder)) PassOn(entry, reason);
     }
@@ -239,6 +242,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>Removes an entry, or gives it to the request that waits for it.</summary>
     public void PassOn(StateEntry entry, StateChangeReason reason)
     {
+        Invariant.That(ReferenceEquals(Find(entry.Key), entry)); // An outdated copy would spoil the digest.
         Invariant.That(entry.Waiting.Count == 0 || entry.IsExclusive);
         if (entry.Waiting is not [var next, ..])
         {

@@ -42,7 +42,7 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
         var change = new Change(machine.At.Position, [.. machine.Changes]);
         _recent.Enqueue(change);
         if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
-        Invariant.That(_recentAfter < change.Revision);
+        Invariant.That(_recentAfter < _recent.Peek().Revision);
         foreach (var (_, watch) in _watches) Tell(watch, change, effects);
     }
 
@@ -64,6 +64,7 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
 
     private void TellSince(ReadState watch, Effects effects)
     {
+        Invariant.That(watch.After >= _recentAfter); // Else the program would miss a change.
         Invariant.That(watch.IsWatch);
         foreach (var change in _recent)
             if (change.Revision > watch.After)

@@ -24,7 +24,6 @@ internal sealed class CommitKeys
         var record = new CommitKeyRecord(_last + 1, once);
         effects.Write(record);
         Keep(record);
-        Invariant.That(Contains(once) && _inOrder.Count <= StoreLimits.Keys);
     }
 
     private void Keep(CommitKeyRecord record)
@@ -34,5 +33,6 @@ internal sealed class CommitKeys
         if (_inOrder.Count == StoreLimits.Keys) _keys.Remove(_inOrder.Dequeue());
         _inOrder.Enqueue(record.Once);
         _keys.Add(record.Once);
+        Invariant.That(_keys.Count == _inOrder.Count && _keys.Count <= StoreLimits.Keys);
     }
 }

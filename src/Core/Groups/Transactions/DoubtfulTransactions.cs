@@ -34,6 +34,7 @@ internal sealed class DoubtfulTransactions
         {
             if (!key.StartsWith(TransactionEntries.CommitPrefix, StringComparison.Ordinal)
                 && !key.StartsWith(TransactionEntries.SubordinatePrefix, StringComparison.Ordinal)) continue;
+            Invariant.That(value is not null || !changed.IsWhole);
             if (value is null) _entries.Remove(key);
             else _entries[key] = value;
         }

@@ -107,6 +107,8 @@ internal sealed class StoreTable
             var slot = _lastSlot + 1;
             if (_entries.Remove(key, out var old))
             {
+                // They are equal where a crash has interrupted the commit.
+                Invariant.That(old.Version <= branch.Version);
                 slot = old.Slot;
                 _bytes -= old.CountBytes();
                 if (value is null) effects.Delete(new RecordRange(EntryRecord.Wire.Tag, slot, slot));

@@ -263,6 +263,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
     /// <param name="action">What the program has to do with each branch; null for nothing.</param>
     private void Tell(BranchAction? action, Effects effects)
     {
+        Invariant.That(action != BranchAction.Commit || _superior is null); // The superior decides.
         Invariant.That(action != (IsCommitted ? BranchAction.Rollback : BranchAction.Commit));
         if (_asks is not { } call) return;
         _asks = null;

@@ -188,6 +188,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private void OnHeld(ulong number, ulong revision, string domain, Effects effects)
     {
         Invariant.That(revision > 0);
+        Invariant.That(number <= _last);
         if (_transactions.TryGetValue(number, out var begun)) begun.OnHeld(revision, domain, effects);
     }
 

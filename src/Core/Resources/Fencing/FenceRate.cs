@@ -38,7 +38,6 @@ internal sealed class FenceRate(int nodes)
     {
         _times[node.Index].Clear();
         Unsteady -= node;
-        Invariant.That(!Unsteady.Contains(node));
     }
 
     /// <summary>False if it has been cut off since.</summary>

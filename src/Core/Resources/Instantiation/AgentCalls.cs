@@ -249,7 +249,6 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
         resource.CallId = ++_calls * resources.Count + resource.Definition.Index;
-        Invariant.That(resource.CallId % resources.Count == resource.Definition.Index);
         resource.CallAction = action;
         if (action != AgentAction.Monitor) resource.LastChange = resource.CallId;
         var call = new AgentCall(resource.CallId, resource.Definition.Index, action, interval, timeout)

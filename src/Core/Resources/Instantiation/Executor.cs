@@ -218,7 +218,6 @@ public sealed class Executor : IInstantiation, IDescribed
     {
         if (_resources.Find(wanted.Resource) is not { } resource) return;
         if (resource is { Demands: OnFail.Ignore } && resource.State.IsRunning()) resource.Demands = OnFail.Restart;
-        Invariant.That(resource.Demands != OnFail.Ignore || !resource.State.IsRunning());
         _resources.Report(resource, effects);
     }
 

@@ -100,6 +100,7 @@ internal sealed class OrderedActions
         if (order.View != _view.Current?.Id || place == (resource + 1) * _width) return false;
         if (_pending[place] is not { Progress: Progress.Ordered } pending) return false;
         Invariant.That(pending.Copies > 0);
+        Invariant.That(pending.Action == order.Action);
         _pending[place] = pending with { Copies = pending.Copies - 1 };
         if (pending.Copies > 1) return false;
         End(place);
@@ -113,7 +114,6 @@ internal sealed class OrderedActions
         var resources = _view.Configuration.Resources;
         var room = resources[resource].Process.AtOnce;
         if (room == 0) return false;
-        Invariant.That(room > 0);
         var own = ProcessOptions.ClassOf(resources[resource].Agent);
         for (var i = 0; i < resources.Count; i++)
             if (HasOn(i, node) && ProcessOptions.ClassOf(resources[i].Agent).SequenceEqual(own))

@@ -17,6 +17,5 @@ internal struct LinkList
         _links ??= new (ClusterAction, Link)[1];
         if (_count == _links.Length) Array.Resize(ref _links, 2 * _count);
         _links[_count++] = (action, link);
-        Invariant.That(_count <= _links.Length);
     }
 }

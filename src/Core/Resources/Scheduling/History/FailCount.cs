@@ -67,7 +67,6 @@ internal sealed class FailCount
     {
         var end = rest.IndexOf('#');
         if (end >= 0) rest = rest[..end];
-        Invariant.That(end < 0 || rest.Length == end);
         return rest.IsEmpty || (_isAnonymous && rest[0] == ':' && rest.LastIndexOf(':') == 0);
     }
 }

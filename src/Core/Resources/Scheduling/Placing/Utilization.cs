@@ -58,7 +58,6 @@ internal static class Utilization
         var order = 0;
         foreach (var name in one.Capacity.Keys.Union(other.Capacity.Keys))
             order += Math.Sign(other.Capacity.GetValueOrDefault(name) - one.Capacity.GetValueOrDefault(name));
-        Invariant.That(one != other || order == 0);
         return Math.Sign(order);
     }
 
