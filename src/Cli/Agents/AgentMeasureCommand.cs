@@ -14,16 +14,7 @@ internal static class AgentMeasureCommand
     public static Command Create(Terminal terminal)
     {
         var (agent, parameters, root) = (AgentArguments.Agent(), AgentArguments.Parameters(), AgentArguments.Root());
-        var times = new Option<int>("--times")
-        {
-            Description = "How often the resource is started and stopped",
-            HelpName = "N",
-            DefaultValueFactory = _ => UsualTimes,
-        };
-        times.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--times needs a number above 0");
-        });
+        var times = NumberOption.Create("--times", "N", "How often the resource is started and stopped", UsualTimes);
         var to = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --agent-times FILE'",

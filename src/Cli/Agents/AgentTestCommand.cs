@@ -14,15 +14,8 @@ internal static class AgentTestCommand
             Description = "What a second resource beside the first one has instead",
             HelpName = "NAME=VALUE",
         };
-        var timeout = new Option<int?>("--timeout")
-        {
-            Description = "Seconds that each action may take (default: what the agent says)",
-            HelpName = "SECONDS",
-        };
-        timeout.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int?>() < 1) result.AddError("--timeout needs a number of seconds above 0");
-        });
+        var timeout = NumberOption.Optional(
+            "--timeout", "SECONDS", "Seconds that each action may take (default: what the agent says)");
         var plain = new Option<bool>("--without-roles") { Description = "Promote nothing, although the agent can" };
         var junit = new Option<string?>("--junit") { Description = "Write a JUnit report", HelpName = "FILE" };
         var command = new Command("test", "Start, stop and disturb a resource of this agent, and judge the agent")

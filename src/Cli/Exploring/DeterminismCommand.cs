@@ -17,18 +17,9 @@ internal static class DeterminismCommand
     public static Command Create(Terminal terminal)
     {
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
-        var runs = new Option<int>("--runs")
-        {
-            Description = $"Take the seeds 1..N of each scenario (default: {UsualRuns})",
-            HelpName = "N",
-            DefaultValueFactory = _ => UsualRuns,
-        };
-        runs.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is not (>= 1 and <= MostRuns))
-                result.AddError($"--runs needs a number from 1 to {MostRuns}");
-        });
-        var jobs = ExploreCommand.JobsOption();
+        var runs = NumberOption.Create(
+            "--runs", "N", $"Take the seeds 1..N of each scenario (default: {UsualRuns})", UsualRuns, most: MostRuns);
+        var jobs = NumberOption.Jobs();
         var command = new Command("check-determinism", "Make every run in two processes and compare them")
         {
             files, runs, jobs,

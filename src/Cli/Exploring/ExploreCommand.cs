@@ -21,7 +21,7 @@ internal static class ExploreCommand
         var seed = SeedOptions.One();
         var seeds = SeedOptions.Many();
         var shard = Shard.Option();
-        var jobs = JobsOption();
+        var jobs = NumberOption.Jobs();
         var results = new Option<string?>("--results")
         {
             Description = "Leave explore.json (of a shard: explore-I-of-N.json) and a trace of each failure shown here",
@@ -54,21 +54,6 @@ internal static class ExploreCommand
             return Task.FromResult(report.ExitCode);
         });
         return command;
-    }
-
-    public static Option<int> JobsOption()
-    {
-        var jobs = new Option<int>("--jobs", "-j")
-        {
-            Description = "Runs at the same time (default: one for each processor)",
-            HelpName = "N",
-            DefaultValueFactory = _ => Environment.ProcessorCount,
-        };
-        jobs.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--jobs needs a number of at least 1");
-        });
-        return jobs;
     }
 
     public static void Write(CampaignReport report, string? format, Terminal terminal)
@@ -114,20 +99,8 @@ internal static class ExploreCommand
         return minutes;
     }
 
-    private static Option<int?> Runs()
-    {
-        var runs = new Option<int?>("--runs")
-        {
-            Description = $"Take the seeds 1..N of each scenario (default: {UsualRuns})",
-            HelpName = "N",
-        };
-        runs.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int?>() is not (>= 1 and <= MostSeeds))
-                result.AddError($"--runs needs a number from 1 to {MostSeeds}");
-        });
-        return runs;
-    }
+    private static Option<int?> Runs() => NumberOption.Optional(
+        "--runs", "N", $"Take the seeds 1..N of each scenario (default: {UsualRuns})", most: MostSeeds);
 
     private static void RefuseTwo(Command command, params Option[] options) => command.Validators.Add(result =>
     {

@@ -16,7 +16,7 @@ internal static class HashCommand
         var seeds = SeedOptions.Many();
         var backwards = new Option<bool>("--backwards");
         var trace = new Option<bool>("--trace");
-        var jobs = ExploreCommand.JobsOption();
+        var jobs = NumberOption.Jobs();
         var command = new Command("hash", "Print the trace hash of every run") { file, seeds, backwards, trace, jobs };
         command.Hidden = true;
         command.SetAction((parsed, stop) =>

@@ -69,10 +69,12 @@ internal sealed record SearchOptions(
         };
         strategy.AcceptOnlyFromAmong(Random, Priorities, DepthFirst, Coyote);
         var slot = Time("--slot", "What a node gets within so long comes in any order, not for random (default: 5ms)");
-        var depth = Number("--depth", "pct: how many inputs must come in one certain order", 3, 1, 100);
+        var depth = NumberOption.Create(
+            "--depth", "N", "pct: how many inputs must come in one certain order", 3, most: 100);
         var from = Time("--from", "dfs: try orders from this virtual time on (default: the start)");
         var span = Time("--span", "dfs: try the orders of so much virtual time (default: 20ms)");
-        var orders = Number("--orders", "dfs: orders tried for a seed at most", 10_000, 1, MostOrders);
+        var orders = NumberOption.Create(
+            "--orders", "N", "dfs: orders tried for a seed at most", 10_000, most: MostOrders);
         foreach (var option in new Option[] { strategy, slot, depth, from, span, orders }) command.Options.Add(option);
         return parsed => new SearchOptions(
             parsed.GetValue(strategy) ?? Random, parsed.GetValue(slot) ?? Reordering.DefaultSlot,
@@ -92,20 +94,4 @@ internal sealed record SearchOptions(
             return span;
         },
     };
-
-    private static Option<int> Number(string name, string description, int usual, int least, int most)
-    {
-        var option = new Option<int>(name)
-        {
-            Description = description,
-            HelpName = "N",
-            DefaultValueFactory = _ => usual,
-        };
-        option.Validators.Add(result =>
-        {
-            var value = result.GetValueOrDefault<int>();
-            if (value < least || value > most) result.AddError($"{name} needs a number from {least} to {most}");
-        });
-        return option;
-    }
 }

@@ -8,12 +8,7 @@ internal static class FailoverCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var times = new Option<int>("--times")
-        {
-            Description = "How often a node dies",
-            HelpName = "N",
-            DefaultValueFactory = _ => 100,
-        };
+        var times = NumberOption.Create("--times", "N", "How often a node dies", 100);
         var target = new Option<string>("--to")
         {
             Description = "Where failover.csv, failover.md and failover.png go",
@@ -21,10 +16,6 @@ internal static class FailoverCommand
             DefaultValueFactory = _ => "reports",
         };
         var inside = new Option<string?>("--inside") { Description = "The folder of this lab", Hidden = true };
-        times.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--times needs a number of at least 1");
-        });
         var command = new Command("failover", "Measure the phases of a failover on real nodes")
         {
             times, target, inside,

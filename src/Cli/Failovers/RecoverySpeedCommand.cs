@@ -8,12 +8,7 @@ internal static class RecoverySpeedCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var times = new Option<int>("--times")
-        {
-            Description = "How often the resource is moved, and how often it fails",
-            HelpName = "N",
-            DefaultValueFactory = _ => 100,
-        };
+        var times = NumberOption.Create("--times", "N", "How often the resource is moved, and how often it fails", 100);
         var folder = new Option<string>("--to")
         {
             Description = "Where moves.md goes",
@@ -27,7 +22,6 @@ internal static class RecoverySpeedCommand
         command.SetAction(async (parsed, stop) =>
         {
             var count = parsed.GetValue(times);
-            if (count < 1) throw new CommandFailure(ExitCode.Usage, "--times needs a number of at least 1");
             using var cluster = new TimedCluster();
             await cluster.StartAsync(stop);
             var (moves, restarts) = (new List<TimeSpan>(), new List<TimeSpan>());

@@ -12,16 +12,7 @@ internal static class DeviceMeasureCommand
     {
         var device = new Argument<string>("DEVICE") { Description = "Its id" };
         device.CompleteDevices();
-        var times = new Option<int>("--times")
-        {
-            Description = "How often the node is switched off and on",
-            HelpName = "N",
-            DefaultValueFactory = _ => UsualTimes,
-        };
-        times.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--times needs a number above 0");
-        });
+        var times = NumberOption.Create("--times", "N", "How often the node is switched off and on", UsualTimes);
         var to = new Option<string?>("--to")
         {
             Description = "Add what was measured to this file, for 'ocf rehearse --device-times FILE'",

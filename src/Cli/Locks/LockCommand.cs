@@ -34,11 +34,7 @@ internal static class LockCommand
             HelpName = "MODE",
         };
         mode.AcceptOnlyFromAmong([.. LockText.Modes]);
-        var wait = new Option<int?>("--wait") { Description = "Give up after so many seconds", HelpName = "SECONDS" };
-        wait.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int?>() < 0) result.AddError("--wait needs a number of seconds from 0 on");
-        });
+        var wait = NumberOption.Optional("--wait", "SECONDS", "Give up after so many seconds", least: 0);
         var command = ClientCommand.CreateEndless(
             "run", "Wait for a lock, and run a command with it; OCF_TOKEN is its fencing token", [name, program],
             async (parsed, cluster, stop) =>

@@ -8,19 +8,6 @@ internal static class SecondsOption
 {
     private const int UsualSeconds = 60;
 
-    public static Option<int> Create(string name, string description)
-    {
-        var option = new Option<int>(name)
-        {
-            Description = description,
-            DefaultValueFactory = _ => UsualSeconds,
-            HelpName = "SECONDS",
-        };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > ControlRequest.MaxSeconds)
-                result.AddError($"{name} needs a number of seconds from 1 to {ControlRequest.MaxSeconds}");
-        });
-        return option;
-    }
+    public static Option<int> Create(string name, string description) =>
+        NumberOption.Create(name, "SECONDS", description, UsualSeconds, most: ControlRequest.MaxSeconds);
 }

@@ -23,18 +23,10 @@ internal static class LockSpeedCommand
             HelpName = "DIR",
             DefaultValueFactory = _ => "reports",
         };
-        var rounds = new Option<int>("--rounds")
-        {
-            Description = $"How often {Turns} locks of each kind are taken",
-            HelpName = "N",
-            DefaultValueFactory = _ => 10,
-        };
-        var locks = new Option<int>("--recover")
-        {
-            Description = "How many locks the node masters that is killed in the end",
-            HelpName = "N",
-            DefaultValueFactory = _ => 100_000,
-        };
+        var rounds = NumberOption.Create("--rounds", "N", $"How often {Turns} locks of each kind are taken", 10);
+        var locks = NumberOption.Create(
+            "--recover", "N", "How many locks the node masters that is killed in the end", 100_000,
+            least: 0, most: LockLimits.OnNode);
         var command = new Command("locks", "Measure how fast programs get locks, beside PostgreSQL")
         {
             folder, rounds, locks,
@@ -42,9 +34,6 @@ internal static class LockSpeedCommand
         command.SetAction(async (parsed, stop) =>
         {
             var (times, many) = (parsed.GetValue(rounds), parsed.GetValue(locks));
-            if (times < 1 || many is < 0 or > LockLimits.OnNode)
-                throw new CommandFailure(
-                    ExitCode.Usage, $"--rounds is at least 1, and --recover is from 0 to {LockLimits.OnNode}");
             var (rows, recovery) = await MeasureAsync(times, many, stop);
             WriteResults(rows, recovery, terminal.Output);
             TextFile.Save(

@@ -12,12 +12,7 @@ internal static class RunCommand
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
         var seed = SeedOptions.One();
         var seeds = SeedOptions.Many();
-        var jobs = new Option<int>("--jobs", "-j")
-        {
-            Description = "Runs at the same time (default: one for each processor)",
-            HelpName = "N",
-            DefaultValueFactory = _ => Environment.ProcessorCount,
-        };
+        var jobs = NumberOption.Jobs();
         var coverage = new Option<bool>("--coverage")
         {
             Description = "Also tell which faults and states were reached, and which never",
@@ -30,10 +25,6 @@ internal static class RunCommand
             files, seed, seeds, jobs, coverage, record, results, format,
         };
         SeedOptions.RefuseBoth(command, seed, seeds);
-        jobs.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError("--jobs needs a number of at least 1");
-        });
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);

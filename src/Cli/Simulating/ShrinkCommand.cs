@@ -18,8 +18,9 @@ internal static class ShrinkCommand
         {
             Description = "Where to write the small scenario (default: standard output)", HelpName = "FILE",
         };
-        var seconds = Bound("--seconds", "Stop after so long, with the smallest found until then", "S", 60);
-        var runs = Bound("--runs", "Stop after so many runs", "N", 5_000);
+        var seconds = NumberOption.Create(
+            "--seconds", "S", "Stop after so long, with the smallest found until then", 60);
+        var runs = NumberOption.Create("--runs", "N", "Stop after so many runs", 5_000);
         var command = new Command("shrink", "Make a failing run as small as it can be")
         {
             file, seed, target, seconds, runs,
@@ -114,17 +115,4 @@ internal static class ShrinkCommand
 
     /// <summary>Which run is to be made smaller.</summary>
     private sealed record FoundRun(Scenario Scenario, ulong Seed, SearchOptions Search);
-
-    private static Option<int> Bound(string name, string description, string help, int usual)
-    {
-        var option = new Option<int>(name)
-        {
-            Description = description, HelpName = help, DefaultValueFactory = _ => usual,
-        };
-        option.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() < 1) result.AddError($"{name} needs a number of at least 1");
-        });
-        return option;
-    }
 }

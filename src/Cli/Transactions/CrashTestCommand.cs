@@ -38,15 +38,8 @@ internal static class CrashTestCommand
 
     public static Command Create(Terminal terminal)
     {
-        var every = new Option<int?>("--every")
-        {
-            Description = $"Crash in each Nth step; 1 for all (default: {UsualSteps}, and 1 with --real)",
-            HelpName = "N",
-        };
-        every.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int?>() < 1) result.AddError("--every needs a number of at least 1");
-        });
+        var every = NumberOption.Optional(
+            "--every", "N", $"Crash in each Nth step; 1 for all (default: {UsualSteps}, and 1 with --real)");
         var real = new Option<bool>("--real")
         {
             Description = "Kill real nodes, a program, a PostgreSQL and a MariaDB, all of which the test starts",

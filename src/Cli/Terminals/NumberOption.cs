@@ -1,0 +1,46 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary>Options that take a whole number within bounds. All commands refuse others in the same words.</summary>
+internal static class NumberOption
+{
+    /// <param name="unit">What stands for the number in the help.</param>
+    /// <param name="usual">The number where the option is not given.</param>
+    public static Option<int> Create(
+        string name, string unit, string description, int usual, int least = 1, int most = int.MaxValue)
+    {
+        var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => usual };
+        Bound(option, unit, least, most);
+        return option;
+    }
+
+    /// <summary>The command decides what holds where the option is not given.</summary>
+    public static Option<int?> Optional(
+        string name, string unit, string description, int least = 1, int most = int.MaxValue)
+    {
+        var option = new Option<int?>(name) { Description = description };
+        Bound(option, unit, least, most);
+        return option;
+    }
+
+    public static Option<int> Jobs()
+    {
+        var jobs = Create(
+            "--jobs", "N", "Runs at the same time (default: one for each processor)", Environment.ProcessorCount);
+        jobs.Aliases.Add("-j");
+        return jobs;
+    }
+
+    private static void Bound(Option option, string unit, int least, int most)
+    {
+        var range = most < int.MaxValue ? $"from {least} to {most}" : $"of at least {least}";
+        option.HelpName = unit;
+        option.Validators.Add(result =>
+        {
+            // What is no number at all is refused by the parser.
+            if (result.Tokens is not [var given] || !int.TryParse(given.Value, out var number)) return;
+            if (number < least || number > most) result.AddError($"{option.Name} needs a number {range}");
+        });
+    }
+}
