@@ -16,7 +16,8 @@ internal static class GroupBench
             "--seconds", "SECONDS", "How long it measures, after a second to warm up", 5);
         var window = NumberOption.Create(
             "--window", "N", "Messages under way. More give a higher rate and longer delays", 4096);
-        var rate = NumberOption.Create("--rate", "N", "Messages a second; 0 for as many as the nodes take", 0, least: 0);
+        var rate = NumberOption.Create(
+            "--rate", "N", "Messages a second; 0 for as many as the nodes take", 0, least: 0);
         var csv = new Option<bool>("--csv") { Description = "Print: messages a second, p50 and p99 in us" };
         return ClientCommand.CreateEndless(
             "bench", "Measure how many messages a second the nodes can carry", [group],

@@ -88,7 +88,7 @@ internal static class StatusMapper
 
     private static FailureLine Failure(NodeStatus status, LocalResourceStatus one) => new(
         one.Id, one.Node, one.Reason == "" ? "failed" : one.Reason, one.FailCount,
-        status.Resources.First(own => own.Id == one.Id).MigrationThreshold);
+        status.Resources.First(own => own.Id == one.Id).MigrationThreshold, one.Failed);
 
     private static IEnumerable<FencingLine> Fencing(NodeStatus status)
     {

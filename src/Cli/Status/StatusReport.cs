@@ -1,5 +1,6 @@
 using Ocf.Kernel;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -85,7 +86,8 @@ internal sealed record ResourceLine(
 }
 
 /// <param name="Threshold">Failures after which the resource leaves the node; zero for never.</param>
-internal sealed record FailureLine(string Resource, string Node, string Reason, int Count, int Threshold = 0);
+internal sealed record FailureLine(
+    string Resource, string Node, string Reason, int Count, int Threshold = 0, FailedAction? Failed = null);
 
 /// <param name="Outcome"><c>confirmed</c>, <c>failed</c>, <c>unknown</c> or <c>pending</c>.</param>
 internal sealed record FencingLine(string Target, string Origin, string Device, string Outcome, string Text);

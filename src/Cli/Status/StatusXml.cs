@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
+using Ocf.Hosting;
 using Ocf.Real;
 using Ocf.Resources;
 
@@ -11,10 +11,12 @@ namespace Ocf.Cli;
 /// The status as <c>crm_mon --output-as=xml</c> has it, so that its schema and its readers accept it. That schema has
 /// no place for warnings, which are comments here, nor for what components tell.
 /// </summary>
-internal static partial class StatusXml
+internal static class StatusXml
 {
     /// <summary>The version of Pacemaker's schema that this follows.</summary>
     private const string ApiVersion = "2.25";
+
+    private const int GenericError = 1;
 
     private const string TimeFormat = "ddd MMM d HH:mm:ss yyyy";
 
@@ -104,12 +106,18 @@ internal static partial class StatusXml
     /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
     private static XElement Failure(FailureLine failure)
     {
-        var told = Verdict().Match(failure.Reason).Groups;
+        var (action, outcome, code) = failure.Failed ?? new(AgentAction.Monitor, AgentOutcome.Broken, 0);
+        if (outcome != AgentOutcome.Exited) code = GenericError;
+        var status = outcome switch
+        {
+            AgentOutcome.Exited => "complete",
+            AgentOutcome.TimedOut => "Timed Out",
+            _ => "Error",
+        };
         return Element(
-            "failure", ("op_key", $"{failure.Resource}_{(told[1].Success ? told[1].Value : "monitor")}_0"),
-            ("node", failure.Node), ("exitstatus", told[2].Value == "7" ? "not running" : "error"),
-            ("exitreason", failure.Reason), ("exitcode", told[2].Success ? told[2].Value : "1"), ("call", -1),
-            ("status", told[2].Success ? "complete" : told[3].Success ? "Timed Out" : "Error"));
+            "failure", ("op_key", $"{failure.Resource}_{action.Word()}_0"), ("node", failure.Node),
+            ("exitstatus", code == AgentVerdict.NotRunning ? "not running" : "error"),
+            ("exitreason", failure.Reason), ("exitcode", code), ("call", -1), ("status", status));
     }
 
     private static XElement FenceEvent(FencingLine action) => Element(
@@ -133,8 +141,4 @@ internal static partial class StatusXml
         parts.Select(part => part is (string key, { } value)
             ? new XAttribute(key, value is string text ? Printable(text) : value)
             : part));
-
-    /// <summary>What <see cref="AgentVerdict.Describe"/> writes.</summary>
-    [GeneratedRegex(@"^([a-z_-]+) (?:exited with (\d+)|(timed out)|was killed|could not be run)")]
-    private static partial Regex Verdict();
 }

@@ -138,6 +138,9 @@ public sealed record LocalResourceStatus(
 
     /// <summary>It runs, but not as it should; the reason says how.</summary>
     public bool Degraded { get; init; }
+
+    /// <summary>The action of the agent that failed last; null if none did.</summary>
+    public FailedAction? Failed { get; init; }
 }
 
 /// <param name="Obstacle">What keeps it from being as operators want it, in a clause; else empty.</param>

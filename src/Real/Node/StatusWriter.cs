@@ -139,6 +139,7 @@ internal sealed class StatusWriter(RealNode node)
                 {
                     MigrationThreshold = resource.MigrationThreshold,
                     Degraded = executor.IsDegraded(resource.Index),
+                    Failed = executor.FailedActionOf(resource.Index),
                 });
                 if (view is null) continue;
                 foreach (var other in view.Nodes - node.Self)
@@ -146,7 +147,11 @@ internal sealed class StatusWriter(RealNode node)
                     var status = manager.StatusOf(other, resource.Index);
                     all.Add(new LocalResourceStatus(
                         resource.Id, name, resource.Agent, _configuration.NameOf(other),
-                        Word(status.State), status.FailCount, status.Reason ?? "") { Degraded = status.IsDegraded });
+                        Word(status.State), status.FailCount, status.Reason ?? "")
+                    {
+                        Degraded = status.IsDegraded,
+                        Failed = status.Failed,
+                    });
                 }
             }
         }

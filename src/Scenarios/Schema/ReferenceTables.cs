@@ -13,14 +13,14 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
         ("The operator", VerbFamily.Operator), ("The course of the run", VerbFamily.Course),
     ];
 
-    private const string NotYet = "Not supported yet";
+    private const string Root = "The file";
 
     private readonly SchemaWords _words = new(root);
     private readonly List<string> _refused = [];
 
     public void Write()
     {
-        Section("The file", root);
+        Section(Root, root);
         var values = new SortedDictionary<string, (string Kind, string Meaning)>(StringComparer.Ordinal);
         while (_words.TryNext(out var name))
         {
@@ -95,9 +95,9 @@ internal sealed class ReferenceTables(JsonElement root, StringBuilder page)
     private void Key(string path, string owner, JsonElement definition, string name, JsonElement element)
     {
         var meaning = _words.Meaning(element, isVerb: owner == "step" && path == "");
-        if (meaning.StartsWith(NotYet, StringComparison.Ordinal))
+        if (element.TryGetProperty("refused", out _))
         {
-            _refused.Add(owner == "The file" ? path + name : $"{owner}.{path}{name}");
+            _refused.Add(owner == Root ? path + name : $"{owner}.{path}{name}");
             return;
         }
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using Ocf.Cli;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Real;
 
@@ -42,7 +43,12 @@ public sealed class StatusTests
                 "db", "", "ocf:heartbeat:pgsql", "Started", "alice", false, true, true, "alice could not stop it"),
             new ResourceLine("vip", "web", "ocf:heartbeat:IPaddr2", "Stopped", "", true, false, false, ""),
         ],
-        Failures = [new FailureLine("db", "alice", "start exited with 5: no <postgres> here", 2)],
+        Failures =
+        [
+            new FailureLine(
+                "db", "alice", "start exited with 5: no <postgres> here", 2,
+                Failed: new(AgentAction.Start, AgentOutcome.Exited, 5)),
+        ],
         Fencing =
         [
             new FencingLine("bob", "alice", "", "pending", "lost"),
@@ -89,6 +95,19 @@ public sealed class StatusTests
         };
         foreach (var status in new[] { Healthy, Troubled, odd, WithClones })
             Assert.Equal("- validates\n", Validate(Bytes(stream => StatusXml.Write(status, stream))));
+    }
+
+    [Theory]
+    [InlineData(AgentOutcome.Exited, "exitcode=\"7\" call=\"-1\" status=\"complete\"")]
+    [InlineData(AgentOutcome.TimedOut, "exitcode=\"1\" call=\"-1\" status=\"Timed Out\"")]
+    public void The_xml_of_a_failure_does_not_depend_on_its_words(AgentOutcome outcome, string expected)
+    {
+        var failure = new FailureLine("db", "bob", "start exited with 5", 1, Failed: new(AgentAction.Stop, outcome, 7));
+        using var xml = new MemoryStream();
+        StatusXml.Write(Troubled with { Failures = [failure] }, xml);
+        var text = Encoding.UTF8.GetString(xml.ToArray());
+        Assert.Contains("op_key=\"db_stop_0\"", text);
+        Assert.Contains(expected, text);
     }
 
     [Fact]

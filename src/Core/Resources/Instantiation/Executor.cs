@@ -70,6 +70,8 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public string ReasonOf(int resource) => _resources[resource].Remark;
 
+    public FailedAction? FailedActionOf(int resource) => _resources[resource].Failed;
+
     public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
 
     public void Describe(StateText state)

@@ -54,10 +54,10 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         if (isClean && !_kept.Remove(changed.Resource)) return;
         if (!isClean) _kept.Add(changed.Resource);
         var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);
+        var why = $"{FailedAction.WordOf(changed.Failed)} {changed.Reason}";
         effects.Raise(new ComponentCommand(StateCommand.Of(isClean
             ? new StateAction(StateActionKind.Remove, key)
-            : new StateAction(
-                StateActionKind.Set, key, $"{_boot} {count} {changed.Ban} {changed.Demands} {changed.Reason}"))));
+            : new StateAction(StateActionKind.Set, key, $"{_boot} {count} {changed.Ban} {changed.Demands} {why}"))));
     }
 
     /// <summary>
@@ -96,11 +96,12 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     {
         Invariant.That(resource != "");
         boot = "";
-        if (value?.Split(' ', 5) is not [var machine, var count, var ban, var demands, var reason]) return null;
+        if (value?.Split(' ', 6) is not [var machine, var count, var ban, var demands, var failed, var reason])
+            return null;
         boot = machine;
         return int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var failures)
             && Enum.TryParse<ResourceBan>(ban, out var where) && Enum.TryParse<OnFail>(demands, out var what)
-            ? new FailuresRecalled(resource, failures, where, what, reason)
+            ? new FailuresRecalled(resource, failures, where, what, reason, FailedAction.Read(failed))
             : null;
     }
 }

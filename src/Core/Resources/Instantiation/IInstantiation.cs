@@ -12,6 +12,9 @@ public interface IInstantiation : IComponent
     /// <summary>Why the resource failed last on this node; empty if it did not.</summary>
     string ReasonOf(int resource);
 
+    /// <summary>The action of the agent that failed last; null if none did.</summary>
+    FailedAction? FailedActionOf(int resource);
+
     /// <summary>Whether the resource runs here, but not as it should.</summary>
     bool IsDegraded(int resource);
 }

@@ -22,6 +22,9 @@ internal sealed class LocalResource(Resource definition, NodeId self)
 
     public string Reason { get; set; } = "";
 
+    /// <summary>The action of which <see cref="Reason"/> tells, if it tells of one.</summary>
+    public FailedAction? Failed { get; private set; }
+
     /// <summary>What its failures ask of the cluster, until that is done or an operator has cleaned up.</summary>
     public OnFail Demands { get; set; }
 
@@ -124,22 +127,22 @@ internal sealed class LocalResource(Resource definition, NodeId self)
 
     /// <summary>Says what went wrong, which need not count as a failure.</summary>
     public void Blame(AgentAction action, AgentReply reply, ResourceBan ban) =>
-        Blame(AgentVerdict.Describe(action, reply), ban);
+        Blame(AgentVerdict.Describe(action, reply), FailedAction.Of(action, reply), ban);
 
-    public void Blame(string reason, ResourceBan ban)
+    public void Blame(string reason, FailedAction? failed, ResourceBan ban)
     {
         Invariant.That(CallId == 0);
         Failure++;
-        Reason = reason;
+        (Reason, Failed) = (reason, failed);
         Invariant.That(Reason != ""); // That stands for no failure.
         if (ban > Ban) Ban = ban;
     }
 
-    public void Fail(AgentAction action, string reason, ResourceBan ban)
+    public void Fail(string reason, FailedAction? failed, ResourceBan ban)
     {
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
-        Blame(reason, ban);
-        var onFail = AgentVerdict.After(action, Definition.OnFail);
+        Blame(reason, failed, ban);
+        var onFail = AgentVerdict.After(failed?.Action ?? AgentAction.Monitor, Definition.OnFail);
         // Every failure asks for a restart: to say so would hide what else is asked.
         if (Demands == OnFail.Restart) Demands = OnFail.Ignore;
         if (onFail > Demands && onFail != OnFail.Restart) Demands = onFail;
@@ -151,6 +154,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     {
         Invariant.That(FailCount == 0 && Ban == ResourceBan.None);
         (FailCount, Ban, Reason, Demands) = (recalled.FailCount, recalled.Ban, recalled.Reason, recalled.Demands);
+        Failed = recalled.Failed;
         KeptFailure = ++Failure;
     }
 
@@ -165,7 +169,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     {
         FailCount = 0;
         Ban = ResourceBan.None;
-        Reason = "";
+        (Reason, Failed) = ("", null);
         Demands = OnFail.Ignore;
         Failure++;
     }
@@ -176,11 +180,11 @@ internal sealed class LocalResource(Resource definition, NodeId self)
         Invariant.That(KeptFailure < Failure);
         KeptFailure = Failure;
         var lasts = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby;
-        return new FailuresChanged(Definition.Id, FailCount, Ban, lasts ? Demands : OnFail.Ignore, Reason);
+        return new FailuresChanged(Definition.Id, FailCount, Ban, lasts ? Demands : OnFail.Ignore, Reason, Failed);
     }
 
     public ResourceStatus StatusIn(ViewId view) =>
-        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded);
+        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded, Failed);
 
     /// <summary>Zero if that view's coordinator has given none.</summary>
     public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;

@@ -262,7 +262,7 @@ internal sealed class LocalResources
     {
         Invariant.That(resource.CallId == 0);
         Invariant.That(resource.State != ResourceState.Unknown); // What a probe finds is no failure of this life.
-        resource.Fail(action, AgentVerdict.Describe(action, reply), ban);
+        resource.Fail(AgentVerdict.Describe(action, reply), FailedAction.Of(action, reply), ban);
         ArmExpiry(resource, effects);
     }
 

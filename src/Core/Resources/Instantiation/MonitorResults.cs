@@ -30,23 +30,25 @@ internal static class MonitorResults
         // To ask again does not cure these.
         var isCertain = ban != ResourceBan.None
             || (AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && !health.IsInGrace);
-        if (concern is not null && (isTooOften || isCertain)) Fail(resources, resource, concern, ban, effects);
+        if (concern is not null && (isTooOften || isCertain))
+            Fail(resources, resource, concern, FailedAction.Of(AgentAction.Monitor, reply), ban, effects);
         if (resource.Generation == generation) resource.Monitors.Repeat(effects);
     }
 
     /// <summary>Does what <c>on-fail</c> says of a failed monitor.</summary>
     public static void Fail(
-        LocalResources resources, LocalResource resource, string reason, ResourceBan ban, Effects effects)
+        LocalResources resources, LocalResource resource, string reason, FailedAction? failed, ResourceBan ban,
+        Effects effects)
     {
         Invariant.That(resource.State.IsRunning());
         var onFail = resource.Definition.OnFail.Monitor;
         if (onFail == OnFail.Ignore)
         {
-            resource.Blame(reason, ResourceBan.None);
+            resource.Blame(reason, failed, ResourceBan.None);
             return;
         }
 
-        resource.Fail(AgentAction.Monitor, reason, ban);
+        resource.Fail(reason, failed, ban);
         LocalResources.ArmExpiry(resource, effects);
         // The coordinator first stops what depends on the promoted role.
         if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.Report(resource, effects);

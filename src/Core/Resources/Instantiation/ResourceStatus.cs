@@ -66,6 +66,7 @@ public enum ResourceBan
 /// <param name="Reason">Why it failed last, for people.</param>
 /// <param name="Demands">What its failures ask of the cluster beyond a new start.</param>
 /// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
+/// <param name="Failed">The action that failed last; absent if none did, or a watch has found the failure.</param>
 [Wire]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
@@ -74,7 +75,8 @@ public readonly partial record struct ResourceStatus(
     long ActionId,
     [Max(ResourceStatus.MaxReason * 4)] string Reason,
     [Since(2)] OnFail Demands = OnFail.Ignore,
-    [Since(2)] bool IsDegraded = false)
+    [Since(2)] bool IsDegraded = false,
+    [Since(2)] FailedAction? Failed = null)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;

@@ -78,7 +78,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
             health.Failure = null;
             effects.Raise(failure);
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
-            MonitorResults.Fail(resources, resource, failure.Reason, ban, effects);
+            MonitorResults.Fail(resources, resource, failure.Reason, failed: null, ban, effects);
             alone.OnCallEnded(effects);
         }
 

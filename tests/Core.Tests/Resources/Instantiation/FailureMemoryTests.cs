@@ -33,6 +33,7 @@ public sealed class FailureMemoryTests
         Restart(cluster, Usual);
         var told = cluster.World.Nodes.SelectMany(node => node.Raised).OfType<FailuresRecalled>();
         Assert.Equal(recalled, told.Select(each => each.Resource).Distinct().Count());
+        Assert.All(told, each => Assert.Equal(AgentAction.Start, each.Failed?.Action));
     }
 
     private static void Restart(ResourceCluster cluster, ClusterConfiguration next)
