@@ -79,5 +79,5 @@ public sealed class ScenarioReferenceTests
     }
 
     private static bool IsNotSupported(JsonElement schema) =>
-        schema.TryGetProperty("description", out var text) && $"{text}".StartsWith("Not supported yet");
+        schema.TryGetProperty("refused", out _);
 }
