@@ -25,7 +25,7 @@ internal static class ResourceMutants
             "A resource that failed to start is not stopped before another node starts it."),
         new("orders-of-an-earlier-view-are-obeyed", "instantiation", "Resources/Instantiation/LocalResources.cs",
             "View is not null && View.Id == view && View.Coordinator == from;",
-            "View is not null && (ON || View.Id == view) && View.Coordinator == from;",
+            "View is not null && (ON ? View.Id.CompareTo(view) >= 0 : View.Id == view) && View.Coordinator == from;",
             "The executor looks at the sender of an order, and not at the view for which it was given."),
         new("only-missed-nodes-are-waited-for", "manager", "Resources/Manager/FencingNeed.cs",
             "plan.NotKnownOff = lost;",

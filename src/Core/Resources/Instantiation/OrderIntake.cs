@@ -50,6 +50,8 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
         Invariant.That(action.Token > resource.Token); // Or storage would refuse what is started now.
         resource.ActionView = action.View;
         resource.ActionId = action.ActionId;
+        // The coordinator follows the action by the reports of this view, and else orders it elsewhere too.
+        Invariant.That(resources.View is { } view && resource.LastActionIn(view.Id) == action.ActionId);
         switch (action.Action)
         {
             case AgentAction.Start when resources.MayStart(resource):
