@@ -146,11 +146,15 @@ public sealed record ClusterConfiguration(
     /// </summary>
     public IReadOnlyList<FencingLevel> LevelsOf(NodeId target)
     {
-        var named = Topology.Where(level => level.Target == target).ToList();
-        return named.Count > 0
-            ? named
-            : [.. Fencing.Where(device => device.Targets.Contains(target))
-                .Select(device => new FencingLevel(target, [device]))];
+        var levels = new List<FencingLevel>(1);
+        for (var i = 0; i < Topology.Count; i++)
+            if (Topology[i].Target == target)
+                levels.Add(Topology[i]);
+        if (levels.Count > 0) return levels;
+        for (var i = 0; i < Fencing.Count; i++)
+            if (Fencing[i].Targets.Contains(target))
+                levels.Add(new FencingLevel(target, [Fencing[i]]));
+        return levels;
     }
 
     private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)

@@ -13,6 +13,9 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
     // By the end of their retention and their revision: the topics of the events that have a retention.
     private readonly SortedDictionary<(long Until, ulong Revision), string> _retained = [];
 
+    // Most entries belong to the same topic as the one before.
+    private string _lastKey = "";
+
     public int Count => _waiting.Count;
 
     /// <summary>When the next retention is over, in seconds since 1970; null if no event has one.</summary>
@@ -67,7 +70,8 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
     private void Copy(StateEntry entry, bool isThere)
     {
         if (entry.Key.Contains(Topics.Cursor)) return;
-        var key = Topics.TopicOf(entry.Key).ToString();
+        if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
+        var key = _lastKey;
         if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy());
         if (key == entry.Key)
         {

@@ -84,12 +84,9 @@ public sealed class NodeHost
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
         var boot = new BootRecord(incarnation, Self, [.. configuration.Nodes.Select(node => node.Name)]);
         Write(boot);
+        var started = new Started(incarnation, []) { Boot = machine, Date = date, Speaks = Speaks, Level = level };
         for (var i = 0; i < _stack.Components.Length; i++)
-        {
-            var started = new Started(boot.Incarnation, _routes.RecordsOf(i, records)) { Boot = machine, Date = date };
-            Tell(i, started with { Speaks = Speaks, Level = level }, _written);
-        }
-
+            Tell(i, _routes.RecordsOf(i, records) is [_, ..] own ? started with { Records = own } : started, _written);
         Drain();
     }
 

@@ -17,8 +17,8 @@ internal sealed class LogLeader
     private readonly View _view;
     private readonly ReplicatedLog _log;
     private readonly CommitRule _rule;
-    private readonly Follower?[] _followers = new Follower?[NodeSet.Capacity];
-    private readonly ProgramCall[] _taken = new ProgramCall[NodeSet.Capacity];
+    private readonly Follower?[] _followers;
+    private readonly ProgramCall[] _taken;
     private readonly Queue<Question> _questions = new();
     private readonly ulong _opening;
     private ulong _round;
@@ -36,9 +36,10 @@ internal sealed class LogLeader
         _now = now;
         (_self, _view, _log, _rule, Agreed) = (self, view, log, rule, machine.At.Position);
         Invariant.That(view.Contains(self) && Agreed <= log.Last.Position);
+        (_followers, _taken) = (new Follower?[view.Nodes.IndexLimit], new ProgramCall[view.Nodes.IndexLimit]);
         foreach (var node in view.Nodes) _taken[node.Index] = machine.LastOf(node);
         for (var position = Agreed + 1; position <= log.Last.Position; position++)
-            if (log[position].Caller is { } caller)
+            if (log[position].Caller is { } caller && view.Nodes.Contains(caller.Node))
                 _taken[caller.Node.Index] = caller;
         _news = Agreed;
         _followers[self.Index] = new Follower();
@@ -156,7 +157,7 @@ internal sealed class LogLeader
         Invariant.That(position <= _log.Last.Position);
         for (; position > Agreed && position >= _opening; position--)
         {
-            if (!_rule.IsAgreed(Where(follower => follower.Kept >= position), _view)) continue;
+            if (!_rule.IsAgreed(Having(position, round: 0), _view)) continue;
             Invariant.That(_log[position].At.Term == _view.Id.Packed);
             for (var each = Agreed + 1; each <= position; each++)
                 if (_log[each].Caller is not null || _log[each].Command.Actions.Count > 0)
@@ -178,14 +179,14 @@ internal sealed class LogLeader
         }
     }
 
-    private bool IsConfirmed(ulong round) =>
-        _rule.IsAgreed(Where(follower => follower.Round >= round) + _self, _view);
+    private bool IsConfirmed(ulong round) => _rule.IsAgreed(Having(position: 0, round) + _self, _view);
 
-    private NodeSet Where(Predicate<Follower> isMeant)
+    /// <summary>The members that hold the log up to that position, and have confirmed that round.</summary>
+    private NodeSet Having(ulong position, ulong round)
     {
         var nodes = NodeSet.Empty;
         foreach (var node in _view.Nodes)
-            if (_followers[node.Index] is { } follower && isMeant(follower))
+            if (_followers[node.Index] is { } follower && follower.Kept >= position && follower.Round >= round)
                 nodes += node;
         return nodes;
     }

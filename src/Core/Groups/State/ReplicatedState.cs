@@ -295,7 +295,6 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 actions.Add(new StateAction(StateActionKind.NodeLeft, Node: node, Life: newest));
         }
 
-        if (actions.Count == 0) return;
-        leading.Take(new StateCommand([], actions), effects);
+        if (actions.Count > 0) leading.Take(new StateCommand([], actions), effects);
     }
 }

@@ -101,9 +101,12 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     public IReadOnlyList<ReadState> TakeReads(ulong position)
     {
         if (_reads.Count == 0) return [];
-        var ready = _reads.Where(each => each.Value.From <= position).ToArray();
+        var ready = new List<(ulong Number, ReadState Read)>();
+        foreach (var (number, waiting) in _reads)
+            if (waiting.From <= position)
+                ready.Add((number, waiting.Read));
         foreach (var (number, _) in ready) _reads.Remove(number);
-        return [.. ready.Select(each => each.Value.Read)];
+        return [.. ready.Select(each => each.Read)];
     }
 
     /// <summary>A program wants no more answers, or has ended.</summary>

@@ -8,11 +8,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class StateEntries
 {
-    /// <summary>Sorts behind the rest of any key: the last character, more often than a key has room for it.</summary>
-    private static readonly string Beyond = new(char.MaxValue, StateLimits.Key / 3 + 1);
-
-    private static readonly Comparer<Place> ByKey =
-        Comparer<Place>.Create((left, right) => string.CompareOrdinal(left.Key, right.Key));
+    private static readonly Comparer<Place> ByKey = Comparer<Place>.Create(Compare);
 
     private readonly SortedSet<Place> _places = new(ByKey);
 
@@ -28,7 +24,7 @@ internal sealed class StateEntries
     /// <summary>All entries whose keys begin so.</summary>
     public IEnumerable<StateEntry> Below(string prefix) => prefix == ""
         ? All
-        : EntriesOf(_places.GetViewBetween(new Place { Key = prefix }, new Place { Key = prefix + Beyond }));
+        : EntriesOf(_places.GetViewBetween(new Place { Key = prefix }, new Place { Key = prefix, IsEnd = true }));
 
     /// <summary>Returns the entry that had the key until now.</summary>
     public StateEntry? Put(StateEntry entry)
@@ -49,8 +45,21 @@ internal sealed class StateEntries
 
     public void Clear() => _places.Clear();
 
-    private static IEnumerable<StateEntry> EntriesOf(SortedSet<Place> places) =>
-        places.Select(place => place.Entry).OfType<StateEntry>();
+    private static int Compare(Place left, Place right) => (left.IsEnd, right.IsEnd) switch
+    {
+        (true, false) when right.Key.StartsWith(left.Key, StringComparison.Ordinal) => 1,
+        (false, true) when left.Key.StartsWith(right.Key, StringComparison.Ordinal) => -1,
+        _ => string.CompareOrdinal(left.Key, right.Key),
+    };
+
+    private static IEnumerable<StateEntry> EntriesOf(SortedSet<Place> places)
+    {
+        foreach (var place in places)
+        {
+            Invariant.That(place.Entry is not null && !place.IsEnd);
+            yield return place.Entry;
+        }
+    }
 
     private Place? PlaceOf(string key)
     {
@@ -61,6 +70,9 @@ internal sealed class StateEntries
     private sealed class Place
     {
         public string Key { get; set; } = "";
+
+        /// <summary>Sorts behind every key that begins with its own, and is never in the set.</summary>
+        public bool IsEnd { get; init; }
 
         public StateEntry? Entry { get; set; }
     }

@@ -14,10 +14,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     private const int MaxResults = 1000;
 
     private readonly StateEntries _entries = new();
-    private readonly ProgramCall[] _callers = new ProgramCall[NodeSet.Capacity];
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
     private readonly List<StateChange> _changes = [];
+
+    // By node. It grows, since the state may know nodes that the configuration of this node does not.
+    private ProgramCall[] _callers = new ProgramCall[8];
 
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
     private int _held;
@@ -56,7 +58,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     }
 
     /// <summary>The last request of a node that the state knows, or the default.</summary>
-    public ProgramCall LastOf(NodeId node) => _callers[node.Index];
+    public ProgramCall LastOf(NodeId node) => node.Index < _callers.Length ? _callers[node.Index] : default;
 
     /// <summary>The nodes whose programs hold something or wait for it, by their numbers.</summary>
     public IEnumerable<StateHolder> Holders()
@@ -90,8 +92,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term);
         At = entry.At;
         _changes.Clear();
-        Invariant.That(entry.Caller is not { } next || next.CompareTo(_callers[next.Node.Index]) != 0);
-        if (entry.Caller is { } caller) _callers[caller.Node.Index] = caller;
+        Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0);
+        if (entry.Caller is { } caller) NoteCaller(caller);
         var (command, once) = (entry.Command, entry.Command.Once);
         if (once != "" && _results.TryGetValue(once, out var known)) return known;
         var result = new StateResult(Judge(command), At.Position);
@@ -142,7 +144,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _changes.Clear();
         Array.Clear(_callers);
         (Bytes, Digest, At, _held) = (0, 0, snapshot.At, 0);
-        foreach (var caller in snapshot.Head.Callers) _callers[caller.Node.Index] = caller;
+        foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
         foreach (var piece in snapshot.Pieces)
         {
             foreach (var entry in piece.Entries) Put(entry);
@@ -265,6 +267,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (known is not null) Account(known, -1);
         Account(entry, 1);
         _changes.Add(new StateChange(entry.Key, known, entry, reason));
+    }
+
+    private void NoteCaller(ProgramCall caller)
+    {
+        if (caller.Node.Index >= _callers.Length) Array.Resize(ref _callers, NodeSet.Capacity);
+        _callers[caller.Node.Index] = caller;
     }
 
     private void Account(StateEntry entry, int sign)

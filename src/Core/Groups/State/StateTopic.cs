@@ -15,7 +15,7 @@ public static class StateTopic
     public static string PrefixOf(string topic) => topic + Separator;
 
     public static string KeyOf(string topic, ulong number) =>
-        PrefixOf(topic) + number.ToString("D12", CultureInfo.InvariantCulture);
+        string.Create(CultureInfo.InvariantCulture, $"{topic}{Separator}{number:D12}");
 
     /// <summary>The number of the event of that key; zero if the key is not that of an event.</summary>
     public static ulong NumberOf(string key) =>

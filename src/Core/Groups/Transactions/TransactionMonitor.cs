@@ -64,10 +64,10 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 Begin(begin, effects);
                 break;
             case ReportBranches report:
-                var reported = _transactions.Values.FirstOrDefault(each =>
-                    each.Call.Session == report.Call.Session && each.Call.Number == report.Transaction);
-                if (reported is not null) reported.OnReport(report, effects);
-                else Refuse(report, TransactionOutcome.Invalid, effects);
+                if (Find(report.Call with { Number = report.Transaction }) is { } reported)
+                    reported.OnReport(report, effects);
+                else
+                    Refuse(report, TransactionOutcome.Invalid, effects);
                 break;
             case RecoverBranches recover when Admit(recover, recover.Participant, effects):
                 var finished = TransactionCommands.Finish(recover.Branches, "");
@@ -114,6 +114,9 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
         foreach (var transaction in _transactions.Values)
             state.Add($"transaction {transaction.Name}", transaction.Phase.ToString());
     }
+
+    private Transaction? Find(ClientCall begun) => _transactions.Values.FirstOrDefault(
+        each => each.Call.Session == begun.Session && each.Call.Number == begun.Number);
 
     private static void Refuse(ClientRequest asked, TransactionOutcome outcome, Effects effects) =>
         effects.Answer(asked.Call, new TransactionTold(outcome, "", []));

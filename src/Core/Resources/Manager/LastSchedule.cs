@@ -13,16 +13,28 @@ internal sealed class LastSchedule
     private List<ulong> _lastFacts = [];
     private (object? Facts, object Tickets, object Locks) _said;
     private Schedule? _schedule;
+    private StepsAhead? _steps;
 
     public Schedule For(SchedulerModel model, in Situation situation, Plan plan)
     {
         _facts.Clear();
+        _facts.EnsureCapacity(_lastFacts.Count);
         AddFacts(situation, plan, _facts);
         var isSaid = _said == (situation.Facts, situation.Tickets, situation.Locks);
         if (_schedule is { } last && isSaid && _facts.SequenceEqual(_lastFacts)) return last;
         (_facts, _lastFacts) = (_lastFacts, _facts);
         _said = (situation.Facts, situation.Tickets, situation.Locks);
+        _steps = null;
         return _schedule = MigrationDeadlock.Avoid(model, SchedulerStatus.Describe(model, situation, plan));
+    }
+
+    /// <summary>The steps of the last schedule, none of them done. An earlier plan must not go on with them.</summary>
+    public StepsAhead StepsOf(SchedulerModel model)
+    {
+        Invariant.That(_schedule is not null);
+        if (_steps is null) _steps = new StepsAhead(model, _schedule.Actions);
+        else _steps.Reopen();
+        return _steps;
     }
 
     /// <summary>All that <see cref="SchedulerStatus"/> reads.</summary>
@@ -49,7 +61,7 @@ internal sealed class LastSchedule
             facts.Add(situation.Banned[group.Index].Bits);
             facts.Add(Of(situation.LastTargets[group.Index]));
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
-            foreach (var member in group.Members) AddFacts(situation, member.Index, facts);
+            for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);
             if (group.CloneOptions is { IsPromotable: true } && situation.PromotionScores is { } scores)
                 foreach (var member in group.Members)
                 foreach (var node in situation.Members)

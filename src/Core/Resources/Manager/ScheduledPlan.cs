@@ -41,9 +41,9 @@ internal sealed class ScheduledPlan
         _isUnclear = new bool[count];
         var schedule = plan.LastSchedule.For(_model, situation, plan);
         foreach (var placed in schedule.Resources)
-        foreach (var name in placed.Nodes)
-            _active[_model.ResourceNamed(placed.Definition)] += _model.NodeNamed(name);
-        _steps = new StepsAhead(_model, schedule.Actions);
+        for (var i = 0; i < placed.Nodes.Count; i++)
+            _active[_model.ResourceNamed(placed.Definition)] += _model.NodeNamed(placed.Nodes[i]);
+        _steps = plan.LastSchedule.StepsOf(_model);
         FindOvertaken();
         foreach (var group in situation.Configuration.Groups)
             if (group.CloneOptions is null && _active[group.Members[0].Index] is { IsEmpty: false } places)

@@ -35,7 +35,8 @@ internal sealed class SchedulerModel
                 ? Define(group)
                 : With(Define(group), "priority", Text(group.Priority))),
         ];
-        Records = [.. configuration.Resources.Select(Record)];
+        Records =
+            [.. configuration.Resources.Select(each => Record(each) with { Operations = SchedulerStatus.Stopped })];
         Related = Relate(configuration);
         KeptApart = KeepApart(configuration);
         HasMigratingRivals = configuration.Resources.Any(each => each.AllowsMigration)
@@ -96,14 +97,18 @@ internal sealed class SchedulerModel
     /// <summary>By group.</summary>
     public IReadOnlyList<ResourceDefinition> Definitions { get; }
 
-    /// <summary>By resource: what nodes record of it, without any operation.</summary>
+    /// <summary>By resource: what nodes record of it where it is stopped, as it is on most.</summary>
     public IReadOnlyList<ResourceRecord> Records { get; }
 
     public static SchedulerModel Of(ClusterConfiguration configuration) =>
         Made.GetValue(configuration, static each => new SchedulerModel(each));
 
-    public static AttributeBlock Block(params IReadOnlyList<(string Name, string Value)> values) => new(
-        "", 0, null, [.. values.Select(each => new KeyValuePair<string, string>(each.Name, each.Value))]);
+    public static AttributeBlock Block(params IReadOnlyList<(string Name, string Value)> values)
+    {
+        var pairs = new KeyValuePair<string, string>[values.Count];
+        for (var i = 0; i < pairs.Length; i++) pairs[i] = new(values[i].Name, values[i].Value);
+        return new AttributeBlock("", 0, null, pairs);
+    }
 
     public static ResourceDefinition With(ResourceDefinition definition, string name, string value) =>
         definition with { Meta = [Block((name, value)), .. definition.Meta] };

@@ -15,7 +15,7 @@ internal static class SchedulerStatus
 {
     private static readonly OperationRecord Probed = Done("monitor", 7, expected: 7, call: 1);
     private static readonly OperationRecord HasStarted = Done("start", 0, expected: 0, call: 2);
-    private static readonly IReadOnlyList<OperationRecord> Stopped = [Probed];
+    public static readonly IReadOnlyList<OperationRecord> Stopped = [Probed];
     private static readonly IReadOnlyList<OperationRecord> Started = [HasStarted];
 
     private static readonly IReadOnlyList<OperationRecord> Promoted =
@@ -189,8 +189,7 @@ internal static class SchedulerStatus
             var operations = isToFence && status.State == ResourceState.StopFailed
                 ? Failed
                 : Operations(situation, resource, node);
-            if (operations is not null)
-                records.Add(model.Records[resource.Index] with { Operations = operations });
+            if (operations is not null) records.Add(RecordOf(model, resource, operations));
         }
 
         Invariant.That(records.Count <= situation.Configuration.Resources.Count);
@@ -198,6 +197,12 @@ internal static class SchedulerStatus
             name, name, true, true, "member", "member", false, false, situation.Maintenance.Contains(node),
             [SchedulerModel.Block(attributes)], records);
     }
+
+    private static ResourceRecord RecordOf(
+        SchedulerModel model, Resource resource, IReadOnlyList<OperationRecord> operations) =>
+        model.Records[resource.Index] is var stopped && operations == Stopped
+            ? stopped
+            : stopped with { Operations = operations };
 
     /// <summary>Null if nothing is known of the resource there yet.</summary>
     private static IReadOnlyList<OperationRecord>? Operations(in Situation situation, Resource resource, NodeId node)

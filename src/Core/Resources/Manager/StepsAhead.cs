@@ -29,8 +29,20 @@ internal sealed class StepsAhead
             _steps[i] = resource is null || node is null || ActionOf(steps[i]) is not { } action
                 ? new Step(-1, default, default, steps[i].After)
                 : new Step(model.ResourceNamed(resource), model.NodeNamed(node), action, steps[i].After);
-            if (_steps[i].Resource < 0 || IsOpen(_steps[i])) continue;
-            _open[(int)_steps[i].Action, _steps[i].Resource] += _steps[i].Node;
+        }
+
+        Reopen();
+    }
+
+    /// <summary>Every step is still to be done.</summary>
+    public void Reopen()
+    {
+        Array.Clear(_open);
+        _count = 0;
+        foreach (var step in _steps)
+        {
+            if (step.Resource < 0 || IsOpen(step)) continue;
+            _open[(int)step.Action, step.Resource] += step.Node;
             _count++;
         }
 
