@@ -135,7 +135,6 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     private void Take(Session<TMember> member, SessionCall call)
     {
         Invariant.That(member.IsOpen && call.Step != SessionStep.Open);
-        Invariant.That(call.Step != SessionStep.Cancel || call.About > call.Session);
         switch (call.Step)
         {
             case SessionStep.Act:

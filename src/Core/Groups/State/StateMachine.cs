@@ -271,6 +271,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     private void NoteCaller(ProgramCall caller)
     {
+        Invariant.That(caller.Life > 0); // Else a snapshot would leave it out.
         if (caller.Node.Index >= _callers.Length) Array.Resize(ref _callers, NodeSet.Capacity);
         _callers[caller.Node.Index] = caller;
     }

@@ -243,6 +243,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private void End(Instant now, FenceAttempt attempt, FenceOutcome outcome, string text, Effects effects, long at = 0)
     {
         Invariant.That(off.View is not null);
+        Invariant.That(outcome != FenceOutcome.Confirmed || attempt.IsExecuting); // Only an order can be confirmed.
         attempt.IsExecuting = false;
         Invariant.That(_attempts[attempt.Target.Index] == attempt);
         var level = attempt.LevelAmong(configuration.LevelsOf(attempt.Target))?.Id ?? "";

@@ -51,6 +51,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         var key = new AttributeName(AttributeName.Transient, self, Prefix + changed.Resource).Key;
         var isClean = changed is { FailCount: 0, Ban: ResourceBan.None };
         Invariant.That(!isClean || changed.Demands == OnFail.Ignore);
+        Invariant.That(changed.FailCount >= 0 && !_boot.Contains(' ')); // Else it could not be read back.
         if (isClean && !_kept.Remove(changed.Resource)) return;
         if (!isClean) _kept.Add(changed.Resource);
         var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);

@@ -178,6 +178,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     public FailuresChanged Keep()
     {
         Invariant.That(KeptFailure < Failure);
+        Invariant.That(Failed is null || Reason != "");
         KeptFailure = Failure;
         var lasts = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby;
         return new FailuresChanged(Definition.Id, FailCount, Ban, lasts ? Demands : OnFail.Ignore, Reason, Failed);

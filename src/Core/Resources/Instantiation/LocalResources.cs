@@ -100,6 +100,7 @@ internal sealed class LocalResources
     {
         var isNew = View is null || View.Id != decided.View.Id;
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
+        Invariant.That(decided.View.Contains(_self));
         // Everything is reported once in a view, to the coordinator that it has then.
         Invariant.That(isNew || decided.View.Coordinator == View?.Coordinator);
         View = decided.View;

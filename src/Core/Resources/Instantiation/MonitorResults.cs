@@ -41,6 +41,7 @@ internal static class MonitorResults
         Effects effects)
     {
         Invariant.That(resource.State.IsRunning());
+        Invariant.That(failed is null or { Action: AgentAction.Monitor });
         var onFail = resource.Definition.OnFail.Monitor;
         if (onFail == OnFail.Ignore)
         {

@@ -48,6 +48,7 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
     {
         Invariant.That(resource.ActionView.CompareTo(action.View) <= 0);
         Invariant.That(action.Token > resource.Token); // Or storage would refuse what is started now.
+        Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 }); // Such an order waits.
         resource.ActionView = action.View;
         resource.ActionId = action.ActionId;
         // The coordinator follows the action by the reports of this view, and else orders it elsewhere too.

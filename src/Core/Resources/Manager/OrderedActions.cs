@@ -42,6 +42,7 @@ internal sealed class OrderedActions
     {
         var place = PlaceOf(action.Resource, action.Node);
         Invariant.That(_pending[place] is null);
+        Invariant.That(action.Action != AgentAction.MigrateTo || action.Peer is not null);
         Invariant.That(_view.IsCoordinator && _view.Members.Contains(action.Node));
         var limits = _view.Configuration.Properties;
         if (_pendingOn[action.Node.Index] >= limits.NodeActionLimit) return false;
@@ -68,6 +69,7 @@ internal sealed class OrderedActions
         var place = PlaceOf(resource, node);
         if (_pending[place] is not { } pending) return;
         Invariant.That(_view.IsHead && _view.Members.Contains(pending.Node));
+        Invariant.That(status.ActionId <= _lastActionId); // Else the report would end an action that is yet to come.
         if (pending.Node != node || pending.ActionId != status.ActionId) return;
         // A refusal is kept until the next pace, so that a node that cannot obey now is not asked without end.
         if (refused) _pending[place] = pending with { Progress = Progress.Refused };

@@ -43,6 +43,7 @@ internal sealed class ScheduledPlan
         foreach (var placed in schedule.Resources)
         for (var i = 0; i < placed.Nodes.Count; i++)
             _active[_model.ResourceNamed(placed.Definition)] += _model.NodeNamed(placed.Nodes[i]);
+        foreach (var nodes in _active) Invariant.That(situation.Members.Contains(nodes));
         _steps = plan.LastSchedule.StepsOf(_model);
         FindOvertaken();
         foreach (var group in situation.Configuration.Groups)

@@ -207,6 +207,7 @@ internal static class SchedulerStatus
     /// <summary>Null if nothing is known of the resource there yet.</summary>
     private static IReadOnlyList<OperationRecord>? Operations(in Situation situation, Resource resource, NodeId node)
     {
+        Invariant.That(situation.Reported.Contains(node)); // What the table has of another node means nothing.
         var status = situation.Table[node, resource.Index];
         return status.State switch
         {
