@@ -53,7 +53,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     public LevelRange Speaks { get; set; } = LevelRange.Ours;
 
     /// <summary>Another text for each boot of its machine.</summary>
-    public string Machine { get; set; } = "";
+    public string Machine { get; set; } = "boot-id 1"; // Two words, as on a real node.
 
     /// <summary>The protocol level by which it sends and writes.</summary>
     public int Level { get; set; }

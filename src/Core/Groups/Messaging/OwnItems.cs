@@ -110,11 +110,11 @@ internal sealed class OwnItems(NodeId self)
     {
         if (!IsOwn(item.From)) return;
         // In its own view an item has its place once, and the items of a node keep their order.
-        Invariant.That(_given.TryPeek(out var next) && next.Content.Number == item.Number);
+        Invariant.That(_given.Count > 0 && _given.Peek().Content.Number == item.Number);
+        var own = _given.Dequeue();
         _bytes -= item.Content.Bytes.Length;
-        _givenBytes -= next.Content.CountBytes();
-        if (_given.Dequeue().Speech is { } speech && --speech.Left == 0)
-            speech.End(GroupOutcome.Done, effects);
+        _givenBytes -= own.Content.CountBytes();
+        if (own.Speech is { } speech && --speech.Left == 0) speech.End(GroupOutcome.Done, effects);
         Invariant.That(_bytes >= 0 && _givenBytes >= 0);
         Invariant.That(_given.Count > 0 || _givenBytes == 0); // Else the window would close by and by.
     }

@@ -35,7 +35,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         switch (input.Event)
         {
             case Started started:
-                _boot = started.Boot;
+                _boot = started.Boot.Replace(' ', '-'); // The parts of the attribute are one word each.
                 break;
             case FailuresChanged changed:
                 Keep(changed, effects);
