@@ -76,7 +76,7 @@ public sealed class NodeAttributesTests
         Set(cluster.Nodes[0], OfFirst, "1");
         Set(cluster.Nodes[0], permanent, "1");
         cluster.RunSeconds(1);
-        Restart("");
+        Restart(cluster.Nodes[0].Machine);
         Assert.All(cluster.Nodes, node => Assert.Equal("1", Find(node, OfFirst)));
         Restart("the next boot");
         Assert.All(cluster.Nodes, node => Assert.Null(Find(node, OfFirst)));
