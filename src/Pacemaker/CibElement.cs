@@ -1,4 +1,7 @@
-using System.Xml;
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
 
@@ -6,77 +9,81 @@ namespace Ocf.Pacemaker;
 /// An element of a CIB that remembers what was asked of it. What nobody has asked for is listed as not supported, so
 /// nothing is dropped in silence.
 /// </summary>
-/// <remarks>An <c>XDocument</c> with lines would make two objects of each attribute.</remarks>
-internal sealed class CibElement
+/// <param name="offset">Where its name stands in the text.</param>
+/// <param name="first">The place of its first attribute among those of the <paramref name="source"/>.</param>
+/// <param name="keys">The keys of the names of its attributes. Most names that are asked for are not there.</param>
+internal sealed class CibElement(CibSource source, string kind, int offset, int first, int count, ulong keys)
 {
-    private readonly CibAttribute[] _attributes;
-    private readonly int _line;
+    private readonly int _offset = offset;
     private List<CibElement>? _children;
+    private (List<ResourceRecord> Records, List<CibRemark> Remarks)? _digested;
 
     /// <summary>An element may stand for another one by <c>id-ref</c>.</summary>
     private CibElement? _referred;
     private bool _isAsked;
     private bool _isIgnored;
 
-    private CibElement(XmlReader reader, IXmlLineInfo place)
-    {
-        Name = reader.LocalName;
-        _line = place.LineNumber;
-        _attributes = new CibAttribute[reader.AttributeCount];
-        for (var index = 0; reader.MoveToNextAttribute(); index++)
-            _attributes[index] = new CibAttribute(reader.LocalName, reader.Value, place.LineNumber)
-            {
-                IsAsked = reader.Prefix == "xmlns" || reader.LocalName == "xmlns",
-            };
-    }
-
-    public string Name { get; }
+    public string Name => kind;
 
     public string Id => this["id"] ?? "";
 
     public IReadOnlyList<CibElement> All => _children?.ConvertAll(child => child.Ask()) ?? [];
 
-    /// <summary>An attribute, or null.</summary>
-    public string? this[string name]
+    /// <summary>See <see cref="Digest"/>.</summary>
+    public IReadOnlyList<ResourceRecord> Records => _digested?.Records ?? [];
+
+    private Span<CibAttribute> Attributes
     {
-        get
-        {
-            if (PlaceOf(name) is not (>= 0 and var place)) return null;
-            _attributes[place].IsAsked = true;
-            return _attributes[place].Value;
-        }
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        get => CollectionsMarshal.AsSpan(source.Attributes).Slice(first, count);
     }
 
+    /// <summary>An attribute, or null.</summary>
+    public string? this[string name] => TryAsk(name, out var value) ? source.Shared(name, value) : null;
+
     /// <summary>The root of a document.</summary>
-    /// <exception cref="XmlException">The text is no XML.</exception>
+    /// <exception cref="System.Xml.XmlException">The text is no XML.</exception>
     public static CibElement Parse(string text)
     {
-        var settings = new XmlReaderSettings { IgnoreWhitespace = true, DtdProcessing = DtdProcessing.Ignore };
-        using var reader = XmlReader.Create(new StringReader(text), settings);
-        var all = new List<CibElement>();
-        var open = new Stack<CibElement>();
-        while (reader.Read())
-        {
-            if (reader.NodeType == XmlNodeType.EndElement) open.Pop();
-            if (reader.NodeType != XmlNodeType.Element) continue;
-            var isEmpty = reader.IsEmptyElement;
-            var element = new CibElement(reader, (IXmlLineInfo)reader);
-            all.Add(element);
-            if (open.TryPeek(out var parent)) (parent._children ??= []).Add(element);
-            if (!isEmpty) open.Push(element);
-        }
-
-        Resolve(all);
+        var all = new CibScanner(text).Read();
+        // The index is made at the first reference: few clusters need it, and a large one has many ids.
+        Dictionary<string, CibElement>? byId = null;
+        foreach (var element in all)
+            if (element.Peek("id-ref") is { } id)
+                element._referred = (byId ??= Index(all)).GetValueOrDefault(id);
         return all[0];
+    }
+
+    public void Add(CibElement child) => (_children ??= new List<CibElement>(1)).Add(child);
+
+    /// <summary>
+    /// Keeps of an <c>lrm_resource</c> only what it says. A cluster has as many of them as nodes times resources, and
+    /// most of the time of a plan would go into collecting their garbage.
+    /// </summary>
+    public void Digest(CibElement child)
+    {
+        var (records, remarks) = _digested ??= ([], []);
+        records.Add(StatusReader.Resource(child));
+        child.Report(remarks);
     }
 
     public string Text(string name, string otherwise = "") => this[name] ?? otherwise;
 
+    /// <summary>An attribute without a string of its own; empty if there is none.</summary>
+    public ReadOnlySpan<char> Letters(string name) => TryAsk(name, out var value) ? value : [];
+
+    /// <summary>Zero if the text is no number.</summary>
+    public static long NumberIn(ReadOnlySpan<char> text) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+    public long Number(string name) => NumberIn(Letters(name));
+
     /// <summary>These attributes say nothing about what the cluster does.</summary>
     public CibElement Without(params ReadOnlySpan<string> names)
     {
-        foreach (ref var attribute in _attributes.AsSpan())
-            attribute.IsAsked = attribute.IsAsked || names.Contains(attribute.Name);
+        foreach (ref var attribute in Attributes)
+            for (var index = 0; index < names.Length && !attribute.IsAsked; index++)
+                attribute.IsAsked = IsNamed(attribute, names[index]);
         return this;
     }
 
@@ -86,14 +93,15 @@ internal sealed class CibElement
     public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
     {
         if (_children is null) return [];
-        var found = new List<CibElement>();
+        if (_children is [var only] && names.Contains(only.Name) && only.Ask() == only) return _children;
+        var found = new List<CibElement>(_children.Count);
         foreach (var child in _children)
             if (names.Contains(child.Name))
                 found.Add(child.Ask());
         return found;
     }
 
-    public CibElement? Child(string name) => Children(name) is [var first, ..] ? first : null;
+    public CibElement? Child(string name) => Children(name) is [var one, ..] ? one : null;
 
     /// <summary>The elements within elements, as in <c>resources/primitive</c>, for the sections of the file.</summary>
     public IEnumerable<CibElement> Section(string name) => Child(name)?.All ?? [];
@@ -101,30 +109,22 @@ internal sealed class CibElement
     public void Report(List<CibRemark> remarks)
     {
         if (_isIgnored) return;
-        foreach (var attribute in _attributes)
+        foreach (ref var attribute in Attributes)
             if (!attribute.IsAsked)
-                remarks.Add(new CibRemark(attribute.Line, $"{Name} {attribute.Name}"));
+                remarks.Add(new CibRemark(source.LineOf(attribute.Name), $"{Name} {source.NameOf(attribute)}"));
+        if (_digested is { } digested) remarks.AddRange(digested.Remarks);
         if (_children is null) return;
         foreach (var child in _children)
             if (child._isAsked) (child._referred ?? child).Report(remarks);
-            else remarks.Add(new CibRemark(child._line, child.Name));
-    }
-
-    /// <summary>The index is made at the first reference: few clusters need it, and a large one has many ids.</summary>
-    private static void Resolve(List<CibElement> all)
-    {
-        Dictionary<string, CibElement>? byId = null;
-        foreach (var element in all)
-            if (element.PlaceOf("id-ref") is >= 0 and var place)
-                element._referred = (byId ??= Index(all)).GetValueOrDefault(element._attributes[place].Value);
+            else remarks.Add(new CibRemark(source.LineOf(child._offset), child.Name));
     }
 
     private static Dictionary<string, CibElement> Index(List<CibElement> all)
     {
         var byId = new Dictionary<string, CibElement>(StringComparer.Ordinal);
         foreach (var element in all)
-            if (element.PlaceOf("id") is >= 0 and var place)
-                byId.TryAdd(element._attributes[place].Value, element);
+            if (element.Peek("id") is { } id)
+                byId.TryAdd(id, element);
         return byId;
     }
 
@@ -134,18 +134,33 @@ internal sealed class CibElement
         return _referred ?? this;
     }
 
-    private int PlaceOf(string name)
+    /// <summary>An attribute that does not count as asked for.</summary>
+    private string? Peek(string name)
     {
-        for (var place = 0; place < _attributes.Length; place++)
-            if (_attributes[place].Name == name)
-                return place;
-        return -1;
+        foreach (ref var attribute in Attributes)
+            if (IsNamed(attribute, name))
+                return source.Shared(name, source.ValueOf(attribute));
+        return null;
     }
 
-    private record struct CibAttribute(string Name, string Value, int Line)
+    private bool TryAsk(string name, out ReadOnlySpan<char> value)
     {
-        public bool IsAsked { get; set; }
+        value = [];
+        if ((keys >> CibSource.KeyOf(name) & 1) == 0) return false;
+        foreach (ref var attribute in Attributes)
+        {
+            if (!IsNamed(attribute, name)) continue;
+            attribute.IsAsked = true;
+            value = source.ValueOf(attribute);
+            return true;
+        }
+
+        return false;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool IsNamed(in CibAttribute attribute, string name) =>
+        attribute.NameLength == name.Length && source.NameOf(attribute).SequenceEqual(name);
 }
 
 /// <summary>Something in a CIB that is not supported.</summary>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -39,38 +38,38 @@ internal sealed class StatusReader
             element["node_fenced"] is { } fenced && fenced != "0" && fenced != "false",
             IsTrue(element["node_in_maintenance"]),
             _sets.Blocks(element.Child("transient_attributes")?.Without("id"), "instance_attributes"),
-            [
-                .. (element.Child("lrm")?.Without("id").Child("lrm_resources")?.Without("id")
-                    .Children("lrm_resource") ?? []).Select(Resource),
-            ]);
+            element.Child("lrm")?.Without("id").Child("lrm_resources")?.Without("id").Records ?? []);
     }
 
-    private static ResourceRecord Resource(CibElement element) => new(
+    public static ResourceRecord Resource(CibElement element) => new(
         element.Id,
         element.Text("class"),
         element.Text("provider"),
         element.Text("type"),
         element["container"],
-        [.. element.Children("lrm_rsc_op").Select(Operation)])
+        Operations(element.Children("lrm_rsc_op")))
     {
-        ShutdownLock = Number(element["shutdown-lock"]),
+        ShutdownLock = element.Number("shutdown-lock"),
     };
+
+    private static OperationRecord[] Operations(IReadOnlyList<CibElement> elements)
+    {
+        var operations = new OperationRecord[elements.Count];
+        for (var index = 0; index < operations.Length; index++) operations[index] = Operation(elements[index]);
+        return operations;
+    }
 
     private static OperationRecord Operation(CibElement element)
     {
-        element.Without("operation_key", "crm-debug-origin", "crm_feature_set", "transition-magic", "on_node",
-            "exit-reason", "last-run", "last_run", "exec-time", "exec_time", "queue-time", "queue_time",
-            "migrate_from");
-        var key = element.Text("transition-key").Split(':');
-        return new OperationRecord(
+        var record = new OperationRecord(
             element.Id,
             element.Text("operation"),
-            Number(element["interval"]),
-            (int)Number(element["rc-code"]),
-            key.Length > 2 ? (int)Number(key[2]) : 0,
-            (OperationStatus)Number(element["op-status"]),
-            (int)Number(element["call-id"]),
-            Number(element["last-rc-change"] ?? element["last_rc_change"]),
+            element.Number("interval"),
+            (int)element.Number("rc-code"),
+            ExpectedCode(element.Letters("transition-key")),
+            (OperationStatus)element.Number("op-status"),
+            (int)element.Number("call-id"),
+            element.Number("last-rc-change") is not 0 and var time ? time : element.Number("last_rc_change"),
             element["op-digest"],
             element["op-restart-digest"],
             element["op-force-restart"],
@@ -80,8 +79,18 @@ internal sealed class StatusReader
             SecureDigest = element["op-secure-digest"],
             SecureParameters = element["op-secure-params"],
         };
+        element.Without("operation_key", "crm-debug-origin", "crm_feature_set", "transition-magic", "on_node",
+            "exit-reason", "last-run", "last_run", "exec-time", "exec_time", "queue-time", "queue_time",
+            "migrate_from");
+        return record;
     }
 
-    private static long Number(string? text) =>
-        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    /// <summary>The third part of a key such as <c>4:1:7:0b5e</c>.</summary>
+    private static int ExpectedCode(ReadOnlySpan<char> key)
+    {
+        var parts = key.Split(':');
+        return parts.MoveNext() && parts.MoveNext() && parts.MoveNext()
+            ? (int)CibElement.NumberIn(key[parts.Current])
+            : 0;
+    }
 }
