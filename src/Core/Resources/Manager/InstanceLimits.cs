@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -15,22 +16,35 @@ namespace Ocf.Resources;
 internal static class InstanceLimits
 {
     /// <summary>The members without room for the instance. Of too many on a node the lowest numbers stay.</summary>
-    public static NodeSet FullFor(ResourceGroup group, in Situation situation)
+    /// <param name="admitted">Starts that are about to be ordered, which the situation does not show yet.</param>
+    public static NodeSet FullFor(
+        ResourceGroup group, in Situation situation, List<(int Group, NodeId Node)>? admitted = null)
     {
         if (group.Instance is not { } instance) return NodeSet.Empty;
-        var (full, own) = (NodeSet.Empty, NodesOf(group, situation.Table));
+        var full = NodeSet.Empty;
         foreach (var node in situation.Members)
         {
-            var others = 0;
+            var (others, isThere) = (0, IsOn(node, group, situation));
             foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
-                if (NodesOf(other, situation.Table).Contains(node)
-                    && (!own.Contains(node) || other.Index < group.Index))
+                if ((isThere ? other.Index < group.Index : other.Index != group.Index)
+                    && (IsOn(node, other, situation) || admitted?.Contains((other.Index, node)) == true))
                     others++;
+            Invariant.That(others < instance.Owner.Max);
             if (others >= instance.Owner.NodeMax) full += node;
         }
 
-        Invariant.That(situation.Members.Contains(full));
         return full;
+    }
+
+    /// <summary>Whether the node has looked for all instances. Until then it may be full, and nobody knows.</summary>
+    public static bool AreKnownOn(NodeId node, ResourceGroup group, in Situation situation)
+    {
+        Invariant.That(situation.Reported.Contains(node));
+        foreach (var other in group.SiblingsIn(situation.Configuration.Groups))
+        foreach (var member in other.Members)
+            if (situation.Table[node, member.Index].State == ResourceState.Unknown)
+                return false;
+        return true;
     }
 
     /// <summary>
@@ -51,14 +65,14 @@ internal static class InstanceLimits
         where first.Index < later.Index
         select new OrderConstraint("", first.Id, "start", later.Id, "start", OrderKind.Optional, true, true, []);
 
-    /// <summary>Where something of the instance is, or is being started.</summary>
-    private static NodeSet NodesOf(ResourceGroup group, ResourceTable table)
+    /// <summary>Whether something of the instance is on the node, or has been ordered there.</summary>
+    private static bool IsOn(NodeId node, ResourceGroup group, in Situation situation)
     {
         Invariant.That(group.Instance is not null);
-        var nodes = NodeSet.Empty;
         foreach (var member in group.Members)
-            for (var state = ResourceState.Starting; state <= ResourceState.Departed; state++)
-                nodes |= table.In(member.Index, state);
-        return nodes;
+            if (situation.Table[node, member.Index].State is not (ResourceState.Unknown or ResourceState.Stopped)
+                || situation.UnderWay(member.Index, node) == AgentAction.Start)
+                return true;
+        return false;
     }
 }

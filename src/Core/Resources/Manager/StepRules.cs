@@ -151,14 +151,12 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>Whether the node may have one more instance of a globally unique clone.</summary>
     private bool HasRoomOnNode(ResourceGroup group, NodeId node)
     {
-        if (group.Instance is not { } instance) return true;
-        var admitted = _instances ??= [];
-        var others = group.SiblingsIn(situation.Configuration.Groups).Count(other => other.Index != group.Index
-            && (admitted.Contains((other.Index, node))
-                || other.Members.Any(one => NotStopped(one.Index).Contains(node))));
-        Invariant.That(others < instance.Owner.Max);
-        if (others < instance.Owner.NodeMax) admitted.Add((group.Index, node));
-        return others < instance.Owner.NodeMax;
+        if (group.Instance is null) return true;
+        if (!InstanceLimits.AreKnownOn(node, group, situation)
+            || InstanceLimits.FullFor(group, situation, _instances).Contains(node)) return false;
+        (_instances ??= []).Add((group.Index, node));
+        Invariant.That(_instances.Count <= situation.Configuration.Resources.Count);
+        return true;
     }
 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>
