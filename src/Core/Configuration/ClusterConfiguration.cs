@@ -133,9 +133,13 @@ public sealed record ClusterConfiguration(
         var (never, exclusive) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var each in Locations)
         {
-            if (each.Node is null || each.Resources[0] != group.Id || FindNode(each.Node) is not { } node) continue;
-            if (each.Discovery == LocationConstraint.Never) never += node;
-            if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
+            if (each.Discovery == LocationConstraint.Always || each.Resources[0] != group.Id) continue;
+            foreach (var node in AllNodes)
+            {
+                if (!FixedFacts.Fit(each, Nodes[node.Index])) continue;
+                if (each.Discovery == LocationConstraint.Never) never += node;
+                if (each.Discovery == LocationConstraint.Exclusive) exclusive += node;
+            }
         }
 
         return exclusive.IsEmpty ? never : never | (AllNodes - exclusive);

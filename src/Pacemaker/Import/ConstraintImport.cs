@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
@@ -56,10 +57,13 @@ internal sealed class ConstraintImport(
                 AddNode(location, group, node);
     }
 
-    private static bool MaySkipProbes(LocationConstraint location) => location is
-        { Node: not null, Role: <= Role.Started } and
-        ({ Discovery: LocationConstraint.Exclusive } or
-        { Discovery: LocationConstraint.Never, Score: <= Score.MinusInfinity });
+    /// <summary>A rule stays with the resource that it names, and a node looks for all of a group or for none.</summary>
+    private bool MaySkipProbes(LocationConstraint location) =>
+        location.Role <= Role.Started
+        && location.Rules.All(rule => rule.Role <= Role.Started && FixedFacts.Decide(rule))
+        && (location.Node is not null || location.Resources.All(id => GroupOf(id)?.Id == resources.NameOf(id)))
+        && (location.Discovery == LocationConstraint.Exclusive || location.Rules.Select(rule => rule.Score)
+            .DefaultIfEmpty(location.Score).Max() <= Score.MinusInfinity);
 
     /// <summary>A plain score goes to its group. In an opt-in cluster a score of zero says more than none.</summary>
     private void AddNode(LocationConstraint location, ResourceGroup group, int node)

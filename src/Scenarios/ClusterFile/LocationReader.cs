@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
@@ -52,12 +53,16 @@ internal sealed class LocationReader(
     private void CheckDiscovery(List<LocationConstraint> read, Place place)
     {
         var (first, id) = (read[0], read[0].Resources[0]);
-        var wrong = first.Node is null || first.Role > Role.Started
-            ? "'resource-discovery' is about one node and all roles; write 'A on NODE'"
+        var rule = first.Rules.SingleOrDefault();
+        var wrong = first.Role > Role.Started
+            ? "'resource-discovery' is about all roles; remove the role"
+            : rule is not null && !FixedFacts.Decide(rule)
+            ? $"a node could cease to look for '{id}' while it runs there; with 'resource-discovery' a rule may ask "
+                + "for '#uname' and '#kind' only, or write 'A on NODE'"
             : read.Find(each => groups.All(group => group.Id != each.Resources[0])) is { } part
             ? $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'"
-            : first.Discovery == LocationConstraint.Never && first.Score > Score.MinusInfinity
-            ? $"{first.Node} could start '{id}' and would not find it again, so it could run twice; "
+            : first.Discovery == LocationConstraint.Never && (rule?.Score ?? first.Score) > Score.MinusInfinity
+            ? $"{first.Node ?? "a node"} could start '{id}' and would not find it again, so it could run twice; "
                 + "write 'score: -INFINITY', or remove 'resource-discovery'"
             : null;
         if (wrong is not null) values.Diagnostics.Error(place, Codes.Contradiction, wrong);

@@ -16,13 +16,10 @@ internal static class ConstraintsText
     private static YamlMapping Write(LocationConstraint location)
     {
         var text = new MappingBuilder().Add("location", location.Id);
-        if (location.Node is not null)
-            return text.Add("score", ScoreText.Write(location.Score))
-                .AddUnless(location.Discovery == LocationConstraint.Always, "resource-discovery", location.Discovery)
-                .Mapping;
-        return location.Rules[0] is { ScoreAttribute: { } attribute }
-            ? text.Add("score-attribute", attribute).Mapping
-            : text.Add("score", ScoreText.Write(location.Rules[0].Score)).Mapping;
+        if (location.Rules is [{ ScoreAttribute: { } attribute }]) text.Add("score-attribute", attribute);
+        else text.Add("score", ScoreText.Write(location.Rules is [var rule] ? rule.Score : location.Score));
+        return text.AddUnless(location.Discovery == LocationConstraint.Always, "resource-discovery", location.Discovery)
+            .Mapping;
     }
 
     private static YamlMapping Write(TicketConstraint ticket) => new MappingBuilder()

@@ -30,6 +30,7 @@ public sealed class PlacementOptionsTests
     [InlineData("{location: promoted db on n2, score: -50}", "location.promoted db on n2=-50")]
     [InlineData("{location: site on n3, score: -INFINITY, resource-discovery: never}", "discovery=never")]
     [InlineData("{location: db on n3, score: 0, resource-discovery: exclusive}", "discovery=exclusive")]
+    [InlineData("{location: 'db if #kind ne cluster', score: -INFINITY, resource-discovery: never}", "discovery=never")]
     [InlineData("{order: gateways then site, require-all: false}", "east or west then site.require-all=false")]
     [InlineData("{order: db then east, require-all: false, symmetrical: false}", "db then east.require-all=false")]
     public void A_constraint_survives_export_import_and_writing(string constraint, string setting)
@@ -47,6 +48,7 @@ public sealed class PlacementOptionsTests
     [InlineData("{location: site on n3, score: 0, resource-discovery: never}", "so it could run twice")]
     [InlineData("{location: web on n3, score: 0, resource-discovery: exclusive}", "name the group of 'web'")]
     [InlineData("{location: site if defined a, score: 0, resource-discovery: exclusive}", "write 'A on NODE'")]
+    [InlineData("{location: 'site if #uname ne n1', score: -5, resource-discovery: never}", "so it could run twice")]
     [InlineData("{location: site on n4, score: 0}", "unknown node 'n4'")]
     [InlineData("{order: east or west then site, kind: Optional}", "is Mandatory and has two steps")]
     [InlineData("{order: east or west then west}", "cannot wait for itself")]
@@ -54,6 +56,18 @@ public sealed class PlacementOptionsTests
     [InlineData("{order: east or west then site}, {order: site then west}", "is part of a circle")]
     public void What_is_unsafe_or_senseless_is_refused(string constraint, string why) =>
         Assert.Contains(why, Assert.Single(Read(constraint).Diagnostics).ToString());
+
+    [Theory]
+    [InlineData("#kind eq remote", "-INFINITY", "never", "n3")]
+    [InlineData("#kind eq cluster and #uname ne n1", "0", "exclusive", "n1 n3")]
+    public void A_rule_says_which_nodes_do_not_look(string rule, string score, string discovery, string blind)
+    {
+        var text = Plain.Replace("[n1, n2, n3]", "{n1: {}, n2: {}, n3: {remote: true}}").Replace(
+            "CONSTRAINT", $"{{location: 'site if {rule}', score: {score}, resource-discovery: {discovery}}}");
+        var cluster = EmbeddedScenario.Parse(text, "").Cluster;
+        var nodes = cluster.UnprobedBy(cluster.Groups[3]);
+        Assert.Equal(blind.Split(' '), cluster.Names.Where(name => nodes.Contains(cluster.FindNode(name)!.Value)));
+    }
 
     [Fact]
     public void The_import_keeps_the_probes_of_a_node_that_may_run_the_resource()

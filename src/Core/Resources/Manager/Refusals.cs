@@ -63,7 +63,7 @@ public static class Refusals
             };
         }
 
-        return situation.Facts is { } facts ? WhatIsSaid(situation, group, facts[node.Index]) : null;
+        return situation.Facts is { } facts ? WhatIsSaid(situation, group, node, facts[node.Index]) : null;
     }
 
     /// <summary>A ticket that the group needs to run at all, and that this cluster does not hold.</summary>
@@ -96,11 +96,11 @@ public static class Refusals
 
     /// <summary>Null if nothing that is said of the node keeps the group from it.</summary>
     private static string? WhatIsSaid(
-        in Situation situation, ResourceGroup group, IReadOnlyList<(string Name, string Value)> facts)
+        in Situation situation, ResourceGroup group, NodeId node, IReadOnlyList<(string Name, string Value)> facts)
     {
         var configuration = situation.Configuration;
         var strategy = configuration.Properties.NodeHealthStrategy;
-        var said = new Values(facts.Count);
+        var said = FixedFacts.Of(configuration.Nodes[node.Index]);
         foreach (var (name, value) in facts)
         {
             said.Add(name, value);
@@ -108,7 +108,7 @@ public static class Refusals
             if (isSick && name.StartsWith(NodeFacts.Health, StringComparison.Ordinal)) return $"has {name}={value}";
         }
 
-        Invariant.That(said.All.Count <= facts.Count);
+        Invariant.That(said["#uname"] == configuration.NameOf(node)); // No attribute overrides what is fixed.
         var context = new RuleContext(situation.Date) { NodeAttributes = said };
         foreach (var location in configuration.Locations)
             if (location is { Role: not Role.Promoted, Rules: [{ Score: <= Score.MinusInfinity } rule] }

@@ -57,6 +57,7 @@ internal sealed class SchedulerModel
             [
                 .. _nodes.Select(node => new NodeDefinition(node.Key, node.Key, NodeKind.Member)
                 {
+                    IsAttached = configuration.RemoteNodes.Contains(node.Value),
                     Utilization = Amounts(configuration.Nodes[node.Value.Index].Utilization),
                 }),
             ],

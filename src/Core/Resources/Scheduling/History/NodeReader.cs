@@ -66,7 +66,7 @@ internal sealed class NodeReader(ClusterState state)
         {
             NodeKind.Guest => "container",
             NodeKind.Remote => "remote",
-            _ => "cluster",
+            _ => node.Definition.IsAttached ? "remote" : "cluster",
         });
         attributes.Set("#is_dc", node.Id == state.Input.Coordinator ? "true" : "false");
         if (state.Options.ClusterName is { } cluster) attributes.Set("#cluster-name", cluster);

@@ -16,6 +16,9 @@ public sealed record NodeDefinition(string Id, string Name, NodeKind Kind)
     /// <summary>The score of every resource on this node.</summary>
     public int Score { get; init; }
 
+    /// <summary>A remote node of Ocf. No resource connects it, so only rules tell it from a member.</summary>
+    public bool IsAttached { get; init; }
+
     public IReadOnlyList<AttributeBlock> Attributes { get; init; } = [];
 
     public IReadOnlyList<AttributeBlock> Utilization { get; init; } = [];
