@@ -78,7 +78,7 @@ public sealed class CibWriter
             order.RequireAll ? null : ("require-all", false))
         : Element(
             "rsc_order", ("kind", order.Kind), ("symmetrical", order.Symmetrical), order.Sets.Select(set => Element(
-                "resource_set", ("sequential", set.Sequential), ("require-all", set.RequireAll),
+                "resource_set", ("sequential", set.Sequential), ("require-all", set.RequireAll), ("action", set.Action),
                 set.Resources.Select(id => Element("resource_ref", ("id", id))))));
 
     private XElement Rule(Rule rule) => Element(

@@ -172,9 +172,10 @@ internal sealed class ConstraintImport(
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
         string[] firsts = [.. earlier.Select(resources.NameOf).OfType<string>()];
-        if (order is { Kind: OrderKind.Mandatory, FirstAction: "start", ThenAction: "start" }
+        if (order.Kind == OrderKind.Mandatory
             && firsts.Length == earlier.Length && firsts.Length > 0 && resources.NameOf(later) is { } then)
-            _orders.Add(OrderConstraint.AfterAny([.. firsts.Distinct()], then, order.Symmetrical));
+            _orders.Add(OrderConstraint.AfterAny(
+                [.. firsts.Distinct()], order.FirstAction, then, order.ThenAction, order.Symmetrical));
         else LeaveOut(order.Id);
     }
 
@@ -204,7 +205,7 @@ internal sealed class ConstraintImport(
 
         _orders.Add(pair with
         {
-            Id = $"{Word(pair.FirstAction)}{first} then {Word(pair.ThenAction)}{then}",
+            Id = $"{OrderConstraint.Word(pair.FirstAction)}{first} then {OrderConstraint.Word(pair.ThenAction)}{then}",
             First = first,
             Then = then,
         });
@@ -212,8 +213,6 @@ internal sealed class ConstraintImport(
 
     private static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
-
-    private static string Word(string action) => action == "start" ? "" : action + " ";
 
     private void LeaveOut(string id) => remarks.Add(
         id, $"the constraint {id} is left out: it needs something that Ocf has not yet, or that was left out");

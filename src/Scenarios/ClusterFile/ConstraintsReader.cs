@@ -118,7 +118,7 @@ internal sealed class ConstraintsReader(
             return;
         }
 
-        if (!needsAll || parts[0] is [_, "or", _, ..])
+        if (!needsAll || parts[0] is [_, "or", _, ..] or [_, _, "or", _, ..])
         {
             ReadOrderAfterAny(text, parts, kind, isSymmetrical);
             return;
@@ -139,12 +139,14 @@ internal sealed class ConstraintsReader(
     /// <summary>One is enough: of <c>a or b</c>, of a tag, or of the instances of a clone.</summary>
     private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
     {
-        var firsts = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, ["start"]))
-            .Select(first => first.Id).Distinct().ToList();
+        var named = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, Actions)).ToList();
+        var firsts = named.Select(first => first.Id).Distinct().ToList();
+        if (named.DistinctBy(ActionOf).Count() > 1)
+            _subjects.Misread(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
         if (parts.Length > 2 || kind != OrderKind.Mandatory)
             _subjects.Misread(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
         if (firsts.Count == 0) return;
-        foreach (var then in _subjects.Read(text, parts[1], ["start"]))
+        foreach (var then in _subjects.Read(text, parts[1], Actions))
         {
             var group = groups.FirstOrDefault(each => each.Id == then.Id);
             if (firsts.Exists(first => group?.Has(first) ?? first == then.Id))
@@ -154,7 +156,7 @@ internal sealed class ConstraintsReader(
             }
 
             _places.Add(text.Place);
-            _orders.Add(OrderConstraint.AfterAny(firsts, then.Id, isSymmetrical));
+            _orders.Add(OrderConstraint.AfterAny(firsts, ActionOf(named[0]), then.Id, ActionOf(then), isSymmetrical));
         }
     }
 

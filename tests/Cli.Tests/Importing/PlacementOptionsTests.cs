@@ -32,6 +32,8 @@ public sealed class PlacementOptionsTests
     [InlineData("{location: db on n3, score: 0, resource-discovery: exclusive}", "discovery=exclusive")]
     [InlineData("{location: 'db if #kind ne cluster', score: -INFINITY, resource-discovery: never}", "discovery=never")]
     [InlineData("{order: gateways then site, require-all: false}", "east or west then site.require-all=false")]
+    [InlineData("{order: east or west then promote db}", "east or west then promote db.require-all=false")]
+    [InlineData("{order: stop gateways then site, require-all: false}", "or stop west then site.require-all=false")]
     [InlineData("{order: db then east, require-all: false, symmetrical: false}", "db then east.require-all=false")]
     public void A_constraint_survives_export_import_and_writing(string constraint, string setting)
     {
@@ -52,6 +54,7 @@ public sealed class PlacementOptionsTests
     [InlineData("{location: site on n4, score: 0}", "unknown node 'n4'")]
     [InlineData("{order: east or west then site, kind: Optional}", "is Mandatory and has two steps")]
     [InlineData("{order: east or west then west}", "cannot wait for itself")]
+    [InlineData("{order: promote db or east then site}", "the same action on each side")]
     [InlineData("{order: east or web then site}", "cannot wait for itself")]
     [InlineData("{order: east or west then site}, {order: site then west}", "is part of a circle")]
     public void What_is_unsafe_or_senseless_is_refused(string constraint, string why) =>

@@ -156,23 +156,24 @@ internal sealed class SchedulerModel
         }));
 
     /// <summary>
-    /// One of several resources may be enough for what follows. Of a group that is its last member, and what follows
-    /// stops before any of them that stops too.
+    /// One of several resources may be enough for what follows. A group is done with its last step. What follows
+    /// is undone before any of them that is undone too.
     /// </summary>
     private static IEnumerable<OrderConstraint> OrdersOf(ClusterConfiguration configuration, OrderConstraint order)
     {
         var then = NameOf(configuration, order.Then);
         order = order with { First = NameOf(configuration, order.First), Then = then };
         if (order.Sets is not [var any, var next]) return [order];
-        Invariant.That(!any.RequireAll && order.ThenAction == "start");
+        Invariant.That(!any.RequireAll && any.Action == order.FirstAction);
         var stops = any.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            "", then, "stop", NameOf(configuration, id), "stop", OrderKind.Optional, false, true, []));
+            "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id),
+            OrderConstraint.Inverse(order.FirstAction), OrderKind.Optional, false, true, []));
         string[] ends = [.. any.Resources.Select(EndOf)];
         return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
 
         string EndOf(string id) =>
             configuration.FindGroup(id) is >= 0 and var group && configuration.Groups[group].CloneOptions is null
-                ? configuration.Groups[group].Members[^1].Id
+                ? configuration.Groups[group].Members[order.FirstAction == "stop" ? 0 : ^1].Id
                 : NameOf(configuration, id);
     }
 

@@ -71,7 +71,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         if (!_known.Add($"{first.Id} {firstTask} {then.Id} {thenTask}")) return;
         Order(first, firstTask, then, thenTask, LinkOf(constraint, first, then), constraint.RequireAll);
         if (constraint.Symmetrical)
-            Order(then, Inverse(thenTask), first, Inverse(firstTask),
+            Order(then, OrderConstraint.Inverse(thenTask), first, OrderConstraint.Inverse(firstTask),
                 constraint.Kind == OrderKind.Mandatory ? Link.NeedsFirst : Link.Order, true);
     }
 
@@ -83,14 +83,6 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         _ when state.Input.IsOfPacemaker && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } =>
             Link.NeedsFirst,
         _ => Link.Order,
-    };
-
-    private static string Inverse(string task) => task switch
-    {
-        "start" => "stop",
-        "stop" => "start",
-        "promote" => "demote",
-        _ => "promote",
     };
 
     private void Order(Instance first, string firstTask, Instance then, string thenTask, Link link, bool requiresAll)

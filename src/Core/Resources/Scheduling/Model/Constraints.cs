@@ -54,13 +54,30 @@ public sealed record OrderConstraint(
     /// <summary>What comes first: one resource, or those of the first set.</summary>
     public IReadOnlyList<string> Firsts => Sets is [var set, ..] ? set.Resources : [First];
 
-    /// <summary>A resource starts once one of several others runs, as a cluster file has it.</summary>
-    public static OrderConstraint AfterAny(IReadOnlyList<string> firsts, string then, bool symmetrical) => new(
-        $"{string.Join(" or ", firsts)} then {then}", firsts[0], "start", then, "start", OrderKind.Mandatory,
-        symmetrical, false,
+    /// <summary>An action follows once that of one of several resources is done, as a cluster file has it.</summary>
+    public static OrderConstraint AfterAny(
+        IReadOnlyList<string> firsts, string firstAction, string then, string thenAction, bool symmetrical) => new(
+        $"{string.Join(" or ", firsts.Select(id => Word(firstAction) + id))} then {Word(thenAction)}{then}",
+        firsts[0], firstAction, then, thenAction, OrderKind.Mandatory, symmetrical, false,
         firsts.Count == 1
             ? []
-            : [new(firsts, false, false, null, Role.Unknown, null), new([then], true, true, null, Role.Unknown, null)]);
+            :
+            [
+                new(firsts, false, false, firstAction, Role.Unknown, null),
+                new([then], true, true, thenAction, Role.Unknown, null),
+            ]);
+
+    /// <summary>The action as it stands before a resource in the sentence of an order.</summary>
+    public static string Word(string action) => action == "start" ? "" : action + " ";
+
+    /// <summary>The action that undoes the given one.</summary>
+    public static string Inverse(string action) => action switch
+    {
+        "start" => "stop",
+        "stop" => "start",
+        "promote" => "demote",
+        _ => "promote",
+    };
 }
 
 /// <summary>A resource is placed relative to another one (<paramref name="Primary"/>), which is placed first.</summary>
