@@ -52,7 +52,7 @@ internal sealed class LabAgents
 
     /// <summary>The agent that runs for a resource.</summary>
     public static string RealOf(Resource resource) =>
-        Provider + (resource.CloneOptions is { IsPromotable: true } ? WithRoles : WithoutRoles);
+        Provider + (resource.IsPromotable ? WithRoles : WithoutRoles);
 
     /// <summary>Whether an instance is promoted, by its state file inside the machine.</summary>
     public static bool IsPromoted(string stateFile)

@@ -199,7 +199,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
             var state = node.Inside(LabAgents.StateFile(resource));
             var active = node.HasPower && File.Exists(state);
             changed |= See(_resources[resource.Index], node.Id, active);
-            if (resource.CloneOptions is { IsPromotable: true })
+            if (resource.IsPromotable)
                 changed |= See(_promotions[resource.Index], node.Id, active && LabAgents.IsPromoted(state));
         }
 

@@ -183,6 +183,8 @@ public sealed class SettingList
             Vital($"{path}.instance-of", $"{(unique.IsBundle ? "bundle" : "clone")} {unique.Id}");
             Vital($"{path}.clone.clone-node-max", Text(unique.NodeMax));
             Vital($"{path}.clone.ordered", Text(unique.IsOrdered));
+            if (group.IsPromotable) Vital($"{path}.clone.promoted-max", Text(unique.PromotedMax));
+            if (group.IsPromotable) Vital($"{path}.clone.promoted-node-max", Text(unique.PromotedNodeMax));
         }
 
         foreach (var resource in group.Members) AddResource(resource);

@@ -57,7 +57,7 @@ internal sealed class ConstraintImport(
                 AddNode(location, group, node);
     }
 
-    /// <summary>A rule stays with the resource that it names, and a node looks for all of a group or for none.</summary>
+    /// <summary>A node looks for all of a group or for none, so a rule must name the group.</summary>
     private bool MaySkipProbes(LocationConstraint location) =>
         location.Role <= Role.Started
         && location.Rules.All(rule => rule.Role <= Role.Started && FixedFacts.Decide(rule))

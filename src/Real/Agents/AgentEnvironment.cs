@@ -58,6 +58,7 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             yield return ("clone", Number(unique.Number));
             yield return ("clone_max", Number(unique.Owner.Max));
             yield return ("clone_node_max", Number(unique.Owner.NodeMax));
+            foreach (var role in RolesOf(unique.Owner.PromotedMax, unique.Owner.PromotedNodeMax)) yield return role;
         }
 
         if (call.InClone is { } clone)
@@ -66,14 +67,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             yield return ("clone", "0");
             yield return ("clone_max", Number(clone.Max));
             yield return ("clone_node_max", "1");
-            yield return ("promotable", clone.IsPromotable ? "true" : "false");
             yield return ("notify", clone.Notifies ? "true" : "false");
-            // Agents read the old names, the new ones, or both.
-            foreach (var word in clone.IsPromotable ? ["promoted", "master"] : Array.Empty<string>())
-            {
-                yield return ($"{word}_max", Number(clone.PromotedMax));
-                yield return ($"{word}_node_max", "1");
-            }
+            foreach (var role in RolesOf(clone.PromotedMax, 1)) yield return role;
         }
 
         if (call.OtherNode is { } other)
@@ -95,6 +90,17 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         {
             yield return ($"notify_{name}_resource", string.Join(' ', which.Select(each => each.Resource)));
             yield return ($"notify_{name}_uname", string.Join(' ', which.Select(each => each.Node)));
+        }
+    }
+
+    private static IEnumerable<(string Key, string Value)> RolesOf(int promotedMax, int promotedNodeMax)
+    {
+        yield return ("promotable", promotedMax > 0 ? "true" : "false");
+        // Agents read the old names, the new ones, or both.
+        foreach (var word in promotedMax > 0 ? ["promoted", "master"] : Array.Empty<string>())
+        {
+            yield return ($"{word}_max", Number(promotedMax));
+            yield return ($"{word}_node_max", Number(promotedNodeMax));
         }
     }
 

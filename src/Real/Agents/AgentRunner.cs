@@ -136,7 +136,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason) { Output = run.Tail };
             Ran?.Invoke(call.Resource, call.Action, reply, run.Took);
             var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
-            if (resource.CloneOptions is { IsPromotable: true } && saysRole)
+            if (resource.IsPromotable && saysRole)
                 SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));
             answer(component, reply);
             Processes?.OnAgentEnded(call, reply);

@@ -59,7 +59,8 @@ internal sealed class StatusWriter(RealNode node)
     {
         Unmanaged = !manager.IsManaged(group.Index),
         InClone = group.CloneOptions is { } clone ? new($"{group.Id}-clone", false, clone.IsPromotable)
-            : group.Instance is { Owner: var owner } ? new(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, false)
+            : group.Instance is { Owner: var owner }
+                ? new(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
             : null,
     };
 

@@ -10,12 +10,7 @@ internal static class CloneReader
     {
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
         var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, 1, nodes);
-        var isPromotable = values.Flag(clone.Take("promotable"), "'promotable'", false);
-        var promotedNode = clone.Take("promoted-max");
-        var promoted = values.Number(promotedNode, "'promoted-max'", 1, 1, nodes);
-        if (promotedNode is not null && !isPromotable)
-            values.Diagnostics.Error(
-                promotedNode.Place, Codes.Contradiction, $"'promoted-max' of {where} needs 'promotable: true'");
+        var promoted = ReadPromotedMax(values, clone, where, nodes);
         var isInterleaved = values.Flag(clone.Take("interleave"), "'interleave'", false);
         var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
         var notifies = values.Flag(clone.Take("notify"), "'notify'", false);
@@ -28,10 +23,22 @@ internal static class CloneReader
                     Codes.Contradiction,
                     $"a node has one instance of an anonymous clone; remove '{key}', or write 'globally-unique: true'");
         clone.Finish();
-        return new CloneOptions(max, isPromotable ? promoted : 0, isInterleaved, isOrdered)
+        return new CloneOptions(max, promoted, isInterleaved, isOrdered)
         {
             Notifies = notifies,
             Min = min,
         };
+    }
+
+    /// <summary>Zero for a clone without roles.</summary>
+    public static int ReadPromotedMax(ValueReader values, MappingReader clone, string where, int most)
+    {
+        var isPromotable = values.Flag(clone.Take("promotable"), "'promotable'", false);
+        var promotedNode = clone.Take("promoted-max");
+        var promoted = values.Number(promotedNode, "'promoted-max'", 1, 1, most);
+        if (promotedNode is not null && !isPromotable)
+            values.Diagnostics.Error(
+                promotedNode.Place, Codes.Contradiction, $"'promoted-max' of {where} needs 'promotable: true'");
+        return isPromotable ? promoted : 0;
     }
 }

@@ -82,11 +82,11 @@ internal sealed class ConstraintsReader(
             return;
         }
 
+        var dependents = _subjects.ReadRelated(text, parts[0], Subject.WordsOfRoles);
+        var primaries = _subjects.ReadRelated(text, parts[1], Subject.WordsOfRoles);
         // A colocation with each instance would draw all instances to one node.
-        if (score > 0 && _subjects.CloneIn(parts[1].LastOrDefault("")) is { } clone)
+        if (score > 0 && primaries.Exists(each => each.Whole is null) && _subjects.CloneIn(parts[1][^1]) is { } clone)
             _subjects.Misread(text, $"the instances of '{clone}' differ, so name one, such as '{clone}-0'");
-        var dependents = _subjects.Read(text, parts[0], Subject.WordsOfRoles);
-        var primaries = _subjects.Read(text, parts[1], Subject.WordsOfRoles);
         foreach (var (place, dependent) in dependents.Index())
         // Within one set each resource is placed by those before it.
         foreach (var primary in IsOneSet(parts[0], parts[1]) ? primaries.Take(place) : primaries)
@@ -124,7 +124,8 @@ internal sealed class ConstraintsReader(
             return;
         }
 
-        var steps = parts.Select(part => _subjects.Read(text, part, Actions)).Where(set => set.Count > 0).ToList();
+        var steps = parts.Select(part => _subjects.ReadRelated(text, part, Actions)).Where(set => set.Count > 0)
+            .ToList();
         foreach (var (earlier, later) in steps.Zip(steps.Skip(1)))
         foreach (var first in earlier)
         foreach (var then in later)
@@ -139,14 +140,14 @@ internal sealed class ConstraintsReader(
     /// <summary>One is enough: of <c>a or b</c>, of a tag, or of the instances of a clone.</summary>
     private void ReadOrderAfterAny(YamlScalar text, string[][] parts, OrderKind kind, bool isSymmetrical)
     {
-        var named = Split(parts[0], "or").SelectMany(words => _subjects.Read(text, words, Actions)).ToList();
+        var named = Split(parts[0], "or").SelectMany(words => _subjects.ReadRelated(text, words, Actions)).ToList();
         var firsts = named.Select(first => first.Id).Distinct().ToList();
         if (named.DistinctBy(ActionOf).Count() > 1)
             _subjects.Misread(text, "write the same action on each side of 'or', as in 'promote a or promote b'");
         if (parts.Length > 2 || kind != OrderKind.Mandatory)
             _subjects.Misread(text, "an order with 'or' or 'require-all: false' is Mandatory and has two steps");
         if (firsts.Count == 0) return;
-        foreach (var then in _subjects.Read(text, parts[1], Actions))
+        foreach (var then in _subjects.ReadRelated(text, parts[1], Actions))
         {
             var group = groups.FirstOrDefault(each => each.Id == then.Id);
             if (firsts.Exists(first => group?.Has(first) ?? first == then.Id))
@@ -156,9 +157,13 @@ internal sealed class ConstraintsReader(
             }
 
             _places.Add(text.Place);
-            _orders.Add(OrderConstraint.AfterAny(firsts, ActionOf(named[0]), then.Id, ActionOf(then), isSymmetrical));
+            var order = OrderConstraint.AfterAny(firsts, ActionOf(named[0]), then.Id, ActionOf(then), isSymmetrical);
+            var any = string.Join(" or ", named.Select(Plain).Distinct());
+            _orders.Add(order with { Id = $"{any} then {Plain(then)}" });
         }
     }
+
+    private static Subject Plain(Subject subject) => subject.Word == "start" ? subject with { Word = "" } : subject;
 
     private static string ActionOf(Subject subject) => subject.Word == "" ? "start" : subject.Word;
 

@@ -74,11 +74,6 @@ internal sealed class ResourcesReader(
         }
 
         reader.Finish();
-        if (clone is not { IsPromotable: true } && resources.Exists(each => each.OnFail.Monitor == OnFail.Demote))
-            values.Diagnostics.Error(
-                reader.Mapping.Place,
-                Codes.Contradiction,
-                $"nothing of {where} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
         Add(reader, isUnique, new ResourceGroup(_groups.Count, id, resources, scores, meta.Stickiness, meta.Started)
         {
@@ -100,6 +95,11 @@ internal sealed class ResourcesReader(
             : UniqueCloneText.ReadBundle(values, bundle, where, group);
         if (unique is null || group.Members.Count == 0) _groups.Add(group);
         else AddInstances(unique, reader.Mapping.Place);
+        if (!_groups[^1].IsPromotable && group.Members.Any(each => each.OnFail.Monitor == OnFail.Demote))
+            values.Diagnostics.Error(
+                reader.Mapping.Place,
+                Codes.Contradiction,
+                $"nothing of {where} can be demoted; write 'restart', or 'clone: {{promotable: true}}'");
         if (_groups[^1].MigrationObstacle is { } why)
             values.Diagnostics.Error(
                 reader.Mapping.Place, Codes.Contradiction, $"remove 'allow-migrate' from {where}: {why}");

@@ -25,7 +25,7 @@ internal static class ScopeCheck
         foreach (var level in cluster.LevelsOf(node))
         foreach (var resource in cluster.Resources)
         {
-            var isLimited = resource.MaxActive < cluster.AllNodes.Count || resource.CloneOptions?.IsPromotable == true;
+            var isLimited = resource.MaxActive < cluster.AllNodes.Count || resource.IsPromotable;
             if (isLimited && !level.Devices.Any(device => device.Covers(resource)))
                 yield return $"'{level.Id}' takes too little from {cluster.NameOf(node)}, where '{resource.Id}' would "
                     + $"run on: each level of 'fencing-topology' needs {NeedOf(resource)}";

@@ -12,5 +12,10 @@ internal sealed record Subject(string Word, string Id)
 
     public Role Role => Roles.FirstOrDefault(role => role.Word == Word).Role;
 
-    public override string ToString() => Word == "" ? Id : $"{Word} {Id}";
+    public bool NeedsRoles => Word is "promoted" or "unpromoted" or "promote" or "demote";
+
+    /// <summary>The globally unique clone for which this instance stands; null if it stands for itself.</summary>
+    public string? Whole { get; init; }
+
+    public override string ToString() => Word == "" ? Id : $"{Word} {Whole ?? Id}";
 }

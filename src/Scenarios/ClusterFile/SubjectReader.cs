@@ -12,6 +12,25 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
             .Select(id => ReadSubject(text, id == "" ? [] : [.. words[..^1], id], known)).OfType<Subject>(),
     ];
 
+    /// <summary>
+    /// The same for a colocation or an order. There a role is that of whichever instance of a globally unique clone has
+    /// it, and the first instance stands for all.
+    /// </summary>
+    public List<Subject> ReadRelated(YamlScalar text, string[] words, string[] known)
+    {
+        var related = new List<Subject>();
+        foreach (var subject in Read(text, words, known))
+        {
+            var instance = groups.First(each => each.Has(subject.Id)).Instance;
+            if (!subject.NeedsRoles || instance is not { Owner.Id: var clone }) related.Add(subject);
+            else if (!sets.Resolve(words[^1]).Contains(clone))
+                Misread(text, $"the cluster chooses which instance is promoted; write '{subject.Word} {clone}'");
+            else if (instance.Number == 0) related.Add(subject with { Whole = clone });
+        }
+
+        return related;
+    }
+
     /// <summary>The globally unique clone or bundle that the word names as a whole; null if there is none.</summary>
     public string? CloneIn(string word) => sets.Resolve(word).FirstOrDefault(id => InstancesOrItself(id).Count() > 1);
 
@@ -51,13 +70,13 @@ internal sealed class SubjectReader(ValueReader values, IReadOnlyList<ResourceGr
             return null;
         }
 
-        var needsRole = word is "promoted" or "unpromoted" or "promote" or "demote";
-        if (needsRole && group.CloneOptions is not { IsPromotable: true })
+        var subject = new Subject(word, words[^1]);
+        if (subject.NeedsRoles && !group.IsPromotable)
         {
             Misread(text, $"'{group.Id}' has no promoted role; give it 'clone: {{promotable: true}}'");
             return null;
         }
 
-        return new Subject(word, words[^1]);
+        return subject;
     }
 }

@@ -46,13 +46,18 @@ public static class UniqueCloneText
         var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, 1, UniqueClone.MostInstances);
         var nodeMax = values.Number(clone.Take("clone-node-max"), "'clone-node-max'", 1, 1, UniqueClone.MostInstances);
         var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
-        foreach (var key in (string[])["promotable", "promoted-max", "notify", "interleave", "clone-min"])
+        var promoted = CloneReader.ReadPromotedMax(values, clone, where, max);
+        var promotedOnNode = values.Number(clone.Take("promoted-node-max"), "'promoted-node-max'", 1, 1, nodeMax);
+        foreach (var key in (string[])["notify", "interleave", "clone-min"])
             if (clone.Take(key) is { } given and not YamlScalar { Value: "false" })
                 values.Diagnostics.Error(
                     given.Place, Codes.Contradiction,
                     $"only an anonymous clone has '{key}'; remove it, or 'globally-unique'");
         clone.Finish();
-        return new UniqueClone(pattern, max, nodeMax) { IsOrdered = isOrdered };
+        return new UniqueClone(pattern, max, nodeMax)
+        {
+            IsOrdered = isOrdered, PromotedMax = promoted, PromotedNodeMax = promotedOnNode,
+        };
     }
 
     internal static UniqueClone? ReadBundle(ValueReader values, YamlNode? node, string where, ResourceGroup pattern)
@@ -92,6 +97,9 @@ public static class UniqueCloneText
         if (!clone.IsBundle)
             return ("clone", text.AddFlag("globally-unique", true).Add("clone-max", $"{clone.Max}")
                 .AddUnless(clone.NodeMax == 1, "clone-node-max", $"{clone.NodeMax}")
+                .AddFlag("promotable", clone.PromotedMax > 0)
+                .AddUnless(clone.PromotedMax <= 1, "promoted-max", $"{clone.PromotedMax}")
+                .AddUnless(clone.PromotedNodeMax == 1, "promoted-node-max", $"{clone.PromotedNodeMax}")
                 .AddFlag("ordered", clone.IsOrdered).Mapping);
         var network = new MappingBuilder();
         foreach (var (key, value) in clone.Network) network.Add(key, value);

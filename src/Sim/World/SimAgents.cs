@@ -220,7 +220,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void Reply(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
-        if (outcome == AgentOutcome.Exited && resource.CloneOptions is { IsPromotable: true })
+        if (outcome == AgentOutcome.Exited && resource.IsPromotable)
         {
             var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), resource.Id);
             var score = ScoreOf(run.Call.Resource)?.ToString(CultureInfo.InvariantCulture);
@@ -239,7 +239,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void End(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
-        var isPromotable = resource.CloneOptions is { IsPromotable: true };
+        var isPromotable = resource.IsPromotable;
         var isProbe = run.Call.Action == AgentAction.Monitor && run.Call.Interval == TimeSpan.Zero;
         var isActive = exitCode == Success
             || (exitCode == RunningPromoted && run.Call.Action == AgentAction.Monitor && isPromotable);

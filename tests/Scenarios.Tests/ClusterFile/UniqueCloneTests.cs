@@ -37,6 +37,16 @@ public sealed class UniqueCloneTests
         ["log then ip-0", "log then ip-1"], Read(Text).Value!.Cluster.Orders.Select(order => order.Id));
 
     [Fact]
+    public void A_role_in_a_colocation_is_that_of_the_whole_clone()
+    {
+        var text = Text.Replace("unique: true", "unique: true, promotable: true");
+        var cluster = Read(text.Replace("with ip-1", "with promoted ip")).Value!.Cluster;
+        Assert.Equal("log with promoted ip", Assert.Single(cluster.Colocations).Id);
+        Assert.Contains(
+            "write 'promoted ip'", string.Join('\n', Read(text.Replace("with ip", "with promoted ip")).Diagnostics));
+    }
+
+    [Fact]
     public void A_deleted_clone_takes_the_constraints_of_its_instances_with_it()
     {
         var cluster = Read(new DeleteResource("ip").Change(Text, out _)!);
@@ -46,7 +56,8 @@ public sealed class UniqueCloneTests
 
     [Theory]
     [InlineData("with ip-1", "with ip", "name one, such as 'ip-0'")]
-    [InlineData("unique: true", "unique: true, promotable: true", "only an anonymous clone has 'promotable'")]
+    [InlineData("unique: true", "unique: true, notify: true", "only an anonymous clone has 'notify'")]
+    [InlineData("with ip-1", "with promoted ip", "has no promoted role")]
     [InlineData("globally-unique: true", "clone-node-max: 2", "write 'globally-unique: true'")]
     [InlineData("id: log", "id: web-1", "'web-1' is listed twice")]
     [InlineData("10.0.0.255", "255.255.255.255", "must be the first of 2 IP addresses")]

@@ -120,7 +120,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     public ResourceState RoleIn(AgentReply reply)
     {
         Invariant.That(AgentVerdict.IsRunning(reply));
-        return Definition.CloneOptions is { IsPromotable: true } && AgentVerdict.IsPromoted(reply)
+        return Definition.IsPromotable && AgentVerdict.IsPromoted(reply)
             ? ResourceState.Promoted
             : ResourceState.Started;
     }

@@ -171,7 +171,7 @@ internal sealed class LocalResources
     /// <summary>To accept writes is as dangerous as to start.</summary>
     public bool MayPromote(LocalResource resource) =>
         MayBegin && !IsLeaving && resource.State == ResourceState.Started
-        && resource.Definition.CloneOptions is { IsPromotable: true };
+        && resource.Definition.IsPromotable;
 
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {

@@ -131,7 +131,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private void StopNextOf(ResourceGroup group, bool again, Effects effects)
     {
         Invariant.That(MustStop(group));
-        var mayStay = !StopsEverything && !IsCutOff && group.CloneOptions is { IsPromotable: true }
+        var mayStay = !StopsEverything && !IsCutOff && group.IsPromotable
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
         for (var i = group.Members.Count - 1; i >= 0; i--)
         {

@@ -25,7 +25,7 @@ public static class ClusterDescription
         foreach (var resource in configuration.Resources)
         {
             table.Set(node, resource.Index, ResourceStatus.Unknown with { State = ResourceState.Stopped });
-            if (resource.CloneOptions is { IsPromotable: true }) scores[resource.Index, node.Index] = 1;
+            if (resource.IsPromotable) scores[resource.Index, node.Index] = 1;
         }
 
         var situation = new Situation(configuration, table)
@@ -102,7 +102,7 @@ public static class ClusterDescription
         if (resource.AllowsMigration) yield return Operation("migrate_from", resource.MigrateTimeout);
         var monitor = Operation("monitor", resource.MonitorTimeout);
         if (resource.Monitor > TimeSpan.Zero) yield return monitor with { IntervalMs = IntervalOf(resource, false) };
-        if (resource.CloneOptions is not { IsPromotable: true }) yield break;
+        if (!resource.IsPromotable) yield break;
         yield return Operation("promote", resource.StartTimeout);
         yield return Operation("demote", resource.StopTimeout);
         if (resource.Monitor > TimeSpan.Zero)

@@ -102,8 +102,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         if (WhyNotRunning(group) is not "" and var why) return why;
         var situation = coordinator.Observe(Reports);
         if (situation.Preferred[group.Index] is not { } wanted) return "";
-        var role = group.CloneOptions is { IsPromotable: true } ? ResourceState.Promoted : ResourceState.Started;
-        var places = situation.Table.In(group.Members[0].Index, role);
+        var places = situation.HomesOf(group);
         return places.IsEmpty || places.Contains(wanted)
             ? ""
             : Refusals.DescribeMove(situation, group, places.Lowest, wanted);

@@ -47,8 +47,7 @@ public static class FencingNeed
         foreach (var group in configuration.Groups)
         {
             if (!situation.IsWanted[group.Index] || group.CloneOptions is { IsPromotable: false }) continue;
-            var role = group.CloneOptions is null ? ResourceState.Started : ResourceState.Promoted;
-            lead += situation.Table.In(group.Members[0].Index, role).IsEmpty ? -group.Priority : group.Priority;
+            lead += situation.HomesOf(group).IsEmpty ? -group.Priority : group.Priority;
         }
 
         return lead < 0 ? configuration.Properties.PriorityFencingDelay : TimeSpan.Zero;

@@ -62,7 +62,7 @@ internal sealed class LastSchedule
             facts.Add(Of(situation.LastTargets[group.Index]));
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);
-            if (group.CloneOptions is { IsPromotable: true } && situation.PromotionScores is { } scores)
+            if (group.IsPromotable && situation.PromotionScores is { } scores)
                 foreach (var member in group.Members)
                 foreach (var node in situation.Members)
                     facts.Add(scores[member.Index, node.Index] is { } score ? unchecked((uint)score) : ulong.MaxValue);

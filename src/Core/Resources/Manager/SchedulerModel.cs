@@ -16,7 +16,7 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class SchedulerModel
 {
-    private const string CloneEnding = "-clone";
+    public const string CloneEnding = "-clone";
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
@@ -61,7 +61,7 @@ internal sealed class SchedulerModel
                     Utilization = Amounts(configuration.Nodes[node.Value.Index].Utilization),
                 }),
             ],
-            Resources = Definitions,
+            Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
             Locations = locations,
             TicketConstraints = [.. configuration.Tickets.Select(each => each with
             {
@@ -70,8 +70,8 @@ internal sealed class SchedulerModel
             })],
             Colocations = [.. configuration.Colocations.Select(each => each with
             {
-                Dependent = NameOf(configuration, each.Dependent),
-                Primary = NameOf(configuration, each.Primary),
+                Dependent = NameOf(configuration, each.Dependent, each.DependentRole > Role.Started),
+                Primary = NameOf(configuration, each.Primary, each.PrimaryRole > Role.Started),
                 Influence = InstanceLimits.InfluenceOf(each, configuration),
             })],
             Orders =
@@ -161,20 +161,22 @@ internal sealed class SchedulerModel
     /// </summary>
     private static IEnumerable<OrderConstraint> OrdersOf(ClusterConfiguration configuration, OrderConstraint order)
     {
-        var then = NameOf(configuration, order.Then);
-        order = order with { First = NameOf(configuration, order.First), Then = then };
+        var then = NameOf(configuration, order.Then, order.ThenAction is "promote" or "demote");
+        var isOfRole = order.FirstAction is "promote" or "demote";
+        order = order with { First = NameOf(configuration, order.First, isOfRole), Then = then };
         if (order.Sets is not [var any, var next]) return [order];
         Invariant.That(!any.RequireAll && any.Action == order.FirstAction);
         var stops = any.Resources.Where(_ => order.Symmetrical).Select(id => new OrderConstraint(
-            "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id),
+            "", then, OrderConstraint.Inverse(order.ThenAction), NameOf(configuration, id, isOfRole),
             OrderConstraint.Inverse(order.FirstAction), OrderKind.Optional, false, true, []));
         string[] ends = [.. any.Resources.Select(EndOf)];
         return [order with { Sets = [any with { Resources = ends }, next with { Resources = [then] }] }, .. stops];
 
         string EndOf(string id) =>
-            configuration.FindGroup(id) is >= 0 and var group && configuration.Groups[group].CloneOptions is null
+            !isOfRole && configuration.FindGroup(id) is >= 0 and var group
+            && configuration.Groups[group].CloneOptions is null
                 ? configuration.Groups[group].Members[order.FirstAction == "stop" ? 0 : ^1].Id
-                : NameOf(configuration, id);
+                : NameOf(configuration, id, isOfRole);
     }
 
     private static int[] Relate(ClusterConfiguration configuration)
@@ -182,7 +184,9 @@ internal sealed class SchedulerModel
         var related = Enumerable.Range(0, configuration.Resources.Count).ToArray();
         foreach (var group in configuration.Groups)
             foreach (var member in group.Members)
-                related[member.Index] = group.Members[0].Index;
+                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
+                    ? related[group.Members[0].Index - 1]
+                    : group.Members[0].Index;
         foreach (var each in configuration.Colocations) Join(each.Dependent, each.Primary);
         foreach (var each in configuration.Orders)
             foreach (var first in each.Firsts)
@@ -230,8 +234,10 @@ internal sealed class SchedulerModel
 
     private static string NameOf(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneEnding;
 
-    private static string NameOf(ClusterConfiguration configuration, string id) =>
-        configuration.FindGroup(id) is >= 0 and var group ? NameOf(configuration.Groups[group]) : id;
+    /// <param name="isOfRole">A role in a colocation or an order is that of any instance of the clone.</param>
+    private static string NameOf(ClusterConfiguration configuration, string id, bool isOfRole = false) =>
+        (isOfRole ? InstanceRoles.CloneOf(configuration, id) : null)
+        ?? (configuration.FindGroup(id) is >= 0 and var group ? NameOf(configuration.Groups[group]) : id);
 
     private static ResourceDefinition Define(ResourceGroup group)
     {

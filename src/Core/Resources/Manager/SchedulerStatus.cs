@@ -80,7 +80,8 @@ internal static class SchedulerStatus
         return model.Input with
         {
             Now = situation.Date,
-            Resources = resources, Locations = locations, Status = records, Tickets = situation.Tickets,
+            Resources = InstanceRoles.Gather(situation.Configuration.Groups, resources),
+            Locations = locations, Status = records, Tickets = situation.Tickets,
             TicketConstraints = situation.AreTicketsKnown
                 ? model.Input.TicketConstraints
                 : [.. model.Input.TicketConstraints.Select(each => each with { LossPolicy = "freeze" })],
@@ -147,7 +148,7 @@ internal static class SchedulerStatus
     private static NodeId? PlaceOf(in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.CloneOptions is null);
-        var running = situation.Table.In(group.Members[0].Index, ResourceState.Started) & situation.Members;
+        var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
         return running.IsEmpty ? situation.LastTargets[group.Index] : running.Lowest;
     }
 
@@ -217,6 +218,9 @@ internal static class SchedulerStatus
             ResourceState.Promoted when status.Demands == OnFail.Restart => PromotedAndRestarted,
             ResourceState.Started when RemainsOf(situation, resource, node) is { IsEmpty: false } remains =>
                 Arrivals(situation, remains),
+            ResourceState.Promoted when status.Demands != OnFail.Demote
+                && RemainsOf(situation, resource, node) is { IsEmpty: false } remains =>
+                [.. Arrivals(situation, remains), Promoted[^1]],
             ResourceState.Started or ResourceState.Promoting or ResourceState.Departing => Started,
             ResourceState.Expected => IsOnItsWay(situation, resource) ? Stopped : null,
             ResourceState.Departed when ArrivingOn(situation, resource) is { IsEmpty: false } target =>
@@ -238,7 +242,7 @@ internal static class SchedulerStatus
     private static NodeId? HomeBeside(in Situation situation, Resource resource, NodeId node)
     {
         if (resource.CloneOptions is not null) return null;
-        var running = situation.Table.In(resource.Index, ResourceState.Started) & situation.Members;
+        var running = situation.Table.RunningOn(resource.Index) & situation.Members;
         Invariant.That(!running.Contains(node));
         return running.Count == 1 ? running.Lowest : null;
     }
@@ -246,7 +250,7 @@ internal static class SchedulerStatus
     private static NodeSet RemainsOf(in Situation situation, Resource resource, NodeId home)
     {
         var table = situation.Table;
-        var running = table.In(resource.Index, ResourceState.Started) & situation.Members;
+        var running = table.RunningOn(resource.Index) & situation.Members;
         Invariant.That(running.Contains(home));
         if (resource.CloneOptions is not null || running.Count > 1) return NodeSet.Empty;
         return (table.In(resource.Index, ResourceState.Failed) | table.In(resource.Index, ResourceState.Stopping)

@@ -120,6 +120,11 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
         return null;
     }
 
+    /// <summary>Where the group runs; of an anonymous clone with roles, where it is promoted.</summary>
+    public NodeSet HomesOf(ResourceGroup group) => group.CloneOptions is { IsPromotable: true }
+        ? Table.In(group.Members[0].Index, ResourceState.Promoted)
+        : Table.RunningOn(group.Members[0].Index);
+
     /// <summary>The members that run one unique resource of the group, if there are several.</summary>
     public NodeSet RunsTwiceOn(ResourceGroup group)
     {

@@ -36,8 +36,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
                 && !MeetsForbidden(resource, node)
                 && HasRoom(resource, node, definition.MaxActive, NotStopped(resource))
                 && HasRoomOnNode(model.GroupOf(resource), node),
-            (AgentAction.Promote, ResourceState.Started) => HasRoom(
-                resource, node, definition.CloneOptions?.PromotedMax ?? 0, MayBePromoted(resource), isPromotion: true),
+            (AgentAction.Promote, ResourceState.Started) =>
+                HasRoom(resource, node, definition.MaxPromoted, MayBePromoted(resource), isPromotion: true)
+                && HasRoomForRole(resource, node),
             (AgentAction.Stop, ResourceState.Started or ResourceState.Failed) => IsItsTurn(resource, node, action),
             // It has left already, and the members behind it may stay (a-group-turns-back-in-mid-migration).
             (AgentAction.Stop, ResourceState.Departed) => true,
@@ -159,6 +160,32 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         return true;
     }
 
+    /// <summary>Whether one more instance of a globally unique clone may be promoted, and on this node.</summary>
+    private bool HasRoomForRole(int resource, NodeId node)
+    {
+        var group = model.GroupOf(resource);
+        if (group.Instance is not { Owner: var clone }) return true;
+        var (certain, doubtful, here, lost) = (0, 0, 0, NodeSet.Empty);
+        var admitted = _admitted ??= new NodeSet[2 * _heldBack.Length];
+        foreach (var other in group.SiblingsIn(situation.Configuration.Groups).Where(each => each != group))
+        {
+            var nodes = NodeSet.Empty;
+            foreach (var member in other.Members) nodes |= MayBePromoted(member.Index) | admitted[2 * member.Index + 1];
+            var away = plan.NotKnownOff & MayRun(other.Members[0].Index);
+            lost |= away;
+            if (!nodes.IsEmpty) certain++;
+            else if (!away.IsEmpty) doubtful++;
+            if (nodes.Contains(node)) here++;
+        }
+
+        Invariant.That(here <= certain && certain + doubtful < clone.Max);
+        if (certain >= clone.PromotedMax || here >= clone.PromotedNodeMax) return false;
+        var hasRoom = certain + doubtful < clone.PromotedMax;
+        if (hasRoom) admitted[2 * resource + 1] += node;
+        else _heldBack[resource] |= lost;
+        return hasRoom;
+    }
+
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>
     private NodeSet MayRun(int resource)
     {
@@ -175,7 +202,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     private NodeSet MayBePromoted(int resource)
     {
         var table = situation.Table;
-        Invariant.That(situation.Configuration.Resources[resource].CloneOptions is { IsPromotable: true });
+        Invariant.That(situation.Configuration.Resources[resource].IsPromotable);
         return (situation.Members - table.In(resource, ResourceState.Stopped)
             - table.In(resource, ResourceState.Starting) - table.In(resource, ResourceState.Started))
             | Pending(resource);

@@ -47,4 +47,9 @@ public sealed record Resource(
 
     /// <summary>On how many nodes it may run at once.</summary>
     public int MaxActive => CloneOptions?.Max ?? 1;
+
+    /// <summary>On how many nodes it may be promoted at once.</summary>
+    public int MaxPromoted => CloneOptions?.PromotedMax ?? Math.Min(1, Instance?.Owner.PromotedMax ?? 0);
+
+    public bool IsPromotable => MaxPromoted > 0;
 }

@@ -29,6 +29,8 @@ public sealed record ResourceGroup(
     /// <summary>Null unless the group is an instance of a globally unique clone, or a replica.</summary>
     public CloneInstance? Instance => Members is [var first, ..] ? first.Instance : null;
 
+    public bool IsPromotable => Members is [{ IsPromotable: true }, ..];
+
     /// <summary>Whether that is the id of the group or of a member.</summary>
     public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
 

@@ -18,6 +18,12 @@ public sealed record UniqueClone(ResourceGroup Pattern, int Max, int NodeMax)
     /// <summary>Instances that start together do so in the order of their numbers.</summary>
     public bool IsOrdered { get; init; }
 
+    /// <summary>How many instances are promoted (<c>promoted-max</c>); zero if the clone has no roles.</summary>
+    public int PromotedMax { get; init; }
+
+    /// <summary>How many of them one node may have (<c>promoted-node-max</c>).</summary>
+    public int PromotedNodeMax { get; init; } = 1;
+
     public bool IsBundle { get; init; }
 
     /// <summary>The <c>network</c> of a bundle as the file has it; empty if replicas have no address.</summary>

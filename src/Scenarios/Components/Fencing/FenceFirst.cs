@@ -15,13 +15,27 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
     {
         foreach (var resource in truth.Cluster.Resources)
         {
-            var mostPromoted = resource.CloneOptions?.PromotedMax ?? 0;
+            var mostPromoted = resource.MaxPromoted;
             var offence = Find(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
-                ?? Find(resource, truth.Promotion(resource.Index), mostPromoted, "promotes", "have promoted");
+                ?? Find(resource, truth.Promotion(resource.Index), mostPromoted, "promotes", "have promoted")
+                ?? FindAmongInstances(resource);
             if (offence is not null) return offence;
         }
 
         return null;
+    }
+
+    /// <summary>The instances of a globally unique clone share its promoted role.</summary>
+    private string? FindAmongInstances(Resource resource)
+    {
+        if (resource.Instance is not { Owner: var clone } || truth.Promotion(resource.Index).Starting.Count == 0)
+            return null;
+        var group = truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id)];
+        var others = group.SiblingsIn(truth.Cluster.Groups)
+            .Count(each => each != group && each.Members.Any(one => !truth.Promotion(one.Index).MayRunOn.IsEmpty));
+        return others < clone.PromotedMax
+            ? null
+            : $"{resource.Id} is promoted, while {others} other instances may still be, with the power on";
     }
 
     private string? Find(Resource resource, ResourceTruth its, int most, string does, string may)

@@ -75,10 +75,16 @@ internal sealed class Converges(ITruth truth) : IChecker
             var promoted = LacksState(core) ? 0 : Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
             if (truth.PromotedOn(group.Members[0].Index).Count < promoted)
                 return $"{group.Id} has fewer than {promoted} promoted instances, although it can";
+            if (LacksPromotion(group)) return $"no instance beside {group.Id} is promoted, although one can be";
         }
 
         return null;
     }
+
+    /// <summary>Of a globally unique clone whose promoted role no constraint may forbid.</summary>
+    private bool LacksPromotion(ResourceGroup group) => group is { IsPromotable: true, Instance: not null }
+        && group.SiblingsIn(truth.Cluster.Groups).All(each => truth.PromotedOn(each.Members[0].Index).IsEmpty
+            && Placers.Of(truth.Cluster, each) <= PlacedBy.NamedNodes);
 
     // A node that is quorate has seen all, or knows the others to be off, and tells that to the nodes that it meets.
     private bool MayWaitForAll(NodeSet core)
@@ -206,9 +212,11 @@ internal sealed class Converges(ITruth truth) : IChecker
     private NodeSet Places(string id, Role role)
     {
         var nodes = NodeSet.Empty;
+        // A role is that of any instance of a globally unique clone.
+        var clone = role > Role.Started ? truth.Cluster.Groups[truth.Cluster.FindGroupWith(id)].Instance?.Owner : null;
         foreach (var group in truth.Cluster.Groups)
         foreach (var member in group.Members)
-            if (group.Id == id || member.Id == id)
+            if (group.Id == id || member.Id == id || (clone is not null && group.Instance?.Owner.Id == clone.Id))
                 nodes |= role == Role.Promoted ? truth.PromotedOn(member.Index) : truth.ActiveOn(member.Index);
         return nodes;
     }

@@ -1,10 +1,11 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
 /// <summary>
 /// S1: a resource is never active, or promoted, on more nodes than it may be, whatever the nodes believe. That is one
-/// node, except for a clone. Nor has a node more instances of a globally unique clone than it may.
+/// node, except for a clone. Nor has a node more instances of a globally unique clone than it may, in any role.
 /// </summary>
 internal sealed class Exclusive(ITruth truth) : IChecker
 {
@@ -17,17 +18,33 @@ internal sealed class Exclusive(ITruth truth) : IChecker
             var active = truth.ActiveOn(resource.Index);
             if (active.Count > resource.MaxActive) return Say(resource.Id, "active", active);
             var promoted = truth.PromotedOn(resource.Index);
-            var mostPromoted = resource.CloneOptions?.PromotedMax ?? 0;
-            if (promoted.Count > mostPromoted) return Say(resource.Id, "promoted", promoted);
+            if (promoted.Count > resource.MaxPromoted) return Say(resource.Id, "promoted", promoted);
         }
 
         for (var i = 0; i < truth.Cluster.Groups.Count; i++)
-            if (truth.Cluster.Groups[i].Instance is { Number: 0, Owner: var clone })
-                foreach (var node in truth.Cluster.AllNodes)
-                    if (Placers.InstancesOn(node, truth.Cluster.Groups[i], truth) > clone.NodeMax)
-                        return $"{clone.Id} has more than {clone.NodeMax} instances on {truth.Cluster.NameOf(node)}";
+            if (truth.Cluster.Groups[i] is { Instance: { Number: 0, Owner: var clone } } first
+                && Look(clone, first) is { } offence)
+                return offence;
 
         return null;
+    }
+
+    private string? Look(UniqueClone clone, ResourceGroup first)
+    {
+        var promoted = 0;
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            if (Placers.InstancesOn(node, first, truth) > clone.NodeMax)
+                return $"{clone.Id} has more than {clone.NodeMax} instances on {truth.Cluster.NameOf(node)}";
+            if (!first.IsPromotable) continue;
+            var here = first.SiblingsIn(truth.Cluster.Groups)
+                .Count(each => each.Members.Any(member => truth.PromotedOn(member.Index).Contains(node)));
+            if (here > clone.PromotedNodeMax)
+                return $"{clone.Id} has {here} promoted instances on {truth.Cluster.NameOf(node)}";
+            promoted += here;
+        }
+
+        return promoted > clone.PromotedMax ? $"{clone.Id} has {promoted} promoted instances" : null;
     }
 
     private string Say(string id, string what, NodeSet nodes) => $"{id} is {what} on {truth.Cluster.NamesOf(nodes)}";

@@ -130,7 +130,7 @@ internal sealed class PlannerTable
     {
         var state = (ResourceState)Letters.IndexOf(_rows[node][resource]);
         var reason = count > 0 || ban != ResourceBan.None ? "it broke" : "";
-        int? score = _configuration.Resources[resource].CloneOptions is { IsPromotable: true } && state.IsRunning()
+        int? score = _configuration.Resources[resource].IsPromotable && state.IsRunning()
             ? state == ResourceState.Promoted ? 10 : 5
             : null;
         _scores[resource, node] = score;

@@ -88,7 +88,8 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isJoining = node is { IsPending: true, IsUnclean: false };
         if (isJoining) graph.Forbid(stop, "the node is still joining");
         steps.Stops = [.. steps.Stops, stop];
-        if (instance.Role != Role.Promoted) return;
+        // Pacemaker also demotes a copy that is not promoted, which no node of Ocf would do.
+        if (state.Input.IsOfPacemaker ? instance.Role != Role.Promoted : !instance.PromotedOn.Contains(node)) return;
         var demote = graph.Add("demote", instance, node, isRequired, reason);
         if (isJoining) graph.Forbid(demote, "the node is still joining");
         fencing.ReplaceStop(demote, node);

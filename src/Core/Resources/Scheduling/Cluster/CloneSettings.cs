@@ -3,6 +3,9 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>How many instances a clone has, and what they have to do with each other.</summary>
 internal sealed class CloneSettings(Values meta, int nodes)
 {
+    /// <summary>Ocf's own attribute: each instance has its own definition, with its own id and constraints.</summary>
+    public const string NamedInstances = "named-instances";
+
     /// <summary>Are the instances different from each other, each with its own number?</summary>
     public bool IsUnique { get; } = meta.Flag("globally-unique");
 

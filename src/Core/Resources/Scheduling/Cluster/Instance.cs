@@ -77,6 +77,9 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>The nodes on which it is active.</summary>
     public List<Node> RunningOn { get; } = [];
 
+    /// <summary>Those of them on which it is promoted.</summary>
+    public Node[] PromotedOn { get; set; } = [];
+
     /// <summary>Nodes that it has left by migration, where a rest of it is still to be stopped.</summary>
     public Node[] Leftovers { get; set; } = [];
 

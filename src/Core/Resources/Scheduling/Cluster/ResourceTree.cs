@@ -49,7 +49,8 @@ internal sealed class ResourceTree(ClusterState state)
         Invariant.That(parent is not null || number < 0);
         var meta = MetaOf(definition, parent);
         // The replicas of a bundle are named one by one.
-        var isNamed = number < 0 || (parent?.Top.Kind == ResourceKind.Bundle && definition.IsImplied);
+        var isNamed = number < 0 || (parent?.Top.Kind == ResourceKind.Bundle && definition.IsImplied)
+            || meta.Flag(CloneSettings.NamedInstances);
         var id = isNamed ? definition.Id : definition.Id + ":" + number.ToString(CultureInfo.InvariantCulture);
         var instance = new Instance(definition, id, parent, meta, NodeCount)
         {

@@ -115,6 +115,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         instance.RunningOn.Add(node);
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
+        if (replay.Role == Role.Promoted) instance.PromotedOn = [.. instance.PromotedOn, node];
         if (replay.Role > instance.Role) instance.Role = replay.Role;
         // The last words of a remote node without a connection are no news.
         if (node.IsOnline || node.Kind != NodeKind.Remote) Respond(instance, node, replay.Response);

@@ -42,10 +42,12 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.Mentions.Length == state.Nodes.Count);
         var hasHealth = (instance.IsPrimitive || instance.Clone is not null)
             && !instance.Meta.Flag("allow-unhealthy-nodes");
+        var isOptIn = !state.Options.Symmetric
+            && !(instance.Clone is not null && instance.Meta.Flag(CloneSettings.NamedInstances));
         foreach (var node in state.Nodes)
         {
             // The connection with a guest goes with its container.
-            if (!state.Options.Symmetric && instance.Mentions[node.Index] == Mention.None
+            if (isOptIn && instance.Mentions[node.Index] == Mention.None
                 && instance is not { Definition.IsImplied: true, RemoteNode: not null })
                 instance.Scores[node.Index] = Score.MinusInfinity;
             if (instance.IsExclusive && instance.Mentions[node.Index] != Mention.Exclusive)

@@ -1,0 +1,46 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Tells the scheduler of a <see cref="UniqueClone"/> with roles (paper 4.4.5). Its instances compete for the promoted
+/// role, so the scheduler gets them within one clone.
+/// </summary>
+internal static class InstanceRoles
+{
+    /// <summary>The clone, if the id is that of a part of one with roles; else null.</summary>
+    public static string? CloneOf(ClusterConfiguration configuration, string id) =>
+        configuration.Groups[configuration.FindGroupWith(id)] is { IsPromotable: true, Instance.Owner: var clone }
+            ? clone.Id + SchedulerModel.CloneEnding
+            : null;
+
+    /// <param name="definitions">By group.</param>
+    public static IReadOnlyList<ResourceDefinition> Gather(
+        IReadOnlyList<ResourceGroup> groups, IReadOnlyList<ResourceDefinition> definitions)
+    {
+        Invariant.That(groups.Count == definitions.Count);
+        var gathered = new List<ResourceDefinition>(groups.Count);
+        foreach (var group in groups)
+            if (group is not { IsPromotable: true, Instance: { } instance }) gathered.Add(definitions[group.Index]);
+            else if (instance.Number == 0) gathered.Add(Define(instance.Owner, definitions.Skip(group.Index)));
+        return gathered;
+    }
+
+    private static ResourceDefinition Define(UniqueClone clone, IEnumerable<ResourceDefinition> instances) =>
+        new(ResourceKind.Clone, clone.Id + SchedulerModel.CloneEnding)
+        {
+            Children = [.. instances.Take(clone.Max)],
+            Meta =
+            [
+                SchedulerModel.Block(
+                    ("globally-unique", "true"), (CloneSettings.NamedInstances, "true"), ("promotable", "true"),
+                    ("clone-max", SchedulerModel.Text(clone.Max)),
+                    ("clone-node-max", SchedulerModel.Text(clone.NodeMax)),
+                    ("promoted-max", SchedulerModel.Text(clone.PromotedMax)),
+                    ("promoted-node-max", SchedulerModel.Text(clone.PromotedNodeMax)),
+                    ("priority", SchedulerModel.Text(clone.Pattern.Priority))),
+            ],
+        };
+}
