@@ -11,7 +11,7 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         foreach (var resource in state.Resources)
         {
             if (resource.Kind == ResourceKind.Bundle) placed.AddRange(Replicas(resource));
-            else
+            else if (!IsUnlisted(resource))
                 foreach (var primitive in resource.Primitives)
                     if (!primitive.Definition.IsImplied)
                         placed.Add(After(primitive));
@@ -20,6 +20,15 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         Invariant.That(placed.TrueForAll(each => each.Role == Role.Stopped == (each.Nodes.Count == 0)));
         return placed;
     }
+
+    /// <summary>
+    /// Pacemaker does not list an unmanaged group or clone that was last active on nodes that are offline now.
+    /// </summary>
+    private bool IsUnlisted(Instance resource) => state.Input.IsOfPacemaker && !resource.IsPrimitive
+        && Array.Exists(resource.Primitives, each => each.IsActive)
+        && Array.TrueForAll(resource.Primitives, each => each.IsActive
+            ? !Placement.IsManaged(each) && each.RunningOn.TrueForAll(node => !node.IsOnline)
+            : transition.StepsOf(each).Start is not { IsPlanned: true });
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>
     private IEnumerable<PlacedResource> Replicas(Instance bundle)

@@ -37,7 +37,7 @@ internal sealed class FencingSteps
     public void DelayStart(ClusterAction start, Instance instance)
     {
         Invariant.That(start.Instance == instance);
-        if (instance.Meta["requires"] is "nothing" or "quorum" || instance.IsFenceDevice) return;
+        if (!instance.NeedsFencing) return;
         // Without quorum nobody is fenced. What a frozen partition runs it may still move, for nobody else has it.
         if (!_state.HasQuorum && instance.RunningOn is [{ IsOnline: true, IsUnclean: false }]) return;
         foreach (var fence in _fences)

@@ -79,9 +79,9 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
     private Link LinkOf(OrderConstraint constraint, Instance first, Instance then) => constraint switch
     {
         { Kind: OrderKind.Mandatory, Symmetrical: true } => Mandatory,
-        { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
         _ when state.Input.IsOfPacemaker && first is { Clone.Min: > 0, Children: [{ IsPrimitive: true }, ..] } =>
             Link.NeedsFirst,
+        { Kind: OrderKind.Mandatory } => Link.NeedsFirstToAct | (then.Clone is null ? Link.RequiresThen : Link.Order),
         _ => Link.Order,
     };
 

@@ -80,8 +80,11 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
         if (!node.IsPending) return;
         graph.Forbid(probe, "the node is still joining");
         if (instance.EnclosingClone is not { Clone: { } settings } clone) return;
-        // Any instance of a clone may be active there. Unique instances even stop for that.
-        if (settings.IsUnique ? instance.IsActive : Array.Exists(clone.Primitives, peer => peer.IsActive)) return;
+        // Any instance of a clone may be active there. Unique instances even stop for that, and Pacemaker's groups.
+        var isSpared = settings.IsUnique ? instance.IsActive
+            : !(state.Input.IsOfPacemaker && instance.Parent != clone)
+                && Array.Exists(clone.Primitives, peer => peer.IsActive);
+        if (isSpared) return;
         foreach (var peer in clone.Primitives)
             if (peer != instance && table.Of(peer).Start is { } other)
                 ClusterAction.Connect(probe, other, Link.NeedsFirst);

@@ -22,6 +22,8 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
 
     public bool IsFenceDevice => Definition.Class == "stonith";
 
+    public bool NeedsFencing => !IsFenceDevice && Meta["requires"] is not ("nothing" or "quorum");
+
     /// <summary>Its place among all instances, in the order in which they were made.</summary>
     public required int Index { get; init; }
 
@@ -59,9 +61,6 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public bool IsBlocked { get; set; }
 
     public bool IsFailed { get; set; }
-
-    /// <summary>A copy has failed on a node that is switched off, while another one runs well.</summary>
-    public bool HasFailedOnLostNode { get; set; }
 
     /// <summary>Something inside has failed, and begins anew together with this resource.</summary>
     public bool MustRestart { get; set; }

@@ -111,7 +111,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 
         // A failure on a node that is switched off says nothing of the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
-            (instance.HasFailedOnLostNode, instance.IsFailed) = (instance.IsFailed, false);
+            instance.IsFailed = false;
         instance.RunningOn.Add(node);
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
@@ -130,7 +130,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         var known = state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id));
         if (!state.Options.FencingEnabled) return false;
         known ??= tree.AddOrphan(record);
-        if (!known.IsManaged || node.IsUnderMaintenance) return true;
+        var part = FindPart(known, WithoutNumber(record.Id));
+        if (!known.IsManaged || part is { IsManaged: false } || node.IsUnderMaintenance) return true;
         var replay = new Replay(state, known.Primitives[0], node, record);
         if (replay.Role <= Role.Stopped) return false;
         node.Fence(record.Id + " is thought to be active there");

@@ -31,14 +31,18 @@ internal sealed class ClonePlacement(
         clone.IsEverywhere = _settings.Max >= state.Nodes.Count(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
         colocations.HearDependents(clone, clone.Scores);
+        if (state.Input.IsOfPacemaker)
+            foreach (var node in state.Nodes)
+                _isBanned[node.Index] &= clone.Scores[node.Index] < 0;
         if (_settings.IsPromotable) AddPromotionScores();
-        var instances = clone.Children.OrderBy(child => child, Comparer<Instance>.Create(Compare)).ToList();
+        var instances = clone.Children.Order(new InstanceOrder(state, clone)).ToList();
         var limit = _settings.NodeMax;
         clone.PlacingOrder = instances;
         var areAlike = !_settings.IsUnique && !state.Input.IsOfPacemaker;
         do Keep(instances, limit);
         while (areAlike && TryPlaceSpare(instances, limit));
         foreach (var instance in instances) Place(instance, limit);
+        if (state.Input.IsOfPacemaker) KeepLimit(instances, limit);
         if (areAlike) KeepInPlace(instances);
         if (_settings.IsPromotable) Promote();
     }
@@ -75,9 +79,7 @@ internal sealed class ClonePlacement(
         {
             var active = Array.Find(here.Primitives, each => each.IsActive);
             if (active?.RunningOn is not [var node] || here.Primitives[0].Target == node) continue;
-            var other = instances.Find(
-                each => each.Primitives[0].Target == node
-                    && !Array.Exists(each.Primitives, part => part.RunningOn.Contains(node)));
+            var other = instances.Find(each => each.Primitives[0].Target == node && !RunsOn(each, node));
             if (other is null) continue;
             Invariant.That(other != here);
             // The order of the nodes decides between equal promotion scores, so it stays.
@@ -94,6 +96,34 @@ internal sealed class ClonePlacement(
         }
     }
 
+    /// <summary>
+    /// Pacemaker overlooks a cloned group that moves, and an instance that could not stop, and starts one more instance
+    /// on their node. That instance is not started here. As in Pacemaker it gets no other node, and adds to
+    /// the load.
+    /// </summary>
+    private void KeepLimit(List<Instance> instances, int limit)
+    {
+        foreach (var node in state.Nodes)
+        {
+            var here = instances.FindAll(each => each.Primitives[0].Target == node);
+            if (here.Count <= limit) continue;
+            foreach (var extra in here.OrderByDescending(each => RunsOn(each, node)).Skip(limit))
+            foreach (var each in extra.Primitives.Where(Placement.IsManaged))
+            {
+                each.Target?.Use(each.Needs, 1);
+                each.Place(null);
+                each.NextRole = Role.Stopped;
+            }
+        }
+    }
+
+    private static bool RunsOn(Instance instance, Node node) =>
+        Array.Exists(instance.Primitives, each => each.RunningOn.Contains(node));
+
+    /// <summary>See <see cref="KeepLimit"/>.</summary>
+    private bool MayBeOverlooked(Instance instance) =>
+        state.Input.IsOfPacemaker && !instance.IsPrimitive && !_settings.IsUnique;
+
     /// <summary>The node on which an instance runs well, and may stay.</summary>
     private Node? HomeOf(Instance instance, int limit)
     {
@@ -109,6 +139,7 @@ internal sealed class ClonePlacement(
     {
         Invariant.That(instance.Phase == PlacingPhase.Open); // Placing overwrites the scores.
         var scores = instance.Primitives[0].Scores;
+        if (MayBeOverlooked(instance)) return HomeOf(instance, limit);
         return HomeOf(instance, limit) is { } node && state.Nodes.TrueForAll(other => !other.IsAvailable
             || _onNode[other.Index] >= limit || scores[other.Index] <= scores[node.Index]) ? node : null;
     }
@@ -127,6 +158,7 @@ internal sealed class ClonePlacement(
         Invariant.That(_onNode[other.Index] > 0);
         _onNode[other.Index]--;
         _placed--;
+        if (MayBeOverlooked(instance) && !RunsOn(clone, other)) return;
         foreach (var (each, role, scores) in before)
         {
             each.Place(null);
@@ -156,59 +188,6 @@ internal sealed class ClonePlacement(
         _onNode[target.Index]++;
         _placed++;
         Invariant.That(_placed <= clone.Children.Count);
-    }
-
-    /// <summary>
-    /// Instances that may be promoted come first, then those that run well; those that must move come last.
-    /// </summary>
-    private int Compare(Instance one, Instance other)
-    {
-        Invariant.That(one.Parent == other.Parent);
-        var first = one.Primitives[0];
-        var second = other.Primitives[0];
-        var order = Placement.IsManaged(first).CompareTo(Placement.IsManaged(second));
-        if (order == 0 && !Placement.IsManaged(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
-        if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);
-        if (order == 0) order = second.BestPromotionScore.CompareTo(first.BestPromotionScore);
-        if (order == 0) order = Rank(first).CompareTo(Rank(second));
-        if (order == 0 && Rank(first) == 1)
-        {
-            order = MustRecover(first).CompareTo(MustRecover(second));
-            if (order == 0) order = Best(second).CompareTo(Best(first));
-            if (order == 0) order = second.IsActive.CompareTo(first.IsActive);
-            if (order == 0) order = IsOnline(second).CompareTo(IsOnline(first));
-            if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
-        }
-
-        if (order == 0 && Rank(first) != 1)
-        {
-            var (here, there) = (first.RunningOn[0], second.RunningOn[0]);
-            order = clone.Scores[there.Index].CompareTo(clone.Scores[here.Index]);
-            if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
-        }
-
-        return order != 0 ? order : one.Number.CompareTo(other.Number);
-    }
-
-    private static int Rank(Instance instance) =>
-        instance.RunningOn is not [var node, ..] ? 1
-            : !node.IsAvailable ? 1 : instance.Scores[node.Index] >= 0 ? 0 : 2;
-
-    /// <summary>What has failed on a node that is switched off ends there by itself.</summary>
-    private static bool MustRecover(Instance instance) =>
-        instance is { IsFailed: true, RunningOn: [{ IsUnclean: false } node, ..] }
-        && !(node.IsPending && instance.Scores[node.Index] >= 0);
-
-    private static bool IsOnline(Instance instance) => instance.RunningOn is [{ IsOnline: true }, ..];
-
-    private int Best(Instance instance)
-    {
-        var best = Score.MinusInfinity;
-        foreach (var node in state.Nodes)
-            if (node.IsAvailable)
-                best = Math.Max(best, instance.Scores[node.Index]);
-        Invariant.That(best <= Score.Infinity);
-        return best;
     }
 
     private void AddPromotionScores()
@@ -292,7 +271,9 @@ internal sealed class ClonePlacement(
                 score = Score.Add(score, value);
         if (score is < 0 and > Score.MinusInfinity && ColocationScores.BindsPromotion(first, node))
             return Score.Infinity;
-        return score < 0 ? score
+        if (score < 0) return score;
+        // No preference of the clone for the node outweighs a wish to be promoted elsewhere.
+        return state.Input.IsOfPacemaker && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
             : colocations.PromotionScore(first, node, Score.Add(score, clone.Scores[node.Index]));
     }
 }

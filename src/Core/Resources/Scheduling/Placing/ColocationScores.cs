@@ -120,10 +120,13 @@ internal sealed class ColocationScores(ClusterState state)
         if (instance is { Parent: null, Dependents: [] }) return;
         var dependents = instance.IsPrimitive ? DependentsOf(instance) : instance.Dependents;
         foreach (var colocation in dependents)
-            if (colocation.Influences
-                && (instance.Clone is null || colocation.Score > 0))
+            if (Influences(colocation, instance) && (instance.Clone is null || colocation.Score > 0))
                 Add(colocation, scores, 1, 0);
     }
+
+    /// <summary>In Pacemaker <c>influence=false</c> only keeps a resource that runs from being moved.</summary>
+    private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
+        || (state.Input.IsOfPacemaker && !Array.Exists(primary.Primitives, each => each.IsActive));
 
     public int PromotionScore(Instance instance, Node node, int score)
     {
@@ -162,12 +165,12 @@ internal sealed class ColocationScores(ClusterState state)
         if (!IsPossible(next) && IsPossible(scores)) return;
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
-        // Those that follow a group as a whole are heard when the group is placed.
-        if (dependent != colocation.Dependent) group = colocation.Dependent;
+        // Those that follow a group as a whole are heard when the group is placed, unless it has one member.
+        if (dependent != colocation.Dependent && colocation.Dependent.Children.Count > 1) group = colocation.Dependent;
         var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
             : dependent.Dependents;
         foreach (var further in more)
-            if (further.Influences)
+            if (Influences(further, dependent))
                 Add(further, scores, colocation.Score < 0 ? -sign : sign, depth + 1, group);
         dependent.IsHeard = false;
     }

@@ -18,7 +18,7 @@ internal sealed class NodeChoice(ClusterState state)
         if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
             && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
         if (state.Options.CountsCapacity && !state.Input.IsOfPacemaker) Utilization.Spare(state, instance, nodes);
-        if (state.Options.CountsCapacity) nodes = Utilization.Choose(instance, nodes);
+        if (state.Options.CountsCapacity) nodes = Utilization.Choose(instance, nodes, state.Input.IsOfPacemaker);
         Node? best = null;
         foreach (var node in nodes)
             if (best is null || Compare(instance, node, best) < 0)
@@ -29,14 +29,10 @@ internal sealed class NodeChoice(ClusterState state)
             ? current : best;
     }
 
-    /// <summary>
-    /// A copy that runs well counts before one on a node that is to be switched off, unless it is of a group and the
-    /// other one has failed.
-    /// </summary>
-    private static Node? HomeOf(Instance instance) =>
-        instance is { IsFailed: true } or { HasFailedOnLostNode: true, Parent.Kind: ResourceKind.Group }
-            ? instance.RunningOn.FirstOrDefault()
-            : instance.RunningOn.Find(node => !node.IsUnclean);
+    /// <summary>The first copy counts. What needs no fencing ignores those on nodes to be fenced.</summary>
+    private static Node? HomeOf(Instance instance) => instance.NeedsFencing
+        ? instance.RunningOn.FirstOrDefault()
+        : instance.RunningOn.Find(node => !node.IsUnclean);
 
     private bool IsBest(Node home, int[] scores)
     {

@@ -53,7 +53,9 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {
-            if (colocation.DependentRole == Role.Promoted) continue;
+            // For Pacemaker a mere wish about the promoted role also places the instance.
+            if (colocation.DependentRole == Role.Promoted
+                && !(state.Input.IsOfPacemaker && Math.Abs(colocation.Score) < Score.Infinity)) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
         }

@@ -114,7 +114,7 @@ internal sealed class Preferences(ClusterState state)
         if (counts) instance.Scores[node.Index] = Score.Add(instance.Scores[node.Index], score);
         instance.Mentions[node.Index] = constraint.Discovery switch
         {
-            "never" => Mention.Hidden,
+            "never" when instance.Mentions[node.Index] != Mention.Exclusive => Mention.Hidden,
             "exclusive" => Mention.Exclusive,
             LocationConstraint.ScoreOnly => instance.Mentions[node.Index],
             _ when instance.Mentions[node.Index] == Mention.Exclusive => Mention.Exclusive,
@@ -160,7 +160,7 @@ internal sealed class Preferences(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         var threshold = instance.Meta.Score("migration-threshold", Score.Infinity);
         if (threshold <= 0 || (!instance.Top.IsManaged && !instance.IsManaged && !instance.IsBlocked)) return;
-        if (instance.IsFailureIgnored) return;
+        if (instance is { IsFailureIgnored: true, EnclosingClone: null }) return;
         var failures = new FailCount(state, instance, node);
         if (failures.Count < threshold || failures.HasExpired) return;
         if (new ParameterChanges(state).HaveOutdatedFailure(instance, node)) return;

@@ -13,6 +13,7 @@ internal static class ResourceOrder
         var nodes = state.Options.PlacementStrategy == "balanced"
             ? state.Nodes.Order(Comparer<Node>.Create(Utilization.Compare)).ToList()
             : state.Nodes.OrderBy(node => node.Name, StringComparer.Ordinal).ToList();
+        nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
         Invariant.That(nodes.Count == state.Nodes.Count);
         var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
         return [.. state.Resources.OrderByDescending(resource => RankOf(resource, nodes), byFirstDifference)];
@@ -28,19 +29,21 @@ internal static class ResourceOrder
             : Score.MinusInfinity;
 
     /// <summary>
-    /// The scores of those with which it is colocated count too. For such a resource, and for a group, a node that can
-    /// run nothing has the lowest score.
+    /// The scores of those with which it is colocated count too, except those of a clone that follows it. For that
+    /// company, and for a group, a node that can run nothing has the lowest score.
     /// </summary>
     private static int ScoreOn(Instance instance, Node node)
     {
         Invariant.That(instance.Parent is null);
         var company = instance.Primaries.Where(each => each.Score > 0).Select(each => (each.Primary, each.Score))
-            .Concat(instance.Dependents.Select(each => (each.Dependent, each.Score))).ToList();
-        if (!node.IsAvailable && (company.Count > 0 || instance is { Kind: ResourceKind.Group, Children.Count: > 1 }))
+            .Concat(instance.Dependents.Where(each => each.Dependent.Clone is null)
+                .Select(each => (each.Dependent, each.Score)));
+        if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Count: > 1 })
             return Score.MinusInfinity;
         var sum = OwnScore(instance, node);
         foreach (var (other, score) in company)
-            sum = Score.Add(sum, ColocationScores.Scale(OwnScore(other, node), score));
+            sum = Score.Add(
+                sum, ColocationScores.Scale(node.IsAvailable ? OwnScore(other, node) : Score.MinusInfinity, score));
         return sum;
     }
 

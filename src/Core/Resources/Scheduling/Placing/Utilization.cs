@@ -11,7 +11,7 @@ internal static class Utilization
     /// <summary>
     /// The nodes on which everything fits that must stay together. If there is none, the most capable ones.
     /// </summary>
-    public static List<Node> Choose(Instance instance, List<Node> nodes)
+    public static List<Node> Choose(Instance instance, List<Node> nodes, bool isOfPacemaker)
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.Needs, node));
@@ -24,7 +24,10 @@ internal static class Utilization
         var enough = fitting.FindAll(node => Fits(sum, node));
         if (enough.Count > 0) return enough;
         var best = fitting.MinBy(node => node, Comparer<Node>.Create(Compare));
-        return fitting.FindAll(node => best is not null && Compare(node, best) == 0);
+        var capable = fitting.FindAll(node => best is not null && Compare(node, best) == 0);
+        if (!isOfPacemaker || capable.MinBy(Slot) is not { } first) return capable;
+        // Pacemaker only prefers that node, so a better score wins.
+        return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index]) ? fitting : [first];
     }
 
     /// <summary>
@@ -51,6 +54,13 @@ internal static class Utilization
 
     private static int PriorityOf(Instance instance) =>
         instance.Parent is { } parent ? PriorityOf(parent) : instance.Priority;
+
+    /// <summary>
+    /// Of equal nodes Pacemaker takes the first of a hash table over their ids. This is the order that was observed in
+    /// clusters of up to five nodes.
+    /// </summary>
+    private static uint Slot(Node node) =>
+        unchecked(11 * node.Id.Aggregate(0u, (sum, letter) => 31 * sum + letter)) % 7;
 
     /// <summary>The node with more free capacity comes first.</summary>
     public static int Compare(Node one, Node other)

@@ -1,0 +1,68 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// The order in which the instances of a clone get their nodes: those that may be promoted come first, then those that
+/// run well; those that must move come last.
+/// </summary>
+internal sealed class InstanceOrder(ClusterState state, Instance clone) : IComparer<Instance>
+{
+    public int Compare(Instance? one, Instance? other)
+    {
+        Invariant.That(one?.Parent == clone && other?.Parent == clone);
+        var first = one.Primitives[0];
+        var second = other.Primitives[0];
+        var order = MayWait(first).CompareTo(MayWait(second));
+        if (order == 0 && !MayWait(first)) order = one.IsOrphan.CompareTo(other.IsOrphan);
+        if (order == 0) order = (Rank(first) == 2).CompareTo(Rank(second) == 2);
+        if (order == 0) order = second.BestPromotionScore.CompareTo(first.BestPromotionScore);
+        if (order == 0) order = Rank(first).CompareTo(Rank(second));
+        if (order == 0 && Rank(first) == 1)
+        {
+            order = MustRecover(first).CompareTo(MustRecover(second));
+            if (order == 0) order = Best(second).CompareTo(Best(first));
+            if (order == 0) order = second.IsActive.CompareTo(first.IsActive);
+            if (order == 0) order = IsOnline(second).CompareTo(IsOnline(first));
+            if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
+        }
+
+        if (order == 0 && Rank(first) != 1)
+        {
+            var (here, there) = (first.RunningOn[0], second.RunningOn[0]);
+            order = clone.Scores[there.Index].CompareTo(clone.Scores[here.Index]);
+            if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
+        }
+
+        return order != 0 ? order : one.Number.CompareTo(other.Number);
+    }
+
+    /// <summary>What cannot be moved takes its node first. For Pacemaker a failed stop does not count.</summary>
+    private bool MayWait(Instance instance) =>
+        Placement.IsManaged(instance) || (state.Input.IsOfPacemaker && instance.IsBlocked && Rank(instance) == 2);
+
+    /// <summary>Zero if the instance may stay, two if it is unwanted where it runs, one if it has no home.</summary>
+    private int Rank(Instance instance) => instance.RunningOn switch
+    {
+        [var node, ..] when node.IsAvailable => instance.Scores[node.Index] >= 0 ? 0 : 2,
+        [{ IsOnline: true } node, ..] when state.Input.IsOfPacemaker && instance.Scores[node.Index] < 0 => 2,
+        _ => 1,
+    };
+
+    /// <summary>What has failed on a node that is switched off ends there by itself.</summary>
+    private static bool MustRecover(Instance instance) =>
+        instance is { IsFailed: true, RunningOn: [{ IsUnclean: false } node, ..] }
+        && !(node.IsPending && instance.Scores[node.Index] >= 0);
+
+    private static bool IsOnline(Instance instance) => instance.RunningOn is [{ IsOnline: true }, ..];
+
+    private int Best(Instance instance)
+    {
+        var best = Score.MinusInfinity;
+        foreach (var node in state.Nodes)
+            if (node.IsAvailable)
+                best = Math.Max(best, instance.Scores[node.Index]);
+        Invariant.That(best <= Score.Infinity);
+        return best;
+    }
+}
