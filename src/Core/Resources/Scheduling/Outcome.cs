@@ -13,7 +13,8 @@ internal sealed class Outcome(ClusterState state, Transition transition)
             if (resource.Kind == ResourceKind.Bundle) placed.AddRange(Replicas(resource));
             else if (!IsUnlisted(resource))
                 foreach (var primitive in resource.Primitives)
-                    if (!primitive.Definition.IsImplied)
+                    if (!primitive.Definition.IsImplied
+                        && !(primitive.Parent is { Kind: ResourceKind.Group } group && IsUnlisted(group)))
                         placed.Add(After(primitive));
         }
 
@@ -25,10 +26,11 @@ internal sealed class Outcome(ClusterState state, Transition transition)
     /// Pacemaker does not list an unmanaged group or clone that was last active on nodes that are offline now.
     /// </summary>
     private bool IsUnlisted(Instance resource) => state.Input.IsOfPacemaker && !resource.IsPrimitive
-        && Array.Exists(resource.Primitives, each => each.IsActive)
-        && Array.TrueForAll(resource.Primitives, each => each.IsActive
-            ? !Placement.IsManaged(each) && each.RunningOn.TrueForAll(node => !node.IsOnline)
-            : transition.StepsOf(each).Start is not { IsPlanned: true });
+        && Array.Exists(resource.Primitives, IsLeftBehind)
+        && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
+
+    private static bool IsLeftBehind(Instance instance) =>
+        instance.IsActive && !Placement.IsManaged(instance) && instance.RunningOn.TrueForAll(node => !node.IsOnline);
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>
     private IEnumerable<PlacedResource> Replicas(Instance bundle)

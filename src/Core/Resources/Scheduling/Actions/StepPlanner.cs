@@ -30,7 +30,10 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             graph.Forbid(steps.Start, "unmanaged");
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
-        if (instance.Role != Role.Promoted) graph.Forbid(steps.Promote, "unmanaged");
+        if (instance is not { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] }
+            || (instance.IsOrphan && state.Input.IsOfPacemaker))
+            graph.Forbid(steps.Promote, "unmanaged");
+        if (instance.Target is not null && Refusal(instance, true) is { } refusal) graph.Forbid(steps.Start, refusal);
         // A group stops from its end, and not past a member that must stay.
         var holdsGroup = instance.Parent is { Kind: ResourceKind.Group };
         var holdsAll = instance.IsBlocked || instance.IsFrozen;

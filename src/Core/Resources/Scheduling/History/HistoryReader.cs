@@ -168,7 +168,12 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
                 instance.IsManaged = false;
                 break;
             case FailureResponse.Stop:
-                foreach (var each in Alike(instance)) each.NextRole = Role.Stopped;
+                foreach (var each in Alike(instance))
+                {
+                    each.NextRole = Role.Stopped;
+                    Array.Fill(each.Scores, Score.MinusInfinity);
+                }
+
                 break;
             case FailureResponse.Standby:
                 node.IsStandby = true;

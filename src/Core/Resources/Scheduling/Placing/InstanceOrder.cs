@@ -38,8 +38,8 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
     }
 
     /// <summary>What cannot be moved takes its node first. For Pacemaker a failed stop does not count.</summary>
-    private bool MayWait(Instance instance) =>
-        Placement.IsManaged(instance) || (state.Input.IsOfPacemaker && instance.IsBlocked && Rank(instance) == 2);
+    private bool MayWait(Instance instance) => Placement.IsManaged(instance)
+        || (state.Input.IsOfPacemaker && instance.IsBlocked && instance.Parent == clone && Rank(instance) == 2);
 
     /// <summary>Zero if the instance may stay, two if it is unwanted where it runs, one if it has no home.</summary>
     private int Rank(Instance instance) => instance.RunningOn switch

@@ -104,7 +104,7 @@ internal sealed class Preferences(ClusterState state)
 
     /// <summary>
     /// The members of a group stay together, so the first one has the score of the group; it would count once for each
-    /// member otherwise.
+    /// member otherwise. A ban holds for each member, because the first one may be unmanaged.
     /// </summary>
     private static void Add(LocationConstraint constraint, Instance instance, Node node, int score, bool counts)
     {
@@ -124,9 +124,9 @@ internal sealed class Preferences(ClusterState state)
         foreach (var child in instance.Children)
         {
             var isFirst = child == instance.Children[0];
+            var shares = isFirst || instance.Kind != ResourceKind.Group || score <= Score.MinusInfinity;
             // The containers of a bundle have a choice, but not what is inside.
-            if (isFirst || instance.Kind != ResourceKind.Bundle)
-                Add(constraint, child, node, score, counts && (isFirst || instance.Kind != ResourceKind.Group));
+            if (isFirst || instance.Kind != ResourceKind.Bundle) Add(constraint, child, node, score, counts && shares);
         }
     }
 
