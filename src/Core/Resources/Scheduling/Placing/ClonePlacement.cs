@@ -103,6 +103,7 @@ internal sealed class ClonePlacement(
     /// </summary>
     private void KeepLimit(List<Instance> instances, int limit)
     {
+        Invariant.That(instances.TrueForAll(each => each.Phase == PlacingPhase.Placed));
         foreach (var node in state.Nodes)
         {
             var here = instances.FindAll(each => each.Primitives[0].Target == node);
