@@ -18,14 +18,12 @@ internal static class SchedulerStatus
     public static readonly IReadOnlyList<OperationRecord> Stopped = [Probed];
     private static readonly IReadOnlyList<OperationRecord> Started = [HasStarted];
 
-    private static readonly IReadOnlyList<OperationRecord> Promoted =
-        [HasStarted, Done("promote", 0, expected: 0, call: 3)];
+    private static readonly IReadOnlyList<OperationRecord> Promoted = [HasStarted, Done("promote", 0, 0, call: 3)];
 
     private static readonly IReadOnlyList<OperationRecord> Failed =
         [HasStarted, Done("monitor", 1, expected: 0, call: 3) with { IntervalMs = 10_000 }];
 
-    private static readonly IReadOnlyList<OperationRecord> Blocked =
-        [HasStarted, Failed[^1] with { OnFail = "block" }];
+    private static readonly IReadOnlyList<OperationRecord> Blocked = [HasStarted, Failed[^1] with { OnFail = "block" }];
 
     private static readonly IReadOnlyList<OperationRecord> PromotedAndRestarted =
         [.. Promoted, Failed[^1] with { Call = 4 }];
@@ -33,8 +31,7 @@ internal static class SchedulerStatus
     private static readonly IReadOnlyList<OperationRecord> PromotedAndFailed =
         [.. Promoted, Failed[^1] with { Call = 4, OnFail = "demote" }];
 
-    private static readonly IReadOnlyList<OperationRecord> StopFailed =
-        [HasStarted, Done("stop", 1, expected: 0, call: 3)];
+    private static readonly IReadOnlyList<OperationRecord> StopFailed = [HasStarted, Done("stop", 1, 0, call: 3)];
 
     /// <summary>More than any usual preference, and less than what an operator or a constraint demands.</summary>
     private const int Steady = Score.Infinity / 2;
@@ -79,8 +76,7 @@ internal static class SchedulerStatus
             records.Add(Describe(model, situation, node, resting.Contains(node), plan.Fence.Contains(node)));
         return model.Input with
         {
-            Now = situation.Date,
-            Resources = InstanceRoles.Gather(situation.Configuration.Groups, resources),
+            Now = situation.Date, Resources = InstanceRoles.Gather(situation.Configuration.Groups, resources),
             Locations = locations, Status = records, Tickets = situation.Tickets,
             TicketConstraints = situation.AreTicketsKnown
                 ? model.Input.TicketConstraints
