@@ -10,6 +10,7 @@ cluster:
   quorum: {two-node: true}
   fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources:
+    - {id: db, agent: "ocf:heartbeat:Stateful", clone: {globally-unique: true, clone-max: 4, clone-node-max: 2, promotable: true}}
     - {id: vm1, agent: "ocf:heartbeat:Dummy", meta: {allow-migrate: true}, prefer: {n1: 100}}
     - {id: vm2, agent: "ocf:heartbeat:Dummy", meta: {allow-migrate: true}}
   constraints:

@@ -18,7 +18,9 @@ internal static class MigrationDeadlock
         {
             Invariant.That(round < input.Resources.Count); // Each round forbids the migration of another group.
             var resources = input.Resources.ToArray();
-            resources[group.Index] = SchedulerModel.With(resources[group.Index], "allow-migrate", "false");
+            // The instances of a unique clone with roles share one place in that list.
+            var place = Array.FindIndex(resources, each => each.Id == model.Definitions[group.Index].Id);
+            resources[place] = SchedulerModel.With(resources[place], "allow-migrate", "false");
             input = input with { Resources = resources };
             schedule = Scheduler.Plan(input);
         }
