@@ -68,7 +68,7 @@ internal static class StateChronicle
             var text = string.Join('\n', part);
             // A snapshot would cut a longer text, and its receiver would have another state.
             Invariant.That(Encoding.UTF8.GetByteCount(text) <= StateLimits.Value);
-            new TopicLog(state, key).Publish(text, header);
+            new TopicLog(state, key).Publish(text, header, isChronicle: true);
         }
     }
 }

@@ -28,17 +28,21 @@ internal sealed class TopicLog
 
     private IEnumerable<StateEntry> Events => _state.Below(StateTopic.PrefixOf(_key));
 
-    public StateResult Publish(string text, EventHeader header)
+    /// <param name="isChronicle">
+    /// The event is about a change that is made already. So it is not refused, and takes no room from a weightier one.
+    /// </param>
+    public StateResult Publish(string text, EventHeader header, bool isChronicle = false)
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
-        if (bytes > _state.Room) return new StateResult(StateOutcome.Full, 0);
+        if (bytes > _state.Room && !isChronicle) return new StateResult(StateOutcome.Full, 0);
         // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
         var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
         while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
         {
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
+            if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
             Drop(Events.First(entry => HeaderOf(entry).Priority == lowest));
         }
 

@@ -77,6 +77,19 @@ public sealed class ClusterTopicTests
         Assert.EndsWith("key=\"cluster/secret\"", Assert.Single(LinesOf(Topics.Audit)));
     }
 
+    /// <summary>CF9: beyond half of the state each event must make room for itself.</summary>
+    [Fact]
+    public void A_long_event_does_not_take_its_room_from_that_of_an_administrator()
+    {
+        _cluster = TestProgram.Formed(1);
+        Ask(Change("cluster/secret"));
+        var large = new string('x', StateLimits.Value);
+        for (var i = 0; i <= StateLimits.Total / 2 / large.Length; i++)
+            Ask(Change("") with { Writes = [new($"large{i}", large)] });
+        Ask(Change("") with { Writes = [.. Enumerable.Range(0, 24).Select(i => new StateWrite($"{i:D250}", "x"))] });
+        Assert.EndsWith("key=\"cluster/secret\"", LinesOf(Topics.Audit)[0]);
+    }
+
     private static ChangeState Change(string key) =>
         new([], [new(key, "x")], "", Patience) { Author = new StateAuthor("uid=7", 1234) };
 
