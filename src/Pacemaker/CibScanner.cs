@@ -59,8 +59,9 @@ internal sealed class CibScanner(string text)
         var rest = text.AsSpan(_at);
         var end = rest.StartsWith("!--") ? "-->" : rest.StartsWith("![") ? "]]>" : rest[0] == '?' ? "?>" : ">";
         // The declarations within a document type are remarks of their own.
-        var length = end == ">" ? rest.IndexOfAny('[', '>') : rest[2..].IndexOf(end) + 2;
-        Require(length > 1);
+        var opening = end == "-->" ? 3 : 2;
+        var length = end == ">" ? rest.IndexOfAny('[', '>') : rest[opening..].IndexOf(end) + opening;
+        Require(length >= opening);
         _at += length + end.Length;
     }
 

@@ -19,7 +19,8 @@ public sealed class CibScannerTests
     private static readonly string[] Pieces =
     [
         "<", ">", "/", "=", "\"", "'", "&", " ", "\n", "\r\n", "\t", "\0", "x", "1", ":", "ä", "&#10;", "&#x41;",
-        "&apos;", "&nbsp;", " id=\"3\"", "<a/>", "</a>", "<!-- <node/> -->", "<!--->", "<![CDATA[<node/>]]>", "]]>",
+        "&apos;", "&nbsp;", " id=\"3\"", "<a/>", "</a>", "<!-- <node/> -->", "<!--->",
+        "<!---> <node/> -->", "<![CDATA[<node/>]]>", "]]>",
         "<?pi <node/>?>", "<?xml version=\"1.0\"?>", "<!DOCTYPE cib [<!ELEMENT cib ANY>]>",
     ];
 
