@@ -216,7 +216,7 @@ internal static class SchedulerStatus
                 Arrivals(situation, remains),
             ResourceState.Promoted when status.Demands != OnFail.Demote
                 && RemainsOf(situation, resource, node) is { IsEmpty: false } remains =>
-                [.. Arrivals(situation, remains), Promoted[^1]],
+                [.. Arrivals(situation, remains).Append(Promoted[^1])],
             ResourceState.Started or ResourceState.Promoting or ResourceState.Departing => Started,
             ResourceState.Expected => IsOnItsWay(situation, resource) ? Stopped : null,
             ResourceState.Departed when ArrivingOn(situation, resource) is { IsEmpty: false } target =>

@@ -27,7 +27,9 @@ internal static class Utilization
         var capable = fitting.FindAll(node => best is not null && Compare(node, best) == 0);
         if (!isOfPacemaker || capable.MinBy(Slot) is not { } first) return capable;
         // Pacemaker only prefers that node, so a better score wins.
-        return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index]) ? fitting : [first];
+        return fitting.Exists(node => instance.Scores[node.Index] > instance.Scores[first.Index])
+            ? fitting
+            : fitting.FindAll(node => node == first);
     }
 
     /// <summary>
