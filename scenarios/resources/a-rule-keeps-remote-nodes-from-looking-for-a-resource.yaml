@@ -3,7 +3,7 @@ ocf: 1
 name: a-rule-keeps-remote-nodes-from-looking-for-a-resource
 summary: The agent of a service hangs on a remote node. A rule by the kind of the node spares it the probe, and the service never runs there.
 tags: [operator]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}}
@@ -19,6 +19,8 @@ steps:
   - {at: 10s, id: loss, power-off: n1}
 
 expect:
+  never:
+    - {id: on-the-remote-node, that: "active_on(edge, web) > 0"}
   eventually:
     - {id: waits-for-no-probe, that: "owner(web) == n1", within: 9s}
     - {id: stays-on-members, that: "running(web) and owner(web) != n1 and owner(web) != edge", after: loss, within: 20s, hold: 5s}

@@ -3,7 +3,7 @@ ocf: 1
 name: one-of-two-primaries-is-enough-for-a-promotion
 summary: A database is promoted once one of two disks is. It keeps its role when one disk stops, and is demoted before the second one is.
 tags: [operator]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]

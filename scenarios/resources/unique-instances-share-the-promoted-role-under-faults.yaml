@@ -3,7 +3,7 @@ ocf: 1
 name: unique-instances-share-the-promoted-role-under-faults
 summary: Of four instances that differ one is promoted, and an address follows it. Under random faults the role passes from instance to instance, and two never have it.
 tags: [swarm, clone, globally-unique]
-seeds: 1..30
+seeds: 1..50
 limit: 8m
 
 cluster:
@@ -22,6 +22,8 @@ steps:
   - {at: 20s, id: swarm, for: 2m, chaos: {mean-gap: 4s}}
 
 expect:
+  always:
+    - {id: one-primary, that: "promoted(db) <= 1 and promoted(log) <= 2"}
   sometimes:
     - {id: role-passes, that: "promoted(db-3) == 1 and owner(vip) == primary(db)", from: swarm}
   eventually:

@@ -47,9 +47,13 @@ public sealed class ObservedSeedTests
     [InlineData(7833)]
     public void No_instance_starts_beside_another_one(int seed)
     {
-        var instances = Scheduler.Plan(CibReader.Read(RandomCib.Write(seed), 1_000_000).Input).Resources
+        var cib = RandomCib.Write(seed);
+        var instances = Scheduler.Plan(CibReader.Read(cib, 1_000_000).Input).Resources
             .Where(each => each.CloneId is not null)
-            .SelectMany(each => each.Nodes.Select(node => (each.Definition, node)));
-        Assert.Distinct(instances);
+            .SelectMany(each => each.Nodes.Select(node => (each.CloneId, each.Definition, node)));
+        Assert.All(instances.CountBy(each => each), same => Assert.InRange(same.Value, 1, NodeMaxOf(same.Key.CloneId)));
+
+        int NodeMaxOf(string? clone) =>
+            cib.Contains($"id=\"{clone}-clone-node-max\" name=\"clone-node-max\" value=\"2\"") ? 2 : 1;
     }
 }

@@ -31,8 +31,8 @@ public sealed class AgentEnvironmentTests
         clone=0
         clone_max=3
         clone_node_max=1
-        promotable=true
         notify=true
+        promotable=true
         promoted_max=1
         promoted_node_max=1
         master_max=1
