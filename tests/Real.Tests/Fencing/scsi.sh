@@ -20,13 +20,18 @@ serve_disk() {
 }
 
 # start_node NAME DISK PORTAL
-# Both nodes call the disk by one name, and fence_scsi keeps the key of its node in /run/cluster.
+# Both nodes call the disk by one name. fence_scsi keeps the key of its node in /run/cluster.key, or in later releases
+# in /run/cluster. With one file for both nodes, the node that registered first would take the other's key for its own.
 start_node() {
     iscsistart -i "iqn.2026-01.test.ocf:$1" -t $target -g 1 -a "$3" > /dev/null
     until [ -b "$2" ]; do sleep 0.2; done
     unshare --mount sh -ec '
         for private in cluster own resource-agents; do mount -t tmpfs tmpfs /run/$private; done
         ln -s "$2" /run/own/disk
+        for kept in key dev; do
+            touch /run/cluster.$kept /run/own/$kept
+            mount --bind /run/own/$kept /run/cluster.$kept
+        done
         exec "$0" node run --config /run/cluster.yaml --node $1 --data /run/$1 --socket /run/$1.sock
         ' "$program" "$@" 2>> "/run/$1.log" &
 }
@@ -63,6 +68,7 @@ alice=$!
 start_node bob /dev/sdb 127.0.0.2
 wait_for alice 'start app: exit code 0'
 until writes /dev/sdb; do sleep 1; done
+"$program" wait 'members == all and owner(app) == alice and stable' --socket /run/bob.sock --timeout 300 > /dev/null
 tell 'before the freeze'
 : > /run/bob.log
 kill -STOP $alice
