@@ -31,13 +31,17 @@ internal sealed record ChildResult(ChildEnd End, int Code, string Output, string
 {
     private const int MaxLine = 300;
 
+    /// <summary>With these words Debian's fence agents follow the line that says what is wrong.</summary>
+    private const string HintAtUsage = "Please use '-h' for usage";
+
     /// <summary>The last line of <see cref="Error"/>, where programs say why they gave up; else empty.</summary>
     public string LastWord
     {
         get
         {
-            var lines = Error.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-            return lines.Length == 0 ? "" : lines[^1][..Math.Min(lines[^1].Length, MaxLine)];
+            var last = Error.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+                .LastOrDefault(line => !line.EndsWith(HintAtUsage, StringComparison.Ordinal), "");
+            return last[..Math.Min(last.Length, MaxLine)];
         }
     }
 }

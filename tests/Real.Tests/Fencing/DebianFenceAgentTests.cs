@@ -55,6 +55,13 @@ public sealed class DebianFenceAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task The_reason_of_a_failure_is_what_the_agent_misses_and_not_its_hint_at_the_usage()
+    {
+        var reply = await Ask(Device("fence_ipmilan", "alice") with { Parameters = [] }, PowerAction.Off);
+        Assert.Contains("You have to enter fence address", reply.Reason);
+    }
+
+    [Fact]
     public async Task Fence_apc_snmp_switches_an_outlet()
     {
         var outlet = StartPowerSwitch();
