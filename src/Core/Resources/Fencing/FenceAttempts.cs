@@ -61,13 +61,14 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     /// <summary>
     /// An order cannot be taken back from a device. A node that joined meanwhile would get resources, and lose them
-    /// with its power (a-node-is-not-taken-in-while-its-power-switch-is-at-work).
+    /// with its power (a-node-is-not-taken-in-while-its-power-switch-is-at-work). Only the coordinator keeps a node
+    /// out, because its successor would miss that node and fence it (a-former-coordinator-keeps-no-node-out).
     /// </summary>
     public void TellBarred(Effects effects)
     {
         var barred = NodeSet.Empty;
         foreach (var attempt in _attempts)
-            if (attempt is { IsExecuting: true, CutsPower: true })
+            if (attempt is { IsExecuting: true, CutsPower: true } && off.IsInCharge)
                 barred += attempt.Target;
         Invariant.That(Told.Pending.Contains(barred)); // The status names each node that is kept out.
         if (barred == _barred) return;
