@@ -39,6 +39,10 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
             case Attach attach when input.From == self && attach.View.Id == _decided?.View.Id:
                 _deadline = input.Now + configuration.Timing.Consensus;
                 effects.After(configuration.Timing.Consensus, LookDue.Instance);
+                effects.After(configuration.Timing.Join, new AttachDue(attach.View.Id));
+                break;
+            case AttachDue due when _decided is { Quorate: true, View: var view } && view.Id == due.View:
+                Repeat(view, due, effects);
                 break;
         }
 
@@ -60,6 +64,18 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         // To itself too: the disk of this node may hold the message, and no node is judged before it was asked.
         if (decided.Quorate && view.Coordinator == self && !view.Remotes.IsEmpty)
             effects.Send(view.Remotes + self, new Attach(view));
+    }
+
+    private void Repeat(View view, AttachDue due, Effects effects)
+    {
+        Invariant.That(view.Coordinator == self && _deadline is not null);
+        var behind = NodeSet.Empty;
+        foreach (var node in view.Remotes)
+            if (ViewId.FromPacked(_picture?.Said[node.Index].Beacon ?? 0).CompareTo(view.Id) < 0)
+                behind += node;
+        if (behind.IsEmpty) return;
+        effects.Send(behind, new Attach(view));
+        effects.After(configuration.Timing.Join, due);
     }
 
     private void Look(Instant now, Connectivity picture, Effects effects)

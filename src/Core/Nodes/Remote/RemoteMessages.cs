@@ -3,11 +3,15 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>The coordinator of a view with quorum to the remote nodes that the view names: "work for me".</summary>
+/// <remarks>
+/// A datagram, as <see cref="Install"/> is. In a stream it would wait behind a message that is too large for the link
+/// (a-coordinator-that-loses-large-packets-keeps-its-remote-node).
+/// </remarks>
 [Wire(29, 0), Since(2)]
-public sealed partial record Attach(View View) : Message
-{
-    public override Channel Channel => Channel.Reliable;
-}
+public sealed partial record Attach(View View) : Message;
+
+/// <summary>Time to repeat <see cref="Attach"/> to the remote nodes that have not taken this view.</summary>
+public sealed record AttachDue(ViewId View) : Alarm;
 
 /// <summary>The newest protocol level of a view to which this remote node was attached.</summary>
 [Wire(29, 32), Since(2)]
