@@ -72,7 +72,8 @@ internal sealed class Converges(ITruth truth) : IChecker
             var wanted = Math.Min(nodes.Count, group.Members[0].MaxActive);
             if (!RunsOn(group, wanted))
                 return $"{group.Id} does not run as a whole on {Words(wanted)}, although it can";
-            var promoted = LacksState(core) ? 0 : Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
+            if (LacksState(core)) continue;
+            var promoted = Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
             if (truth.PromotedOn(group.Members[0].Index).Count < promoted)
                 return $"{group.Id} has fewer than {promoted} promoted instances, although it can";
             if (LacksPromotion(group)) return $"no instance beside {group.Id} is promoted, although one can be";
@@ -190,11 +191,13 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// its rivals from a node on which it does not run, and draws its followers there
     /// (a-resource-that-waits-for-an-order-keeps-its-node).
     /// </summary>
-    private bool MayWaitInPlace(ResourceGroup group) =>
-        truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
+    /// <param name="followers">The groups on the way here, because colocations may form a circle.</param>
+    private bool MayWaitInPlace(ResourceGroup group, params int[] followers) =>
+        !followers.Contains(group.Index) && truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
         && (truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then))
             || truth.Cluster.Colocations.Any(each => each.Score >= Score.Infinity && group.Has(each.Dependent)
-                && MayWaitInPlace(truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)])));
+                && MayWaitInPlace(
+                    truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)], [.. followers, group.Index])));
 
     /// <summary>
     /// A group that a lost ticket may have frozen goes on running. Nothing starts that depends on it, nothing stops on
