@@ -19,6 +19,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
         await UntilAllRunAsync();
         // A resource may have begun elsewhere while its node was not there yet.
         var before = Counts();
+        var logged = Nine.Split(' ').ToDictionary(node => node, node => Nodes[node].Error.Length);
 
         await StartNodeAsync("j", TextOf($"{Nine} j"));
         await ApplyAsync(TextOf($"{Nine} j"), $"{Nine} j");
@@ -35,6 +36,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
         await ApplyAsync(text, Nine);
 
         Assert.Equal(before, Counts());
+        Assert.All(logged, log => Assert.DoesNotContain("has no quorum", Nodes[log.Key].Error[log.Value..]));
         Assert.False(File.Exists(Folder.At("fenced")));
     }
 

@@ -24,7 +24,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
-            typeof(RemotesWanted), typeof(NodesBarred),
+            typeof(RemotesWanted), typeof(NodesBarred), typeof(ConfigurationAgreed),
         ],
         Raises =
         [
@@ -36,6 +36,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private readonly MembershipState _state;
     private readonly Promise _promise;
     private readonly Agreement _agreement;
+    private readonly Changeover _changeover;
     private (NodeId Leader, Instant Since)? _awaited;
     private Instant? _dueSince;
     private Instant? _looksAt;
@@ -45,6 +46,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _state = new MembershipState(self, configuration);
         _promise = new Promise(configuration.AllNodes);
         _agreement = new Agreement(_state, _promise);
+        _changeover = new Changeover(configuration);
     }
 
     public MembershipPhase Phase => _state.Phase;
@@ -110,6 +112,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 var keptOut = _state.KeptOut;
                 _state.Barred = barred.Nodes;
                 return _state.KeptOut != keptOut;
+            case ConfigurationAgreed:
+                _changeover.OnAgreed(input.Now, effects);
+                return false;
             case LookDue:
                 return true;
             case Message:
@@ -135,6 +140,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return false;
             case Started started:
                 OnStarted(started, effects);
+                _changeover.OnStarted(input.Now, effects);
                 return false;
             default:
                 return false;
@@ -198,7 +204,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             _state.Phase = MembershipPhase.Stable;
         }
 
-        if (!IsViewDue(group))
+        if (!IsViewDue(group) || (_changeover.IsUnderWay(now) && !_state.Contacts.HaveMostVotes(group)))
         {
             _awaited = null;
             _dueSince = null;
