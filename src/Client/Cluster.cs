@@ -68,8 +68,8 @@ public sealed class Cluster(string? socket = null)
         new Lease(this, election, lease).TakeAsync(text, cancellation);
 
     /// <summary>
-    /// Joins a group: a name under which programs on all nodes find each other and speak. The program is a member until
-    /// it leaves or dies.
+    /// Joins a group: a name under which programs on all nodes find each other and speak. The program is a member from
+    /// its first event on, until it leaves or dies.
     /// </summary>
     /// <param name="group">Its name. The first member makes the group, and it goes with the last one.</param>
     /// <param name="text">What the others are told about this member, such as where it can be reached.</param>

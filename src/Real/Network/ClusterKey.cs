@@ -78,6 +78,10 @@ public sealed record ClusterKey
         file.Flush(flushToDisk: true);
     }
 
+    /// <summary>The place of a key among <see cref="Known"/>; -1 if it is none of them.</summary>
+    internal int IndexOf(ClusterKey other) =>
+        Array.FindIndex(Known, each => CryptographicOperations.FixedTimeEquals(each._root, other._root));
+
     /// <summary>A key for one purpose and one salt; both directions of a pair of nodes get keys of their own.</summary>
     internal byte[] Derive(string purpose, ReadOnlySpan<byte> context, int length)
     {

@@ -9,9 +9,9 @@ internal sealed class Peer : IDisposable
 {
     private static readonly TimeSpan GreetingGap = TimeSpan.FromMilliseconds(20);
 
-    private readonly ClusterKey _key;
     private readonly byte _self;
     private readonly byte[] _own;
+    private ClusterKey _key;
     private long _greeted;
     private long _answered;
 
@@ -29,7 +29,7 @@ internal sealed class Peer : IDisposable
 
     public SocketAddress Address { get; }
 
-    public Handshake Handshake { get; }
+    public Handshake Handshake { get; private set; }
 
     /// <summary>Null until the peer proved which life it is in.</summary>
     public PeerSession? Session { get; private set; }
@@ -52,7 +52,13 @@ internal sealed class Peer : IDisposable
     {
         if (Knows(theirs)) return;
         Session?.Dispose();
-        Session = new PeerSession(_key.Known, known, _self, Node.Index, _own, theirs);
+        Session = new PeerSession(_key, known, _self, Node.Index, _own, theirs);
+    }
+
+    public void Replace(ClusterKey key)
+    {
+        (_key, Handshake) = (key, new Handshake(key, _self, Node.Index, _own));
+        Session?.Replace(key);
     }
 
     public void Dispose() => Session?.Dispose();

@@ -9,31 +9,35 @@ internal sealed class PeerSession : IDisposable
     public const int TagLength = PacketCipher.TagLength;
     private const int KeyLength = 32;
 
-    private readonly PacketCipher _sending;
+    private readonly byte[] _outward;
+    private readonly byte[] _inward;
+    private readonly ReplayWindow _window = new();
+    private ClusterKey _key;
+    private ClusterKey _sendingKey;
+    private PacketCipher _sending;
 
     // The peer may have been shown another key than it has shown to this node.
-    private readonly PacketCipher[] _receiving;
-    private readonly ReplayWindow _window = new();
+    private PacketCipher[] _receiving;
     private ulong _counter;
 
-    /// <param name="keys">Those of the cluster that this node knows.</param>
+    /// <param name="key">That of the cluster, with the former one if this node knows it.</param>
     /// <param name="known">Which of them the peer knows for certain.</param>
     public PeerSession(
-        ClusterKey[] keys, int known, byte self, byte peer, ReadOnlySpan<byte> own, ReadOnlySpan<byte> theirs)
+        ClusterKey key, int known, byte self, byte peer, ReadOnlySpan<byte> own, ReadOnlySpan<byte> theirs)
     {
         Theirs = theirs.ToArray();
-        HasShown = new bool[keys.Length];
-        HasShown[known] = true;
-        _sending = new PacketCipher(DirectionKey(keys[known], self, peer, own, theirs));
-        _receiving = new PacketCipher[keys.Length];
-        for (var i = 0; i < keys.Length; i++)
-            _receiving[i] = new PacketCipher(DirectionKey(keys[i], peer, self, theirs, own));
+        _outward = [self, peer, .. own, .. theirs];
+        _inward = [peer, self, .. theirs, .. own];
+        (_key, _sendingKey) = (key, key.Known[known]);
+        HasShown = [.. key.Known.Select((_, index) => index == known)];
+        _sending = CipherOf(_sendingKey, _outward);
+        _receiving = [.. key.Known.Select(each => CipherOf(each, _inward))];
     }
 
     public byte[] Theirs { get; }
 
     /// <summary>By key: whether this life of the peer has proved that it has the key.</summary>
-    public bool[] HasShown { get; }
+    public bool[] HasShown { get; private set; }
 
     public Reassembly Reassembly { get; } = new(SecureChannel.MaxPiece);
 
@@ -53,13 +57,29 @@ internal sealed class PeerSession : IDisposable
         return FrameFault.Forged;
     }
 
+    /// <summary>The counter goes on, so no nonce repeats if the session returns to a key.</summary>
+    public void SendWith(ClusterKey key)
+    {
+        if (ReferenceEquals(key, _sendingKey)) return;
+        _sending.Dispose();
+        (_sendingKey, _sending) = (key, CipherOf(key, _outward));
+    }
+
+    /// <summary>From now on the session knows these keys only.</summary>
+    public void Replace(ClusterKey key)
+    {
+        HasShown = [.. key.Known.Select(each => _key.IndexOf(each) is >= 0 and var index && HasShown[index])];
+        if (key.IndexOf(_sendingKey) < 0) SendWith(key.Known[^1]);
+        foreach (var cipher in _receiving) cipher.Dispose();
+        (_key, _receiving) = (key, [.. key.Known.Select(each => CipherOf(each, _inward))]);
+    }
+
     public void Dispose()
     {
         _sending.Dispose();
         foreach (var key in _receiving) key.Dispose();
     }
 
-    private static byte[] DirectionKey(
-        ClusterKey key, byte from, byte to, ReadOnlySpan<byte> fromSession, ReadOnlySpan<byte> toSession) =>
-        key.Derive("data", [from, to, .. fromSession, .. toSession], KeyLength);
+    private static PacketCipher CipherOf(ClusterKey key, byte[] direction) =>
+        new(key.Derive("data", direction, KeyLength));
 }

@@ -20,13 +20,13 @@ internal sealed class SecureChannel : IDisposable
     public const int MaxPiece = FrameHeader.MaxFrame - FrameHeader.Length - PeerSession.TagLength - PieceHeader;
 
     private readonly NodeId _self;
-    private readonly ClusterKey _key;
     private readonly Transmit _transmit;
     private readonly Peer?[] _peers;
     private readonly byte[] _own = RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
     private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxPieces];
     private readonly byte[] _piece = new byte[FrameHeader.MaxFrame];
     private readonly byte[] _opened = new byte[FrameHeader.MaxFrame];
+    private ClusterKey _key;
 
     /// <param name="endPoints">By node.</param>
     public SecureChannel(NodeId self, IReadOnlyList<IPEndPoint?> endPoints, ClusterKey key, Transmit transmit)
@@ -71,6 +71,23 @@ internal sealed class SecureChannel : IDisposable
         }
 
         return lacking;
+    }
+
+    /// <summary>Sends with the key that stays, so that no packet is lost when the peers drop the other.</summary>
+    /// <returns>False if no key stays.</returns>
+    public bool PrepareFor(ClusterKey next)
+    {
+        var staying = next.Known[^1];
+        if (_key.IndexOf(staying) < 0) return false;
+        foreach (var peer in _peers) peer?.Session?.SendWith(staying);
+        return true;
+    }
+
+    /// <summary>Takes other keys. The sessions go on.</summary>
+    public void Replace(ClusterKey key)
+    {
+        _key = key;
+        foreach (var peer in _peers) peer?.Replace(key);
     }
 
     public void Send(NodeId to, ReadOnlySpan<byte> message)
@@ -151,7 +168,12 @@ internal sealed class SecureChannel : IDisposable
             return FrameFault.Forged;
         }
 
-        if (peer.Session is { } session && peer.Knows(FrameHeader.Session(frame))) session.HasShown[known] = true;
+        if (peer.Session is { } session && peer.Knows(FrameHeader.Session(frame)))
+        {
+            session.HasShown[known] = true;
+            session.SendWith(_key.Known[known]);
+        }
+
         if (kind == FrameKind.Answer)
         {
             if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;
@@ -187,6 +209,8 @@ internal sealed class SecureChannel : IDisposable
         if (length < PieceHeader) return FrameFault.Forged;
         var plain = _opened.AsSpan();
         var fault = session.TryOpen(frame, header.Counter, plain);
+        // A peer that has missed the end of the former key learns from a greeting which key this node has.
+        if (fault == FrameFault.Forged) Greet(peer);
         if (fault != FrameFault.None) return fault;
         var index = plain[0];
         var count = plain[1];

@@ -96,6 +96,20 @@ public sealed class UdpNetwork : INetwork, IDisposable
         }
     }
 
+    /// <inheritdoc cref="SecureChannel.PrepareFor"/>
+    internal bool PrepareFor(ClusterKey next)
+    {
+        lock (_gate) return !_closed && _channel.PrepareFor(next);
+    }
+
+    /// <inheritdoc cref="SecureChannel.Replace"/>
+    internal void Replace(ClusterKey key)
+    {
+        lock (_gate)
+            if (!_closed)
+                _channel.Replace(key);
+    }
+
     public void Dispose()
     {
         lock (_gate)

@@ -22,7 +22,6 @@ internal sealed class ControlCommands
 
     private readonly RealNode _node;
     private readonly NodeEvents _events;
-    private readonly byte[] _file;
     private readonly Func<byte[], string, NodeSettings> _read;
     private readonly StatusWriter _status;
     private readonly ForeseenSteps _foreseen;
@@ -36,8 +35,7 @@ internal sealed class ControlCommands
     {
         _read = read;
         _node = node;
-        _file = file;
-        Change = node.Configuration.Agreed.Number;
+        Running = new NextConfiguration(file, node.Configuration.Agreed);
         _events = events;
         _status = new StatusWriter(node);
         _foreseen = new ForeseenSteps(node, GatherPictureAsync);
@@ -47,8 +45,8 @@ internal sealed class ControlCommands
         };
     }
 
-    /// <summary>The last change of the configuration that the node runs.</summary>
-    public ulong Change { get; set; }
+    /// <summary>The cluster file that the node runs, and the last change that has led to it.</summary>
+    public NextConfiguration Running { get; set; }
 
     /// <inheritdoc cref="NodeProcessOptions.WriteCib"/>
     public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
@@ -62,8 +60,7 @@ internal sealed class ControlCommands
     {
         "status" when request.Resource is { } id => ExplainAsync(id, request),
         "status" => TellStatusAsync(),
-        "configuration" => Task.FromResult(
-            new ControlAnswer(Configuration: new RunningConfiguration(Change, _file))),
+        "configuration" => Task.FromResult(Tell(Running)),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
         "cib" when WriteCib is not null => TellCibAsync(),
         "foresee-ticket" => _foreseen.OfTicketAsync(request.Resource ?? "", request.Command),
@@ -99,6 +96,9 @@ internal sealed class ControlCommands
 
     /// <summary>A clean stop of this node.</summary>
     public void Leave() => _node.Pump.PostCommand(new OperatorCommand(OperatorAction.Leave, _node.Self, 0));
+
+    private static ControlAnswer Tell(NextConfiguration running) =>
+        new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
 
     private ControlAnswer Tell(byte[] bytes)
     {

@@ -46,11 +46,9 @@ internal sealed class NodeLife(
         var commands = new ControlCommands(node, events, file, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, new PeerAccess(settings.Access));
         events.Left += () => End(NodeExitCode.Left);
-        var again = new NextConfiguration(file, configuration.Agreed);
-        events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, again));
+        events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, commands.Running));
         var follower = new ConfigurationFollower(
-            options, read, file, configuration, files, log, commands,
-            next => _ended.TrySetResult(new LifeEnd(0, next)));
+            options, read, node, files, log, commands, next => _ended.TrySetResult(new LifeEnd(0, next)));
         events.Reconfigured += change => _ = Task.Run(() => follower.FollowAsync(change));
         node.Ended += (why, reason) =>
         {
@@ -59,7 +57,7 @@ internal sealed class NodeLife(
         };
         if (agreed is { Text: not "" })
         {
-            follower.Keep(agreed);
+            follower.Keep(new NextConfiguration(file, agreed));
             events.ExpectDifferences();
         }
 
@@ -75,6 +73,7 @@ internal sealed class NodeLife(
         _ = Task.Run(() => CheckParametersAsync(node, log));
         var end = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
+        follower.Stop();
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node).ConfigureAwait(false);
         return end;
     }

@@ -1,3 +1,4 @@
+using Ocf.Client;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -98,6 +99,32 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.False(File.Exists(Folder.At("fenced")));
     }
 
+    [Fact]
+    public async Task A_group_loses_no_message_while_the_key_is_replaced()
+    {
+        var text = Text("a b c", "web").Replace("properties:", "timing: {token: 3s}\nproperties:");
+        await StartAsync("a b c", text);
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(3));
+        var stop = limit.Token;
+        await using var heard = await new Cluster(Folder.At("c.sock")).JoinAsync("counting", cancellation: stop);
+        await heard.ReadAsync(stop).FirstAsync(stop); // A program is a member from its first event on.
+        await using var said = await new Cluster(Folder.At("a.sock")).JoinAsync("counting", cancellation: stop);
+        ClusterKey.Create(Folder.At("key2"));
+        text = text.Replace("../key\n", "../key2\n");
+        var replaced = ApplyAllAsync(text + "former-key-file: ../key\n", text);
+        await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
+        for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += replaced.IsCompleted ? 1 : 0)
+        {
+            await said.SendAsync($"{number}");
+            Assert.True(await messages.MoveNextAsync());
+            Assert.Equal($"{number}", messages.Current.Text);
+            await Task.Delay(10, stop);
+        }
+
+        await replaced;
+        Assert.Equal(text, await RunAsync("config", "show"));
+    }
+
     /// <summary>A new node hears of all changes at once, also of those without it.</summary>
     [Fact]
     public async Task A_new_node_follows_the_last_of_several_changes()
@@ -196,5 +223,14 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
         Assert.EndsWith("change 8 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
+    }
+
+    private async Task ApplyAllAsync(params string[] texts)
+    {
+        foreach (var text in texts)
+        {
+            await File.WriteAllTextAsync(Folder.At("next"), text);
+            Assert.EndsWith("is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        }
     }
 }
