@@ -236,7 +236,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         Invariant.That(proposal.Epoch == promise.Epoch && promise.Founder == state.Self);
         var contacts = state.Contacts;
-        var view = proposal.ToView(state.Self, contacts.Dispensable | contacts.WithOpenBreaks - state.Self);
+        var yielding = contacts.Dispensable | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
+        var view = proposal.ToView(state.Self, yielding);
         Invariant.That(view.Level == promise.Level); // What is in force must outlive each member.
         Proposal = null;
         state.Phase = MembershipPhase.Promised;

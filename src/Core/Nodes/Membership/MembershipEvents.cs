@@ -82,7 +82,8 @@ public sealed record PastIsKnown(ViewId View) : Event;
 
 /// <summary>Told by the layer above: the remote nodes that this node is to name when it proposes a view.</summary>
 /// <param name="Outdated">A view that names other ones, or has lost messages to one; else none.</param>
-public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated) : Event;
+/// <param name="Yielding">The members that are not to coordinate the next view, for lack of a remote node.</param>
+public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated, NodeSet Yielding = default) : Event;
 
 /// <summary>Told by fencing: a device may cut these nodes off at any moment, so no view is to take them in.</summary>
 public sealed record NodesBarred(NodeSet Nodes) : Event;

@@ -52,6 +52,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
             : NodeSet.Empty;
 
+    /// <inheritdoc cref="RemotesWanted.Yielding"/>
+    public NodeSet Yielding { get; private set; }
+
     public Contacts Contacts { get; } = new(self, configuration);
 
     /// <summary>The id of the view as one number.</summary>
@@ -75,7 +78,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void Take(RemotesWanted wanted)
     {
         Invariant.That(configuration.RemoteNodes.Contains(wanted.Nodes));
-        _remotes = wanted.Nodes;
+        (_remotes, Yielding) = (wanted.Nodes, wanted.Yielding);
         IsSpent |= wanted.Outdated == View?.Id;
     }
 

@@ -14,6 +14,7 @@ namespace Ocf.Nodes;
 internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
 {
     private readonly Refusals _refusals = new(configuration.AllNodes, configuration.Timing.Consensus);
+    private readonly RemoteReach _reach = new(configuration);
     private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _picture;
     private QuorumDecided? _decided;
@@ -88,8 +89,9 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         foreach (var node in nodes)
             if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node))
                 nodes -= node;
-        var wanted = _told with { Nodes = nodes };
-        var isOutdated = headed is { Level: >= MembershipState.RemotesSince } && (_isSpent || nodes != headed.Remotes);
+        var wanted = _told with { Nodes = nodes, Yielding = _reach.FindYielding(now, picture, headed, effects) };
+        var isOutdated = headed is { Level: >= MembershipState.RemotesSince }
+            && (_isSpent || nodes != headed.Remotes || !wanted.Yielding.IsEmpty);
         if (isOutdated && headed is not null && headed.Id != _told.Outdated && now >= _mayAskAt)
         {
             // The next view may be proposed by a member with other contacts, and be outdated at once.

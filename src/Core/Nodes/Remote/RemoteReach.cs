@@ -1,0 +1,49 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Whether another member would be a better coordinator for the remote nodes (paper 4.2.3). A remote node that is in
+/// contact with most members is well, and must not be fenced for a bad link of the coordinator
+/// (a-coordinator-that-loses-a-remote-node-hands-over).
+/// </summary>
+internal sealed class RemoteReach(ClusterConfiguration configuration)
+{
+    private readonly MajorityRule _majority = new(configuration.Nodes);
+    private Instant? _lacksSince;
+
+    /// <summary>
+    /// The members that are to be the youngest in the next view, the coordinator among them; none if it is to stay. The
+    /// coordinator waits for a token, because the members notice the death of a remote node one after the other.
+    /// </summary>
+    /// <param name="headed">The view that this node coordinates; null if there is none.</param>
+    public NodeSet FindYielding(Instant now, Connectivity picture, View? headed, Effects effects)
+    {
+        Invariant.That(headed is null || headed.Coordinator == picture.Self);
+        var better = headed is null ? NodeSet.Empty : FindBetter(picture, headed.Nodes & picture.Reachable);
+        if (better.IsEmpty) _lacksSince = null;
+        if (better.IsEmpty || headed is null) return NodeSet.Empty;
+        if (_lacksSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
+        _lacksSince ??= now;
+        return now - _lacksSince.Value >= configuration.Timing.Token ? headed.Nodes - better : NodeSet.Empty;
+    }
+
+    /// <summary>The members in contact with all remote nodes that are well; none if this node is such a member.</summary>
+    private NodeSet FindBetter(Connectivity picture, NodeSet members)
+    {
+        Invariant.That(members.Contains(picture.Self));
+        if (picture.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
+        var best = members;
+        foreach (var remote in configuration.RemoteNodes)
+        {
+            var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;
+            foreach (var member in contacts)
+                if (!picture.Said[member.Index].Hears.Contains(remote))
+                    contacts -= member;
+            if (_majority.IsQuorate(contacts)) best &= contacts;
+        }
+
+        return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks;
+    }
+}
