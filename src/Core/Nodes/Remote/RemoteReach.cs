@@ -10,8 +10,15 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class RemoteReach(ClusterConfiguration configuration)
 {
+    /// <summary>
+    /// A node yields once in so many tokens. It cannot know what a remote node hears that it does not hear itself, so
+    /// members could yield to each other in a circle (hand-overs-for-deaf-remote-nodes-come-to-an-end).
+    /// </summary>
+    private const int TokensBetween = 60;
+
     private readonly MajorityRule _majority = new(configuration.Nodes);
     private Instant? _lacksSince;
+    private Instant _mayYieldAt;
 
     /// <summary>
     /// The members that are to be the youngest in the next view, the coordinator among them; none if it is to stay. The
@@ -23,13 +30,15 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         Invariant.That(headed is null || headed.Coordinator == picture.Self);
         var better = headed is null ? NodeSet.Empty : FindBetter(picture, headed.Nodes & picture.Reachable);
         if (better.IsEmpty) _lacksSince = null;
-        if (better.IsEmpty || headed is null) return NodeSet.Empty;
+        if (better.IsEmpty || headed is null || (_lacksSince is null && now < _mayYieldAt)) return NodeSet.Empty;
         if (_lacksSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
         _lacksSince ??= now;
-        return now - _lacksSince.Value >= configuration.Timing.Token ? headed.Nodes - better : NodeSet.Empty;
+        if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;
+        _mayYieldAt = now + new TimeSpan(TokensBetween * configuration.Timing.Token.Ticks);
+        return headed.Nodes - better;
     }
 
-    /// <summary>The members in contact with all remote nodes that are well; none if this node is such a member.</summary>
+    /// <summary>The members in contact with all remote nodes that are well; none if this node is one.</summary>
     private NodeSet FindBetter(Connectivity picture, NodeSet members)
     {
         Invariant.That(members.Contains(picture.Self));
