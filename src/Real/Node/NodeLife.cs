@@ -4,7 +4,8 @@ namespace Ocf.Real;
 
 /// <summary>How a life of a node ended.</summary>
 /// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
-internal readonly record struct LifeEnd(int Code, NextConfiguration? Next);
+/// <param name="Ran">The cluster file at the end of the life, which may name other keys than at its start.</param>
+internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, byte[]? Ran = null);
 
 /// <param name="File">The content of the cluster file.</param>
 internal sealed record NextConfiguration(byte[] File, AgreedText Agreed);
@@ -75,7 +76,7 @@ internal sealed class NodeLife(
         signals.Follow(null);
         follower.Stop();
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node).ConfigureAwait(false);
-        return end;
+        return end with { Ran = commands.Running.File };
     }
 
     private async Task CheckParametersAsync(RealNode node, NodeLog log)

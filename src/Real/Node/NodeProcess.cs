@@ -33,7 +33,7 @@ public static class NodeProcess
                 {
                     var end = await life.RunAsync(file, settings, agreed).ConfigureAwait(false);
                     if (end.Next is not { } next) return end.Code;
-                    last = file;
+                    last = end.Ran ?? file;
                     (file, agreed) = (next.File, next.Agreed);
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)

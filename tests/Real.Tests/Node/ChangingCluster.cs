@@ -1,3 +1,5 @@
+using Ocf.Real;
+
 namespace Ocf.Tests;
 
 /// <summary>Real nodes on this machine, whose configuration is changed while they run.</summary>
@@ -59,6 +61,21 @@ public abstract class ChangingCluster : IDisposable
         Nodes[node] = new OcfProgram(
             new DirectoryInfo(Folder.At(node)), "node", "run", "--config", "cluster.yaml", "--node", node,
             "--data", "data", "--socket", Folder.At(node + ".sock"), "--agents", "ocf", "--fence-agents", "../fence");
+    }
+
+    /// <summary>Makes the two changes that replace the key, and deletes the old one. Returns the new file.</summary>
+    private protected async Task<string> ReplaceKeyAsync(string text)
+    {
+        ClusterKey.Create(Folder.At("key2"));
+        text = text.Replace("../key\n", "../key2\n");
+        foreach (var next in (string[])[text + "former-key-file: ../key\n", text])
+        {
+            await File.WriteAllTextAsync(Folder.At("next"), next);
+            Assert.EndsWith("is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        }
+
+        File.Delete(Folder.At("key"));
+        return text;
     }
 
     private protected async Task LeaveAsync(string node)

@@ -109,9 +109,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await using var heard = await new Cluster(Folder.At("c.sock")).JoinAsync("counting", cancellation: stop);
         await heard.ReadAsync(stop).FirstAsync(stop); // A program is a member from its first event on.
         await using var said = await new Cluster(Folder.At("a.sock")).JoinAsync("counting", cancellation: stop);
-        ClusterKey.Create(Folder.At("key2"));
-        text = text.Replace("../key\n", "../key2\n");
-        var replaced = ApplyAllAsync(text + "former-key-file: ../key\n", text);
+        var replaced = ReplaceKeyAsync(text);
         await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
         for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += replaced.IsCompleted ? 1 : 0)
         {
@@ -121,8 +119,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
             await Task.Delay(10, stop);
         }
 
-        await replaced;
-        Assert.Equal(text, await RunAsync("config", "show"));
+        Assert.Equal(await replaced, await RunAsync("config", "show"));
     }
 
     /// <summary>A new node hears of all changes at once, also of those without it.</summary>
@@ -185,17 +182,18 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     {
         var text = Text("a b", "web");
         await StartAsync("a b", text);
+        text = await ReplaceKeyAsync(text); // The file with which the nodes began is of no use any more.
         await File.WriteAllTextAsync(Folder.At("next"), text + "access: {read: no-such-group}\n");
         using (var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket))
         {
             Assert.Contains("~ access: {read: '', ", refused.Output);
-            Assert.Contains("this node cannot run change 1", refused.Error);
+            Assert.Contains("this node cannot run change 3", refused.Error);
         }
 
         await UntilMembersAsync("a b");
         Assert.Equal(text, await File.ReadAllTextAsync(Folder.At("b/cluster.yaml")));
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web db"));
-        Assert.EndsWith("change 2 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web db").Replace("../key\n", "../key2\n"));
+        Assert.EndsWith("change 4 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         await UntilMembersAsync("a b");
         Assert.Equal(0, Count("stop", "web"));
     }
@@ -223,14 +221,5 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
         Assert.EndsWith("change 8 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
-    }
-
-    private async Task ApplyAllAsync(params string[] texts)
-    {
-        foreach (var text in texts)
-        {
-            await File.WriteAllTextAsync(Folder.At("next"), text);
-            Assert.EndsWith("is in force\n", await RunAsync("config", "apply", Folder.At("next")));
-        }
     }
 }

@@ -15,6 +15,7 @@ public sealed class RemoteNodeTests : ChangingCluster
         await StartNodeAsync("a", text);
         await StartNodeAsync("edge", text);
         await UntilStatusSaysAsync("RemoteOnline: [ edge ]");
+        text = await ReplaceKeyAsync(text); // Refused if the remote node has not heard of the new key.
         const string Clone = """
               - id: ip
                 agent: "ocf:test:still"

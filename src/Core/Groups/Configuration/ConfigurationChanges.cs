@@ -13,7 +13,8 @@ namespace Ocf.Groups;
 /// <remarks>
 /// A node that was away cannot read the state: members with other votes keep it out. Such a node asks each member that
 /// it hears for the change. A new node cannot ask, for it has yet to learn what its cluster understands: the
-/// administrator gives it the present file. A remote node has no state, so it asks at every difference.
+/// administrator gives it the present file. A remote node has no state, so it asks at every difference and in every
+/// view, and the members tell it each change: new keys make no difference that it could see.
 /// </remarks>
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
     : IComponent, IDescribed
@@ -24,7 +25,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>The protocol level of the messages.</summary>
     private const int Level = 2;
 
-    private ulong _newest = configuration.Agreed.Number;
+    private AgreedText _newest = configuration.Agreed;
+    private NodeSet _remotes;
     private bool _canAsk;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
@@ -55,6 +57,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 break;
             case ViewInstalled installed:
                 _canAsk = installed.View.Level >= Level;
+                if (isRemote) effects.Send(installed.View.Coordinator, new ChangeWanted(_newest.Number));
+                else _remotes = installed.View.Remotes;
                 break;
             case ClusterEntriesChanged changed:
                 foreach (var (key, value, _) in changed.Entries)
@@ -62,10 +66,12 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                         Learn(NumberOf(key), value, effects);
                 break;
             case PeerDiffers { Release: "" } differs when _canAsk && (differs.IsKeptOut || isRemote):
-                effects.Send(differs.Node, new ChangeWanted(_newest));
+                effects.Send(differs.Node, new ChangeWanted(_newest.Number));
                 break;
-            case ChangeWanted wanted when configuration.Agreed is { Text: not "" } own && own.Number > wanted.After:
-                effects.Send(input.From, new ChangeGiven(own.Number, own.Text));
+            case ChangeWanted wanted:
+                // The change with which this life began, too: a later one may be one that no node can run.
+                Give(input.From, configuration.Agreed, wanted.After, effects);
+                Give(input.From, _newest, Math.Max(wanted.After, configuration.Agreed.Number), effects);
                 break;
             case ChangeGiven given:
                 Learn(given.Number, given.Text, effects);
@@ -73,12 +79,19 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         }
     }
 
-    public void Describe(StateText state) => state.Add("newest change", _newest.ToString(CultureInfo.InvariantCulture));
+    public void Describe(StateText state) =>
+        state.Add("newest change", _newest.Number.ToString(CultureInfo.InvariantCulture));
+
+    private static void Give(NodeId to, AgreedText change, ulong after, Effects effects)
+    {
+        if (change.Text != "" && change.Number > after) effects.Send(to, new ChangeGiven(change.Number, change.Text));
+    }
 
     private void Learn(ulong number, string text, Effects effects)
     {
-        if (number <= _newest) return;
-        _newest = number;
+        if (number <= _newest.Number) return;
+        _newest = new AgreedText(number, text);
+        foreach (var remote in _remotes) Give(remote, _newest, 0, effects);
         effects.Raise(new ConfigurationAgreed(number, text));
     }
 }

@@ -7,7 +7,7 @@ namespace Ocf.Groups;
 [Wire(12, 0), Since(2)]
 public sealed partial record ChangeWanted(ulong After) : Message;
 
-/// <summary>The configuration that the sender runs, and that members have agreed on.</summary>
+/// <summary>A configuration that members have agreed on.</summary>
 /// <param name="Number">Of the change that led to it.</param>
 [Wire(12, 1), Since(2)]
 public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message;
