@@ -18,6 +18,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     private readonly Dictionary<OperatorCommand, GivenCommand> _open = new(ReferenceEqualityComparer.Instance);
 
+    public ConfirmedDecisions Confirmed { get; } = new(world);
+
     /// <summary>The first answer that did not come, or came without having been asked for, in a sentence.</summary>
     public string? Offence { get; private set; }
 
@@ -26,6 +28,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         var command = new OperatorCommand(action, node, subject) { Patience = Patience, Until = until };
         var given = new GivenCommand(command, listener, listener.Life);
         _open.Add(command, given);
+        Confirmed.OnGiven(given);
         world.Truth.Orders.Add(action, node, subject);
         listener.Schedule(0, NodeInput.Command, 0, command);
         ExpectHearing(given);
@@ -41,6 +44,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
         }
 
         given.Outcome = answer.Outcome;
+        Confirmed.OnAnswered(given);
         if (answer.Outcome != OperatorOutcome.Done) world.Truth.Changed |= Aspect.Operators;
     }
 

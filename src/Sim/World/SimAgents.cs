@@ -70,6 +70,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         _running.Add(run);
         if (run.Fault is { How: not ResourceFaultKind.Slow }) _world.Truth.Resource(call.Resource).IsDisturbed = true;
         _world.Truth.ActionBegins(call, _node.Id);
+        if (call.Action == AgentAction.Start) _world.Operators.Confirmed.OnStart(_node.Id, call.Resource);
         run.Journey?.Begin();
         var usual = ModelOf(call.Resource).Of(call.Action);
         var duration = _dice.Draw(run.Fault is { How: ResourceFaultKind.Slow } slow ? slow.Takes : usual);

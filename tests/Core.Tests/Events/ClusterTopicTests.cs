@@ -90,6 +90,20 @@ public sealed class ClusterTopicTests
         Assert.EndsWith("key=\"cluster/secret\"", LinesOf(Topics.Audit)[0]);
     }
 
+    /// <summary>CF9: a change is made before its event, so the event must not be refused for want of room.</summary>
+    [Fact]
+    public void A_change_of_a_full_state_is_in_the_audit_trail()
+    {
+        _cluster = TestProgram.Formed(1);
+        Ask(Change("cluster/secret")).Ask(Change("a") with { Author = null });
+        _cluster.Fill();
+        Assert.Equal(StateOutcome.Full, Ask(Change(new string('b', 20))).Last<StateChanged>().Result.Outcome);
+        Ask(Change("") with { Writes = [new("a", null)] });
+        Assert.Equal(
+            ["change=set key=\"cluster/secret\"", "change=removed key=\"a\""],
+            LinesOf(Topics.Audit).Select(line => line[(line.IndexOf(' ') + 1)..]));
+    }
+
     private static ChangeState Change(string key) =>
         new([], [new(key, "x")], "", Patience) { Author = new StateAuthor("uid=7", 1234) };
 

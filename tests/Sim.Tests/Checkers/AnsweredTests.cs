@@ -96,10 +96,34 @@ public sealed class AnsweredTests
         expect:
           invariants: [operators-answered]
         """,
-        Planting.Does<OperatorStateChosen>("manager", chosen => chosen with
+        Planting.Hears<DecisionsLogged>("manager", logged => logged with
         {
-            State = chosen.State with { Taken = [.. chosen.State.Taken.Where(key => !key.Contains(action))] },
+            Entries = [.. logged.Entries.Select(entry => entry with { Value = Without(action, entry.Value ?? "") })],
         }),
+        "L3");
+
+    [Fact]
+    public void A_coordinator_that_goes_by_its_own_old_log_is_caught() => PlantedBugTests.AssertCaught(
+        """
+        ocf: 1
+        name: stale
+        summary: n1 is off while app is disabled, and is the coordinator after a power failure.
+        seeds: 1..20
+        limit: 2m
+        cluster:
+          nodes: [n1, n2, n3]
+          properties: {fencing-enabled: false}
+          resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
+        steps:
+          - {at: 10s, power-off: n1}
+          - {at: 15s, config: {disable: app}}
+          - {at: 20s, power-off: [n2, n3]}
+          - {at: 21s, disk: {node: n2, how: slow, takes: 300ms}}
+          - {at: 25s, power-on: all}
+        expect:
+          invariants: [operators-answered]
+        """,
+        Planting.Hears<MemberReport>("manager", report => report with { Operator = OperatorState.Initial }),
         "L3");
 
     /// <summary>
@@ -138,5 +162,15 @@ public sealed class AnsweredTests
                 if (effects[i].Event is OperatorAnswer answer)
                     effects.Raise(answer);
         }
+    }
+
+    /// <summary>An entry of the decisions without the keys of one action.</summary>
+    private static string Without(string action, string entry)
+    {
+        var reader = new WireReader(Convert.FromBase64String(entry));
+        var state = OperatorState.Decode(ref reader);
+        var writer = new WireWriter();
+        (state with { Taken = [.. state.Taken.Where(key => !key.Contains(action))] }).Encode(writer);
+        return Convert.ToBase64String(writer.Written);
     }
 }

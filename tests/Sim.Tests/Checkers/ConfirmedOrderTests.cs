@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -39,7 +40,7 @@ public sealed class ConfirmedOrderTests
             if (input.Event is not OperatorRequest request) return;
             for (var i = 0; i < effects.Count; i++)
             {
-                if (effects[i].Event is not OperatorStateChosen) continue;
+                if (effects[i].Event is not (OperatorStateChosen or DecisionsWanted or ComponentCommand)) continue;
                 effects.Send(input.From, new OperatorRequestDone(request.View, request.Id));
                 return;
             }

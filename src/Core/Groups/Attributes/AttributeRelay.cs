@@ -9,8 +9,8 @@ namespace Ocf.Groups;
 
 /// <summary>
 /// Lets remote nodes, which have no copy of the replicated state, read and change attributes (paper 4.4.5). The
-/// coordinator tells them all attributes and gives their commands as its own. <see cref="RemoteAttributes"/> is the
-/// side of a remote node.
+/// coordinator tells them all attributes and the decisions of operators, and gives their commands as its own.
+/// <see cref="RemoteAttributes"/> is the side of a remote node.
 /// </summary>
 /// <remarks>
 /// A former coordinator may bring a command to the log long after the remote node has given newer ones. So each command
@@ -41,7 +41,11 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
             typeof(QuorumDecided), typeof(ClusterEntriesChanged), typeof(ComponentCommand),
             typeof(ComponentCommandDone),
         ],
-        Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone)],
+        Raises =
+        [
+            typeof(ClusterEntriesChanged), typeof(ComponentCommand), typeof(ComponentCommandDone),
+            typeof(DecisionsLogged),
+        ],
     };
 
     public void Step(in Input input, Effects effects)
@@ -92,7 +96,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         foreach (var (key, value, revision) in changed.Entries)
         {
             if (!key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal)
-                && !key.StartsWith(Marks, StringComparison.Ordinal))
+                && !key.StartsWith(Marks, StringComparison.Ordinal) && !ClusterEntry.IsDecision(key))
                 continue;
             news.Add(new RelayedEntry(key, value, revision));
             if (value is null) _known.Remove(key);

@@ -14,6 +14,7 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
     private const int MaxWaiting = 4096;
 
     private readonly Queue<ComponentCommand> _waiting = new();
+    private readonly SortedDictionary<string, ClusterEntry> _decisions = new(StringComparer.Ordinal);
     private List<ClusterEntry> _parts = [];
     private View? _view;
     private ulong _received;
@@ -70,6 +71,18 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
         _parts.AddRange(told.Entries.Select(each => new ClusterEntry(each.Key, each.Value, each.Revision)));
         if (!told.IsLast) return;
         effects.Raise(new ClusterEntriesChanged(_parts, told.IsWhole, IsCurrent: !_isCurrent));
+        TellDecisions(told.IsWhole, effects);
         (_parts, _isCurrent) = ([], true);
+    }
+
+    private void TellDecisions(bool isWhole, Effects effects)
+    {
+        var changed = _parts.FindAll(entry => ClusterEntry.IsDecision(entry.Key));
+        if (isWhole) _decisions.Clear();
+        if (changed.Count == 0) return;
+        foreach (var entry in changed)
+            if (entry.Value is null) _decisions.Remove(entry.Key);
+            else _decisions[entry.Key] = entry;
+        effects.Raise(new DecisionsLogged(_decisions.Values.ToArray(), ViewId.None, IsAgreed: true));
     }
 }

@@ -13,7 +13,12 @@ public readonly record struct ClusterEntry(string Key, string? Value, ulong Revi
     /// <summary>What the keys of these entries begin with, and no other key does.</summary>
     public const string Prefix = "cluster/";
 
+    /// <summary>What the keys begin with under which the coordinator keeps the decisions of operators.</summary>
+    public const string Decisions = Prefix + "decisions/";
+
     public static bool IsMeant(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
+
+    internal static bool IsDecision(string key) => key.StartsWith(Decisions, StringComparison.Ordinal);
 }
 
 /// <summary>Tells the components of this node what has changed of what the cluster keeps for itself.</summary>

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -8,7 +9,11 @@ namespace Ocf.Groups;
 /// <param name="LooksAt">
 /// What the keys begin with whose entries the component wants to see as the command has left them; null for none.
 /// </param>
-public sealed record ComponentCommand(StateCommand Command, object? Purpose = null, string? LooksAt = null) : Event;
+public sealed record ComponentCommand(StateCommand Command, object? Purpose = null, string? LooksAt = null) : Event
+{
+    /// <summary>The view whose leader alone may be given the command; none if every later leader may too.</summary>
+    public ViewId OnlyIn { get; init; }
+}
 
 /// <summary>What became of a <see cref="ComponentCommand"/>.</summary>
 /// <param name="Result">
@@ -31,7 +36,7 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
     public void Take(ComponentCommand asked, Effects effects)
     {
         Invariant.That(asked.Command.CountBytes() <= StateLimits.Command);
-        _given.Add(requests.Give(asked.Command, null, effects), asked);
+        _given.Add(requests.Give(asked.Command, null, effects, asked.OnlyIn), asked);
     }
 
     /// <summary>A command of this node has been applied.</summary>

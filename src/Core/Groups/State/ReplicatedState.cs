@@ -28,6 +28,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly ComponentCommands _components;
     private readonly ProgramSessions _sessions;
     private readonly StateEditor _editor;
+    private readonly DecisionEntries _decisions;
     private ViewId _followedIn;
     private NodeSet _fenced;
     // It has applied something of its own view, and so everything from before.
@@ -45,6 +46,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _holds = new StateHolds(self, _machine, _requests);
         _readers = new StateReaders(configuration, _machine);
         _components = new ComponentCommands(_machine, _requests);
+        _decisions = new DecisionEntries(_log, _machine);
     }
 
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
@@ -61,9 +63,13 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Hears =
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
-            typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest),
+            typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
         ],
-        Raises = [typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged)],
+        Raises =
+        [
+            typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged),
+            typeof(DecisionsLogged),
+        ],
         Tells = [typeof(StateApplied)],
         Commands = [typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded)],
     };
@@ -177,6 +183,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ComponentCommand asked:
                 _components.Take(asked, effects);
                 break;
+            case DecisionsWanted wanted:
+                _decisions.OnWanted(wanted);
+                break;
         }
     }
 
@@ -237,7 +246,13 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         }
 
         foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);
-        if (_mayHoldForLost && _member.Leading is { IsOpen: true } leading) EndLostHolders(leading, effects);
+        if (_mayHoldForLost && _member is { Leading: { IsOpen: true } leading, View: { } led })
+        {
+            _mayHoldForLost = false;
+            _holds.EndLost(leading, led, _fenced, effects);
+        }
+
+        _decisions.Tell(view, effects);
         if (_log.IsOutgrown && _machine.At.Position > _log.Snapshot.At.Position)
             _log.Fold(_machine.Snapshot(), effects);
     }
@@ -273,28 +288,5 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _readers.OnReplaced(effects);
         StateNews.TellAll(_machine, _isCurrent, effects);
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
-    }
-
-    /// <summary>
-    /// Takes back what programs hold whose nodes are out of the view, or were cut off. A node that leaves in good order
-    /// gives back itself what its programs hold: that it runs no resources any more says nothing of them.
-    /// </summary>
-    private void EndLostHolders(LogLeader leading, Effects effects)
-    {
-        Invariant.That(_member.View is not null);
-        Invariant.That(!_fenced.Contains(_self));
-        _mayHoldForLost = false;
-        var actions = new List<StateAction>();
-        foreach (var (node, oldest, newest, isOnlyExclusive) in _machine.Holders())
-        {
-            var life = _member.View.IncarnationOf(node);
-            if (life > oldest) actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: life - 1));
-            else if (_fenced.Contains(node))
-                actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: newest));
-            else if (life == 0 && !isOnlyExclusive)
-                actions.Add(new StateAction(StateActionKind.NodeLeft, Node: node, Life: newest));
-        }
-
-        if (actions.Count > 0) leading.Take(new StateCommand([], actions), effects);
     }
 }

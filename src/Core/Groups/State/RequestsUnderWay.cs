@@ -164,19 +164,21 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     {
         if (command.Actions.Count == 0 || command.CountBytes() > StateLimits.Command) return StateOutcome.Invalid;
         foreach (var action in command.Actions)
-            if (action.Key == "" || action.IsCall != machine.OwnerOf(action.Key) is not null)
+            if (action.Key == "" || action.IsCall != machine.OwnerOf(action.Key) is not null
+                || ClusterEntry.IsDecision(action.Key))
                 return StateOutcome.Invalid;
         return _commands.Count >= MaxCommands ? StateOutcome.Busy : null;
     }
 
     /// <summary>Has a command carried out.</summary>
     /// <param name="call">The program that waits for its result; null if none does.</param>
+    /// <param name="onlyIn">See <see cref="ComponentCommand.OnlyIn"/>.</param>
     /// <returns>Its number.</returns>
-    public ulong Give(StateCommand command, ClientCall? call, Effects effects)
+    public ulong Give(StateCommand command, ClientCall? call, Effects effects, ViewId onlyIn = default)
     {
         Invariant.That(Life > 0);
         var number = ++_last;
-        var given = new Command(command) { Call = call };
+        var given = new Command(command) { Call = call, OnlyIn = onlyIn };
         _commands.Add(number, given);
         if (_commands.Count <= Window) Give(number, given, effects);
         return number;
@@ -188,9 +190,10 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         Invariant.That(number <= _last);
         if (!command.IsGiven) (command.IsGiven, command.Previous, _lastGiven) = (true, _lastGiven, number);
         Invariant.That(command.Previous < number);
-        if (here is not null)
-            here.Take(new ProgramCall(self, Life, number), command.Previous, command.Content, effects);
-        else effects.Send(node, new CommandGiven(view, number, command.Content, command.Previous));
+        // The next command names the number of this one, so the number is given also without its content.
+        var content = command.OnlyIn == ViewId.None || command.OnlyIn == view ? command.Content : StateCommand.Nothing;
+        if (here is not null) here.Take(new ProgramCall(self, Life, number), command.Previous, content, effects);
+        else effects.Send(node, new CommandGiven(view, number, content, command.Previous));
     }
 
     private void AskNewest(Effects effects)
@@ -205,6 +208,8 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     private sealed class Command(StateCommand content)
     {
         public StateCommand Content => content;
+
+        public ViewId OnlyIn { get; init; }
 
         /// <summary>The program that waits for the result; null if none does.</summary>
         public ClientCall? Call { get; set; }

@@ -22,6 +22,9 @@ public sealed partial record StateCommand(
     /// <summary>Changes nothing.</summary>
     public static StateCommand Nothing { get; } = new([], []);
 
+    /// <summary>See <see cref="DecisionEntries"/>.</summary>
+    internal bool IsDecision => Actions.Count > 0 && ClusterEntry.IsDecision(Actions[0].Key);
+
     public static StateCommand Of(params StateAction[] actions) => new([], actions);
 
     /// <summary>About how many bytes it takes in a message.</summary>

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -72,6 +73,27 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
             if (!requests.IsUnderWay(number))
                 Look(number, hold, StateOutcome.Done, effects);
         Invariant.That(machine.Changes.Count == 0);
+    }
+
+    /// <summary>
+    /// Takes back what programs hold whose nodes are out of the view, or were cut off. A node that leaves in good order
+    /// gives back itself what its programs hold: that it runs no resources any more says nothing of them.
+    /// </summary>
+    public void EndLost(LogLeader leading, View view, NodeSet fenced, Effects effects)
+    {
+        Invariant.That(!fenced.Contains(self));
+        var actions = new List<StateAction>();
+        foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
+        {
+            var life = view.IncarnationOf(node);
+            if (life > oldest) actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: life - 1));
+            else if (fenced.Contains(node))
+                actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: newest));
+            else if (life == 0 && !isOnlyExclusive)
+                actions.Add(new StateAction(StateActionKind.NodeLeft, Node: node, Life: newest));
+        }
+
+        if (actions.Count > 0) leading.Take(new StateCommand([], actions), effects);
     }
 
     private void Look(StateEntry? entry, Effects effects)

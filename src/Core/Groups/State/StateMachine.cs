@@ -174,7 +174,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             if (canWait && isFull) return StateOutcome.Full;
         }
 
-        return added > 0 && Bytes + added > StateLimits.Total ? StateOutcome.Full : StateOutcome.Done;
+        var fits = added == 0 || Bytes + added <= StateLimits.Total || command.IsDecision;
+        return fits ? StateOutcome.Done : StateOutcome.Full;
     }
 
     private void CarryOut(in StateAction action, ProgramCall caller)

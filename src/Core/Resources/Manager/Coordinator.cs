@@ -108,7 +108,7 @@ internal sealed class Coordinator
                 Absorb(from, resource, report.Statuses[i].Status, false);
         var hadAll = Reports.AreComplete;
         if (!Reports.TakePart(from, report)) return;
-        SpreadOnceComplete(hadAll, effects);
+        if (Reports.AreComplete && !hadAll) Spread(effects);
         Replan(effects);
     }
 
@@ -129,10 +129,9 @@ internal sealed class Coordinator
     {
         if (!_view.IsReportFor(from, report.View)) return;
         _decisions.Hear(from, report.Operator, effects);
-        Invariant.That(!report.Operator.IsNewerThan(_decisions.State));
         var hadAll = Reports.AreComplete;
         Reports.TakeMember(from, report);
-        SpreadOnceComplete(hadAll, effects);
+        if (Reports.AreComplete && !hadAll) Spread(effects);
         Replan(effects);
     }
 
@@ -158,7 +157,15 @@ internal sealed class Coordinator
         Invariant.That(_view.IsCoordinator && Reports.AreComplete);
         if (isDecision) Spread(effects);
         Requests.ConfirmKept(effects);
-        Replan(effects);
+        if (!_decisions.IsBeingLogged) Replan(effects);
+    }
+
+    public void OnLogged(DecisionsLogged logged, Effects effects)
+    {
+        _decisions.OnLogged(logged, effects);
+        if (Reports.AreComplete) Spread(effects);
+        Requests.ConfirmKept(effects);
+        if (!_decisions.IsBeingLogged) Replan(effects);
     }
 
     public void OnSettledWanted(NodeId from, ClusterSettledWanted wanted, Effects effects)
@@ -267,15 +274,10 @@ internal sealed class Coordinator
     }
 
     /// <summary>Only when all have reported, the newest operator state is known.</summary>
-    private void SpreadOnceComplete(bool hadAll, Effects effects)
-    {
-        if (Reports.AreComplete && !hadAll) Spread(effects);
-    }
-
     public void Spread(Effects effects)
     {
         Invariant.That(Reports.AreComplete);
-        if (_view.Current is { } view && _decisions.Spread(view, effects)) ArmAskAgain(effects);
+        if (_decisions.Spread(effects)) ArmAskAgain(effects);
     }
 
     private void Want(NodeSet targets, in Situation situation, Effects effects)

@@ -6,6 +6,7 @@ namespace Ocf.Resources;
 /// <summary>What a member tells the coordinator of its view about itself, beside its resources.</summary>
 /// <param name="Seen">The nodes with which it shared a view, or heard of one that did, in this life.</param>
 /// <param name="Leaving">It was asked to leave, and starts nothing any more.</param>
+/// <param name="Operator">The decisions that it knows, for a coordinator whose own log may lack some.</param>
 [Wire(7, 0)]
 public sealed partial record MemberReport(ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator) : Message
 {
@@ -48,7 +49,7 @@ public sealed partial record OperatorRequest(
 }
 
 /// <summary>
-/// What the command of that id changed is durable at every member of the view, or the node that is to leave has taken
+/// What the command of that id changed is agreed on in the replicated state, or the node that is to leave has taken
 /// it up: its sender need not repeat it.
 /// </summary>
 [Wire(7, 3)]
@@ -69,20 +70,6 @@ public sealed partial record ClusterSettledWanted(ViewId View) : Message
 /// </summary>
 [Wire(7, 10)]
 public sealed partial record ClusterSettled(ViewId View) : Message
-{
-    public override Channel Channel => Channel.Reliable;
-}
-
-/// <summary>The coordinator has every member keep the newest operator state.</summary>
-[Wire(7, 4)]
-public sealed partial record OperatorStateChosen(ViewId View, OperatorState State) : Message
-{
-    public override Channel Channel => Channel.Repeated;
-}
-
-/// <summary>The sender holds the operator state of that number, durably.</summary>
-[Wire(7, 8)]
-public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong Change) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

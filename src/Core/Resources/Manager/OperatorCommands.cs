@@ -5,8 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// The commands of this node's clients. Each is passed on to the coordinator, in every view and at a fixed pace, until
-/// every member holds what it decided, and is answered once: when the cluster has settled on that, or when its time is
-/// over.
+/// what it decided is agreed on, and is answered once: when the cluster has settled on that, or when its time is over.
 /// </summary>
 internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decisions)
 {
@@ -268,7 +267,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         /// <summary>The node that is to carry it out may have heard of it.</summary>
         public bool IsSent { get; set; }
 
-        /// <summary>Every member holds what it decided, or the node that is to leave has taken it up.</summary>
+        /// <summary>What it decided is agreed on, or the node that is to leave has taken it up.</summary>
         public bool IsKept { get; set; }
 
         /// <summary>The life of the node that is to leave; 0 before it was a member.</summary>

@@ -1,12 +1,16 @@
+using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
 /// <summary>
-/// How the members come to hold one operator state: the coordinator numbers and keeps it, has every member keep it, and
-/// knows when all do. A later view with quorum has one of them in it, whatever node dies.
+/// The decisions of operators by which this node acts. They live in the replicated state (<see cref="DecisionLog"/>),
+/// and the coordinator alone changes them.
 /// </summary>
+/// <remarks>
+/// No coordinator waits for the log, which may have no leader for long. Until its own log is whole it goes by the
+/// newest copy among the reports of its members: one of them has whatever was confirmed in an earlier view.
+/// </remarks>
 internal sealed class OperatorDecisions
 {
     private readonly ManagerView _view;
@@ -14,20 +18,25 @@ internal sealed class OperatorDecisions
     private readonly bool[] _isManaged;
     private readonly NodeId?[] _preferred;
     private readonly NodeSet[] _banned;
+    private readonly DecisionLog _log;
+    private readonly LevelOneDecisions _levelOne;
+    private OperatorState _recorded = OperatorState.Initial;
 
-    // Members of this view that are known to hold the state; kept by the coordinator.
-    private NodeSet _holders;
-    private bool _isPruned;
+    // The state is newer than the log of this node: a member has reported it, or this node has decided it.
+    private bool _isAhead;
+
+    // This node has changed the state in this view, so the log can tell it nothing newer.
+    private bool _hasDecided;
     private CareChanged _care;
 
     public OperatorDecisions(ManagerView view)
     {
-        _view = view;
+        (_view, _log, _levelOne) = (view, new DecisionLog(view), new LevelOneDecisions(view));
         _isWanted = new bool[view.Configuration.Groups.Count];
         _isManaged = new bool[view.Configuration.Groups.Count];
         _preferred = new NodeId?[view.Configuration.Groups.Count];
         _banned = new NodeSet[view.Configuration.Groups.Count];
-        Take(OperatorState.Initial);
+        Index();
         _care = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
     }
 
@@ -45,28 +54,63 @@ internal sealed class OperatorDecisions
     /// <summary>By group: the nodes that an operator keeps it off.</summary>
     public IReadOnlyList<NodeSet> Banned => _banned;
 
-    /// <summary>Members of the view that are not known to hold the state.</summary>
-    public NodeSet Behind => _view.Members - _view.Self - _holders;
+    /// <summary>At protocol level 1: members of the view that are not known to hold the state.</summary>
+    public NodeSet Behind => _levelOne.Behind(State);
+
+    /// <summary>On the coordinator: no crash can undo the state.</summary>
+    public bool IsKept => _levelOne.IsInForce ? Behind.IsEmpty : _log.HasAgreedOn(State);
+
+    /// <summary>A plan that waits for this has its orders leave only after the decision is on the disk.</summary>
+    public bool IsBeingLogged => _log.IsAwaited;
+
+    /// <summary>What the disk of this node says.</summary>
+    private OperatorState Own => _log.State ?? _recorded;
+
+    private bool IsLogFinal => _log is { IsWhole: true, State: not null };
 
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {
         Invariant.That(_view.Current is null);
-        foreach (var record in records)
-        {
-            if (record is not OperatorRecord kept) continue;
-            Take(kept.State);
-            ArmLifetimes(0, effects);
-            TellCare(effects);
-        }
+        _recorded = records.OfType<OperatorRecord>().SingleOrDefault()?.State ?? _recorded;
+        Take(Own, effects);
     }
 
-    public void Begin() => (_holders, _isPruned) = (NodeSet.Empty, false);
+    /// <summary>What has not reached the log ends with its view: it could hide what others have confirmed.</summary>
+    public void Begin(Effects effects)
+    {
+        _log.Begin();
+        _levelOne.Begin();
+        (_isAhead, _hasDecided) = (false, false);
+        Take(Own, effects);
+    }
+
+    public void OnLogged(DecisionsLogged logged, Effects effects)
+    {
+        _log.Take(logged);
+        if (!_view.Configuration.MemberNodes.Contains(_view.Self) && Own != _recorded) Record(Own, effects);
+        if (_hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own))) return;
+        _isAhead = false;
+        Take(Own, effects);
+    }
+
+    /// <summary>A member has reported to this node, which heads the view.</summary>
+    public void Hear(NodeId from, OperatorState theirs, Effects effects)
+    {
+        if (_levelOne.IsInForce) _levelOne.OnHeld(from, theirs.Number);
+        if (theirs.IsNewerThan(State) && !IsLogFinal) Adopt(theirs, effects);
+    }
+
+    /// <summary>The status of this node shows a confirmed order, although its log may have yet to get that.</summary>
+    public void HearCoordinator(OperatorState theirs, Effects effects)
+    {
+        Invariant.That(!_view.IsHead && !_hasDecided);
+        if (theirs.IsNewerThan(State) && theirs.Epoch == _view.Id.Packed) Adopt(theirs, effects);
+    }
 
     public void OnChosen(NodeId from, OperatorStateChosen chosen, Effects effects)
     {
-        if (!_view.IsFromCoordinator(from, chosen.View)) return;
-        Keep(chosen.State, effects);
-        Invariant.That(!chosen.State.IsNewerThan(State));
+        if (!_levelOne.IsInForce || !_view.IsFromCoordinator(from, chosen.View)) return;
+        if (chosen.State.IsNewerThan(State)) Adopt(chosen.State, effects);
         effects.Send(from, new OperatorStateKept(chosen.View, State.Epoch, State.Change));
     }
 
@@ -74,38 +118,25 @@ internal sealed class OperatorDecisions
     public bool OnKept(NodeId from, OperatorStateKept kept)
     {
         if (!_view.IsReportFor(from, kept.View)) return false;
-        CountHolder(from, kept.Epoch, kept.Change);
+        _levelOne.OnHeld(from, (kept.Epoch, kept.Change));
         return true;
     }
 
-    /// <summary>The newest state among the members' wins; what a member reports it has kept before.</summary>
-    public void Hear(NodeId from, OperatorState theirs, Effects effects)
-    {
-        Invariant.That(_view.IsHead);
-        Keep(theirs, effects);
-        Invariant.That(!theirs.IsNewerThan(State));
-        CountHolder(from, theirs.Epoch, theirs.Change);
-    }
-
-    public void Change(OperatorRequest request, View view, Effects effects)
-    {
-        Invariant.That(_view.IsCoordinator && view.Id == _view.Id);
-        var next = State.After(
-            view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until);
-        Keep(next, effects);
-        Invariant.That(_holders.IsEmpty);
-        Invariant.That(State.Epoch >= view.Id.Packed); // Else the command would be confirmed, and lost.
-    }
+    public void Change(OperatorRequest request, Effects effects) => Decide(
+        State.After(_view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until),
+        effects);
 
     public bool HasTaken(string once) => State.Taken.Contains(once);
 
-    /// <summary>Remembers an order that changes nothing else in the state; false if the state has its key.</summary>
+    /// <summary>
+    /// Remembers the key of an order; false if this view has done so. A key from an earlier view may never have been
+    /// agreed on, so it is written again.
+    /// </summary>
     public bool TryKeepKey(string once, Effects effects)
     {
-        Invariant.That(_view.IsCoordinator && once != "");
-        if (HasTaken(once)) return false;
-        Keep(State.Numbered(_view.Id.Packed, once), effects);
-        Invariant.That(HasTaken(once));
+        Invariant.That(once != "");
+        if (HasTaken(once) && _hasDecided) return false;
+        Decide(State.Numbered(_view.Id.Packed, HasTaken(once) ? "" : once), effects);
         return true;
     }
 
@@ -116,44 +147,62 @@ internal sealed class OperatorDecisions
     /// <param name="isNewest">All members have reported, so none of them holds a newer state.</param>
     public bool TryExpire(LifetimeDue due, bool isNewest, Effects effects)
     {
-        if ((due.Epoch, due.Change) != (State.Epoch, State.Change)) return false;
-        Invariant.That(State.Lifetimes.Count > 0);
+        if ((due.Epoch, due.Change) != State.Number || State.Lifetimes.Count == 0) return false;
         var left = State.Lifetimes.Min(each => each.Until) - due.Date;
         var ends = left <= 0 && _view.IsCoordinator && isNewest;
-        if (ends) Keep(State.At(_view.Id.Packed, due.Date), effects);
+        if (ends) Decide(State.At(_view.Id.Packed, due.Date), effects);
         else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
         return ends;
     }
 
-    /// <summary>Has the members that are behind keep the state; true if there are any.</summary>
+    /// <summary>Has the state kept, once all members have reported; true if that has to be repeated.</summary>
     /// <remarks>
     /// The coordinator first drops the orders about what was deleted: they would take room for ever, and hold for the
     /// next resource of that name.
     /// </remarks>
-    public bool Spread(View view, Effects effects)
+    public bool Spread(Effects effects)
     {
-        if (_view.IsCoordinator && !_isPruned && State.WithoutDeleted(_view.Configuration) is { } pruned)
-            Keep(pruned.Numbered(view.Id.Packed, ""), effects);
-        _isPruned |= _view.IsCoordinator;
-        if (Behind.IsEmpty) return false;
         Invariant.That(_view.IsHead);
-        effects.Send(Behind, new OperatorStateChosen(view.Id, State));
-        return true;
+        if (_view.IsCoordinator && State.Epoch > 0 && State.WithoutDeleted(_view.Configuration) is { } pruned)
+            Decide(pruned.Numbered(_view.Id.Packed, ""), effects);
+        if (_levelOne.IsInForce) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
+        else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) Log(effects);
+        return !Behind.IsEmpty;
     }
 
-    private void CountHolder(NodeId node, ulong epoch, ulong change)
+    private void Log(Effects effects)
     {
-        Invariant.That(_view.Members.Contains(node));
-        if (epoch == State.Epoch && change == State.Change) _holders += node;
+        _log.AskWhole(effects);
+        if (!_log.IsWhole) return;
+        // The decisions of protocol level 1 move into the log.
+        Invariant.That(_hasDecided || _log.State is null);
+        if (!_hasDecided) Decide(State.Numbered(_view.Id.Packed, ""), effects);
+        _log.Write(State, effects);
     }
 
-    private void Keep(OperatorState state, Effects effects)
+    private void Decide(OperatorState state, Effects effects)
     {
-        if (!state.IsNewerThan(State)) return;
-        Invariant.That(_view.Current is not null);
-        Take(state);
-        effects.Write(new OperatorRecord(state));
-        ArmLifetimes(0, effects);
+        Invariant.That(_view.IsCoordinator && state.IsNewerThan(State));
+        _hasDecided = true;
+        Adopt(state, effects);
+    }
+
+    private void Adopt(OperatorState state, Effects effects)
+    {
+        _isAhead = true;
+        if (_levelOne.IsInForce) Record(state, effects);
+        Take(state, effects);
+    }
+
+    private void Record(OperatorState state, Effects effects) => effects.Write(new OperatorRecord(_recorded = state));
+
+    private void Take(OperatorState state, Effects effects)
+    {
+        if (state == State) return;
+        var isArmed = state.Number == State.Number && State.Lifetimes.Count > 0;
+        State = state;
+        Index();
+        if (!isArmed) ArmLifetimes(0, effects);
         TellCare(effects);
     }
 
@@ -176,17 +225,14 @@ internal sealed class OperatorDecisions
         effects.Raise(_care);
     }
 
-    private void Take(OperatorState state)
+    private void Index()
     {
-        Invariant.That(!State.IsNewerThan(state));
-        State = state;
-        _holders = NodeSet.Empty;
         foreach (var group in _view.Configuration.Groups)
         {
-            _isWanted[group.Index] = state.IsWanted(group);
-            _isManaged[group.Index] = state.IsManaged(group);
-            _preferred[group.Index] = state.PreferredNode(group);
-            _banned[group.Index] = state.WordOn(group.Id).Banned;
+            _isWanted[group.Index] = State.IsWanted(group);
+            _isManaged[group.Index] = State.IsManaged(group);
+            _preferred[group.Index] = State.PreferredNode(group);
+            _banned[group.Index] = State.WordOn(group.Id).Banned;
         }
     }
 }

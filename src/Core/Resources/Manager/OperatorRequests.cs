@@ -11,7 +11,7 @@ namespace Ocf.Resources;
 /// The key of an order such as a restart is kept only when the members have heard the order. A key that was kept
 /// earlier could outlive the order, and the next coordinator would confirm what no node has done.
 /// </remarks>
-/// <param name="spread">Has all members keep the newest operator state.</param>
+/// <param name="spread">Has the newest operator state kept.</param>
 internal sealed class OperatorRequests(
     ManagerView view, MemberReports reports, OperatorDecisions decisions, Action<Effects> spread)
 {
@@ -34,7 +34,7 @@ internal sealed class OperatorRequests(
     }
 
     /// <summary>True if it was taken, now or before; the sender repeats what was not.</summary>
-    /// <param name="isDecision">It has changed the state that all members are to keep.</param>
+    /// <param name="isDecision">It has changed the state that is to be kept.</param>
     public bool TryTake(NodeId from, OperatorRequest request, Effects effects, out bool isDecision)
     {
         Invariant.That(request.Action != OperatorAction.Leave);
@@ -56,7 +56,7 @@ internal sealed class OperatorRequests(
         if (isToBeDone)
         {
             isDecision = isKept;
-            if (isKept) decisions.Change(request, view.Current, effects);
+            if (isKept) decisions.Change(request, effects);
             else effects.Send(view.Members, OrderFor(request, view.Id, view.Current.Level < Level ? 0 : ++_lastWish));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
@@ -73,7 +73,8 @@ internal sealed class OperatorRequests(
         {
             Asked = asked,
             Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
-            Once = isKept ? "" : request.Once,
+            Once = request.Once,
+            IsInState = isKept || request.Once != "",
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
         return true;
@@ -104,17 +105,17 @@ internal sealed class OperatorRequests(
         _ => new ForgetFailures(view, request.Subject, request.Action == OperatorAction.Refresh, number),
     };
 
-    /// <summary>Confirms what has been done, if every member of the view holds the newest state.</summary>
+    /// <summary>Confirms what has been done, if no crash can undo it.</summary>
     public void ConfirmKept(Effects effects)
     {
+        if (_unconfirmed.Count == 0) return;
+        Invariant.That(view.IsHead && reports.AreComplete);
         KeepKeys(effects);
-        if (view.Current is null || !decisions.Behind.IsEmpty) return;
-        Invariant.That(view.IsHead);
-        Invariant.That(_unconfirmed.Count == 0 || reports.AreComplete);
+        var isKept = decisions.IsKept;
         foreach (var each in _unconfirmed)
-            if (each.IsDone)
-                effects.Send(each.From, new OperatorRequestDone(view.Current.Id, each.Id));
-        _unconfirmed.RemoveAll(each => each.IsDone);
+            if (each.IsDone(isKept))
+                effects.Send(each.From, new OperatorRequestDone(view.Id, each.Id));
+        _unconfirmed.RemoveAll(each => each.IsDone(isKept));
     }
 
     private void KeepKeys(Effects effects)
@@ -123,7 +124,6 @@ internal sealed class OperatorRequests(
         foreach (var each in _unconfirmed)
         {
             if (!each.Asked.IsEmpty || each.Once == "") continue;
-            Invariant.That(reports.AreComplete);
             if (decisions.TryKeepKey(each.Once, effects)) spread(effects);
             each.Once = "";
         }
@@ -151,6 +151,9 @@ internal sealed class OperatorRequests(
         /// <summary>The key of the command, while the operator state has yet to get it; else empty.</summary>
         public string Once { get; set; } = "";
 
-        public bool IsDone => Asked.IsEmpty && Once == "";
+        /// <summary>The command or its key is part of the operator state.</summary>
+        public bool IsInState { get; init; }
+
+        public bool IsDone(bool isStateKept) => Asked.IsEmpty && Once == "" && (isStateKept || !IsInState);
     }
 }

@@ -18,8 +18,7 @@ public readonly partial record struct GroupOverride(
 
 /// <summary>
 /// What operators have decided and what must outlive every node: standby nodes, groups switched off, on or moved. It is
-/// changed by the coordinator alone, and numbered by the view of the change and a counter, so that of two states that
-/// members hold the newer is known. A quorate view has a member of every earlier quorate view, so it finds the newest.
+/// changed by the coordinator alone, and numbered by the view of the change and a counter.
 /// </summary>
 /// <param name="Taken">The keys of the last commands that had one, by which their repetitions are recognised.</param>
 /// <param name="Lifetimes">Of the moves and bans that end by themselves.</param>
@@ -46,6 +45,8 @@ public sealed partial record OperatorState(
     private const int MaxBytes = WireWriter.MaxLength - 10_000;
 
     public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, [], []);
+
+    internal (ulong Epoch, ulong Change) Number => (Epoch, Change);
 
     public bool IsNewerThan(OperatorState other) =>
         Epoch != other.Epoch ? Epoch > other.Epoch : Change > other.Change;
@@ -155,6 +156,6 @@ public sealed partial record OperatorState(
     }
 }
 
-/// <summary>The newest operator state that this node knows; written before any node hears that it does.</summary>
+/// <summary>The decisions that a node keeps without a log: at protocol level 1, or as a remote node.</summary>
 [Wire(7, 32)]
 public sealed partial record OperatorRecord(OperatorState State) : Record;

@@ -34,12 +34,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
-            typeof(HistoryWanted),
+            typeof(HistoryWanted), typeof(DecisionsLogged),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(ComponentCommand), typeof(ProgramCommand),
+            typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted),
         ],
         Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
@@ -176,7 +176,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue:
+            case LifetimeDue or DecisionsLogged:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted:
@@ -207,7 +207,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     {
         if (_view.Take(decided))
         {
-            _decisions.Begin();
+            _decisions.Begin(effects);
             _coordinator.Begin(decided.View, effects);
             _picture.Forget();
         }
@@ -228,6 +228,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _picture.OnNodeReport(input.From, report, effects);
                 break;
             case MemberReport report when !_view.IsHead:
+                if (_view.IsFromCoordinator(input.From, report.View))
+                    _decisions.HearCoordinator(report.Operator, effects);
                 _picture.OnMemberReport(input.From, report, effects);
                 break;
             case NodeReport report:
@@ -261,6 +263,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case LifetimeDue due when _decisions.TryExpire(due, _coordinator.Reports.AreComplete, effects):
                 _coordinator.Spread(effects);
                 _coordinator.Replan(effects);
+                break;
+            case DecisionsLogged logged:
+                _coordinator.OnLogged(logged, effects);
                 break;
             case OperatorStateChosen chosen:
                 _decisions.OnChosen(input.From, chosen, effects);

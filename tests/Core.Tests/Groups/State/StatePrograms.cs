@@ -20,6 +20,17 @@ internal static class StatePrograms
     public static ClientCall Watch(this MiniNode node, string prefix, ulong after = 0) =>
         Ask(node, call => new ReadState(prefix, true, false, true, after) { Call = call });
 
+    /// <summary>Writes ever shorter entries through the first node, until the state refuses the shortest.</summary>
+    public static void Fill(this MiniCluster cluster)
+    {
+        for (var (length, i) = (StateLimits.Value, 0); length > 0; i++)
+        {
+            var call = cluster.Nodes[0].Set($"filler{i}", new string('x', length));
+            cluster.Run(TimeSpan.FromMilliseconds(30));
+            if (cluster.Nodes[0].OutcomeOf(call) != StateOutcome.Done) length /= 2;
+        }
+    }
+
     public static ClientCall NextCall() => new(Interlocked.Increment(ref _lastSession), 1);
 
     public static ClientCall Ask(MiniNode node, Func<ClientCall, ClientRequest> make)

@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
@@ -16,7 +17,7 @@ public sealed class ConfirmedOrderTests
     public void An_order_that_was_confirmed_outlives_the_coordinator(int listener, bool isLost)
     {
         var cluster = ResourceCluster.Up(TestResources.Cluster(3, 2, 1, 1));
-        if (isLost) cluster.World.Lose = (from, _, message) => from.Index == 0 && IsAbout<OperatorStateChosen>(message);
+        if (isLost) cluster.World.Lose = (from, _, message) => from.Index == 0 && IsAbout<EntriesGiven>(message);
         cluster[listener].Raise(
             new OperatorCommand(OperatorAction.Standby, new NodeId(2), 0) { IsToBeCarriedOut = false });
         cluster.World.Run(TimeSpan.FromMilliseconds(100));

@@ -7,7 +7,8 @@ using static Ocf.Tests.TestViews;
 namespace Ocf.Tests.Resources;
 
 /// <summary>
-/// The manager by itself on node 0, mostly as the coordinator: when it says of an order that it is done.
+/// The manager by itself on node 0, mostly as the coordinator: when it says of an order that it is done. The views are
+/// of protocol level 1; <see cref="ReplicatedDecisionTests"/> has the later levels.
 /// </summary>
 public sealed class ConfirmingTests
 {

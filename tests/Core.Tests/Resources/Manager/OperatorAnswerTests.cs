@@ -54,7 +54,7 @@ public sealed class OperatorAnswerTests
     [Fact]
     public void What_was_passed_on_and_not_confirmed_is_unknown()
     {
-        _cluster.World.Lose = (_, _, message) => message is Data { Payload: OperatorStateKept };
+        _cluster.World.Lose = (_, _, message) => message is Data { Payload: Ocf.Groups.EntriesKept };
         Command(1, OperatorAction.Standby, 2);
         _cluster.Run(61);
         Assert.Equal(OperatorOutcome.Unknown, Assert.Single(Answers(1)).Outcome);

@@ -1,0 +1,92 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The <see cref="OperatorState"/> as entries of the replicated state: one for each group, and a head with the rest.
+/// Only the coordinator writes them, so it knows without a question what they will be.
+/// </summary>
+internal sealed class DecisionLog(ManagerView view)
+{
+    private const string Head = ClusterEntry.Decisions + "head";
+    private const string Groups = ClusterEntry.Decisions + "group/";
+
+    /// <summary>So many of the longest entries fit a command.</summary>
+    private const int PerCommand = 4;
+
+    private DecisionsLogged _logged = new([], default, true);
+    private bool _hasAsked;
+
+    // What the entries are once the commands of this view are applied; null before the first of them.
+    private IReadOnlyList<ClusterEntry>? _written;
+
+    /// <summary>As of the end of this node's log; null if the log has no decisions.</summary>
+    public OperatorState? State { get; private set; }
+
+    /// <summary>This node is known to have all that was agreed on before its view.</summary>
+    public bool IsWhole => _hasAsked && _logged.WholeIn == view.Id;
+
+    /// <summary>The log has yet to answer what it was told or asked last.</summary>
+    public bool IsAwaited { get; private set; }
+
+    public void Begin() => (_hasAsked, _written, IsAwaited) = (false, null, false);
+
+    public bool HasAgreedOn(OperatorState state) => IsWhole && _logged.IsAgreed && State?.Number == state.Number;
+
+    public void Take(DecisionsLogged logged)
+    {
+        (_logged, IsAwaited) = (logged, false);
+        OperatorState[] parts =
+        [
+            .. logged.Entries.Select(each => new Payload(Convert.FromBase64String(each.Value ?? ""))
+                .Unpack<OperatorState>()),
+        ];
+        State = logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
+        {
+            Overrides = [.. parts.SelectMany(part => part.Overrides)],
+            Lifetimes = [.. parts.SelectMany(part => part.Lifetimes)],
+        };
+    }
+
+    public void AskWhole(Effects effects)
+    {
+        Invariant.That(view.IsCoordinator);
+        if (_hasAsked) return;
+        (_hasAsked, IsAwaited) = (true, true);
+        effects.Raise(new DecisionsWanted(view.Id));
+    }
+
+    /// <summary>Writes the entries that differ. The head comes last, so its number stands for all of them.</summary>
+    public void Write(OperatorState state, Effects effects)
+    {
+        Invariant.That(view.IsCoordinator && IsWhole && state.Epoch >= view.Id.Packed);
+        var before = new SortedDictionary<string, string?>(StringComparer.Ordinal);
+        foreach (var entry in _written ?? _logged.Entries) before.Add(entry.Key, entry.Value);
+        _written = [.. EntriesOf(state)];
+        StateAction[] changed =
+        [
+            .. from entry in _written
+               where !before.Remove(entry.Key, out var value) || value != entry.Value
+               select new StateAction(StateActionKind.Set, entry.Key, entry.Value ?? ""),
+        ];
+        IsAwaited |= changed.Length > 0;
+        var removed = before.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
+        foreach (var actions in removed.Concat(changed).Chunk(PerCommand))
+            effects.Raise(new ComponentCommand(StateCommand.Of(actions)) { OnlyIn = view.Id });
+    }
+
+    private static IEnumerable<ClusterEntry> EntriesOf(OperatorState state)
+    {
+        foreach (var word in state.Overrides)
+            yield return Entry(Groups + word.Group, OperatorState.Initial with
+            {
+                Overrides = [word],
+                Lifetimes = [.. state.Lifetimes.Where(each => each.Group == word.Group)],
+            });
+        yield return Entry(Head, state with { Overrides = [], Lifetimes = [] });
+    }
+
+    private static ClusterEntry Entry(string key, OperatorState part) =>
+        new(key, Convert.ToBase64String(part.Pack().Bytes.Span), 0);
+}

@@ -1,0 +1,77 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// An operator that was told "done" relies on it: no agent starts a disabled resource, or one on a node that is in
+/// standby or banned, until an operator asks for the opposite.
+/// </summary>
+/// <remarks>
+/// Nothing is demanded where a partition can act without a member that knows the order: in a two-node cluster, without
+/// quorum, and after half of the disks were lost.
+/// </remarks>
+internal sealed class ConfirmedDecisions(World world)
+{
+    private readonly List<(OperatorCommand Command, ViewId View)> _inForce = [];
+
+    // Orders that nothing given so far can undo, and the orders to undo something that may yet take effect.
+    private readonly List<GivenCommand> _unopposed = [];
+    private readonly List<GivenCommand> _undoing = [];
+
+    public void OnGiven(GivenCommand given)
+    {
+        var command = given.Command;
+        _undoing.RemoveAll(each => each.Outcome is OperatorOutcome.Done or OperatorOutcome.Refused);
+        _inForce.RemoveAll(each => Undoes(command, each.Command));
+        _unopposed.RemoveAll(each => Undoes(command, each.Command));
+        if (command.Until != 0 || OperatorActionKind.Of(command.Action).Undoes != command.Action) _undoing.Add(given);
+        else if (!_undoing.Exists(each => Undoes(each.Command, command))) _unopposed.Add(given);
+    }
+
+    public void OnAnswered(GivenCommand given)
+    {
+        var isUnopposed = _unopposed.RemoveAll(each => ReferenceEquals(each, given)) > 0;
+        if (isUnopposed && given.Outcome == OperatorOutcome.Done && ViewOf(given.Listener.Id) is { } view)
+            _inForce.Add((given.Command, view));
+    }
+
+    /// <summary>A node that is still in an earlier view cannot know of the order; fencing sees to that node.</summary>
+    public void OnStart(NodeId node, int resource)
+    {
+        if (_inForce.Count == 0) return;
+        var cluster = world.Configuration;
+        var id = cluster.Resources[resource].Id;
+        var group = cluster.FindGroupWith(id);
+        foreach (var (command, view) in _inForce)
+        {
+            var isForbidden = command.Action switch
+            {
+                OperatorAction.Standby => command.Node == node,
+                OperatorAction.Disable => command.Resource == group,
+                OperatorAction.Ban => command.Node == node && command.Resource == group,
+                _ => false,
+            };
+            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExcused(cluster))
+                world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
+                    + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
+        }
+    }
+
+    private static bool Undoes(OperatorCommand later, OperatorCommand order) => (later.Action, order.Action) switch
+    {
+        (OperatorAction.Unstandby, OperatorAction.Standby) => later.Node == order.Node,
+        (OperatorAction.Enable, OperatorAction.Disable) or (OperatorAction.Unmove, OperatorAction.Ban) =>
+            later.Resource == order.Resource,
+        (OperatorAction.Ban, OperatorAction.Ban) => later.Resource == order.Resource && later.Until != 0,
+        _ => false,
+    };
+
+    private bool IsExcused(ClusterConfiguration cluster) =>
+        cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+        || world.Nodes.Count(each => each.Disk.NumberIn(ulong.MaxValue) > 0) * 2 >= cluster.MemberNodes.Count;
+
+    private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
+}
