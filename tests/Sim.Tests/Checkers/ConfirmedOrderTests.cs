@@ -24,9 +24,11 @@ public sealed class ConfirmedOrderTests
         var caught = 0;
         foreach (var seed in scenario.Seeds.All().Take(10))
         {
-            Assert.DoesNotContain(ScenarioRunner.Run(scenario, seed).Claims, claim => claim.Verdict == Verdict.Failed);
+            var sound = ScenarioRunner.Run(scenario, seed);
+            Assert.DoesNotContain(sound.Claims, claim => claim.Verdict == Verdict.Failed);
+            Assert.Empty(PlantedBugTests.Broken(sound));
             var hasty = ScenarioRunner.Run(scenario, seed, Hasty);
-            if (hasty.Claims.Any(claim => claim is { Claim.Id: "empty", Verdict: Verdict.Failed })) caught++;
+            if (PlantedBugTests.Broken(hasty).Contains("L3")) caught++;
         }
 
         Assert.InRange(caught, 5, 10);
@@ -40,7 +42,7 @@ public sealed class ConfirmedOrderTests
             if (input.Event is not OperatorRequest request) return;
             for (var i = 0; i < effects.Count; i++)
             {
-                if (effects[i].Event is not (OperatorStateChosen or DecisionsWanted or ComponentCommand)) continue;
+                if (effects[i].Event is not (DecisionsWanted or ComponentCommand)) continue;
                 effects.Send(input.From, new OperatorRequestDone(request.View, request.Id));
                 return;
             }

@@ -42,6 +42,7 @@ public sealed class ReplicatedDecisionTests
     [Fact]
     public void The_order_of_a_coordinator_that_was_cut_off_does_not_undo_a_later_one()
     {
+        Assert.Equal(OperatorOutcome.Done, Give(1, OperatorAction.Disable, 0));
         _cluster.World.Isolate(0);
         Assert.Equal(OperatorOutcome.Unknown, Give(0, OperatorAction.Enable, 0));
         Assert.Equal(OperatorOutcome.Done, Give(1, OperatorAction.Disable, 0));
