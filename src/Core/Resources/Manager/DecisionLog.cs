@@ -36,17 +36,20 @@ internal sealed class DecisionLog(ManagerView view)
 
     public void Take(DecisionsLogged logged)
     {
+        Invariant.That(logged.WholeIn == default || logged.WholeIn != view.Id || _hasAsked);
         (_logged, IsAwaited) = (logged, false);
         OperatorState[] parts =
         [
             .. logged.Entries.Select(each => new Payload(Convert.FromBase64String(each.Value ?? ""))
                 .Unpack<OperatorState>()),
         ];
+        Invariant.That(parts.Count(part => part.Overrides.Count != 1) <= 1); // Each entry but the head is one group.
         State = logged.Entries is not [.., { Key: Head }] ? null : parts[^1] with
         {
             Overrides = [.. parts.SelectMany(part => part.Overrides)],
             Lifetimes = [.. parts.SelectMany(part => part.Lifetimes)],
         };
+        Invariant.That(State is null || State.Epoch > 0); // Else a copy without decisions would count as equal.
     }
 
     public void AskWhole(Effects effects)
@@ -70,6 +73,7 @@ internal sealed class DecisionLog(ManagerView view)
                where !before.Remove(entry.Key, out var value) || value != entry.Value
                select new StateAction(StateActionKind.Set, entry.Key, entry.Value ?? ""),
         ];
+        Invariant.That(changed is [.., { Key: Head }] || changed.Length + before.Count == 0);
         IsAwaited |= changed.Length > 0;
         var removed = before.Keys.Select(key => new StateAction(StateActionKind.Remove, key));
         foreach (var actions in removed.Concat(changed).Chunk(PerCommand))

@@ -66,11 +66,14 @@ internal sealed class OperatorDecisions
     /// <summary>What the disk of this node says.</summary>
     private OperatorState Own => _log.State ?? _recorded;
 
+    private bool IsRemote => !_view.Configuration.MemberNodes.Contains(_view.Self);
+
     private bool IsLogFinal => _log is { IsWhole: true, State: not null };
 
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {
         Invariant.That(_view.Current is null);
+        Invariant.That(_log.State is null); // The log speaks later, and must have the last word.
         _recorded = records.OfType<OperatorRecord>().SingleOrDefault()?.State ?? _recorded;
         Take(Own, effects);
     }
@@ -78,6 +81,7 @@ internal sealed class OperatorDecisions
     /// <summary>What has not reached the log ends with its view: it could hide what others have confirmed.</summary>
     public void Begin(Effects effects)
     {
+        Invariant.That(IsRemote || !_levelOne.IsInForce || _log.State is null); // The level never sinks.
         _log.Begin();
         _levelOne.Begin();
         (_isAhead, _hasDecided) = (false, false);
@@ -87,7 +91,9 @@ internal sealed class OperatorDecisions
     public void OnLogged(DecisionsLogged logged, Effects effects)
     {
         _log.Take(logged);
-        if (!_view.Configuration.MemberNodes.Contains(_view.Self) && Own != _recorded) Record(Own, effects);
+        Invariant.That(!_hasDecided || !Own.IsNewerThan(State)); // Else the next write would undo a decision.
+        Invariant.That(!IsRemote || logged.IsAgreed); // No leader would take its record back.
+        if (IsRemote && Own != _recorded) Record(Own, effects);
         if (_hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own))) return;
         _isAhead = false;
         Take(Own, effects);
@@ -96,6 +102,7 @@ internal sealed class OperatorDecisions
     /// <summary>A member has reported to this node, which heads the view.</summary>
     public void Hear(NodeId from, OperatorState theirs, Effects effects)
     {
+        Invariant.That(_view.IsHead && _view.Members.Contains(from));
         if (_levelOne.IsInForce) _levelOne.OnHeld(from, theirs.Number);
         if (theirs.IsNewerThan(State) && !IsLogFinal) Adopt(theirs, effects);
     }
@@ -111,6 +118,7 @@ internal sealed class OperatorDecisions
     {
         if (!_levelOne.IsInForce || !_view.IsFromCoordinator(from, chosen.View)) return;
         if (chosen.State.IsNewerThan(State)) Adopt(chosen.State, effects);
+        Invariant.That(State == _recorded); // The coordinator takes the answer for a promise of the disk.
         effects.Send(from, new OperatorStateKept(chosen.View, State.Epoch, State.Change));
     }
 
@@ -137,6 +145,7 @@ internal sealed class OperatorDecisions
         Invariant.That(once != "");
         if (HasTaken(once) && _hasDecided) return false;
         Decide(State.Numbered(_view.Id.Packed, HasTaken(once) ? "" : once), effects);
+        Invariant.That(HasTaken(once));
         return true;
     }
 
@@ -152,6 +161,7 @@ internal sealed class OperatorDecisions
         var ends = left <= 0 && _view.IsCoordinator && isNewest;
         if (ends) Decide(State.At(_view.Id.Packed, due.Date), effects);
         else ArmLifetimes(Math.Clamp(left, 1, DateRules.RecheckSeconds), effects);
+        Invariant.That(!ends || State.Lifetimes.All(each => each.Until > due.Date));
         return ends;
     }
 
@@ -172,6 +182,7 @@ internal sealed class OperatorDecisions
 
     private void Log(Effects effects)
     {
+        Invariant.That(!IsRemote);
         _log.AskWhole(effects);
         if (!_log.IsWhole) return;
         // The decisions of protocol level 1 move into the log.
@@ -183,12 +194,14 @@ internal sealed class OperatorDecisions
     private void Decide(OperatorState state, Effects effects)
     {
         Invariant.That(_view.IsCoordinator && state.IsNewerThan(State));
+        Invariant.That(state.Epoch >= _view.Id.Packed); // Else a copy from an earlier view could count as newer.
         _hasDecided = true;
         Adopt(state, effects);
     }
 
     private void Adopt(OperatorState state, Effects effects)
     {
+        Invariant.That(_view.Current is not null && !State.IsNewerThan(state));
         _isAhead = true;
         if (_levelOne.IsInForce) Record(state, effects);
         Take(state, effects);

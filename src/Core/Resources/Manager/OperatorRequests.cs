@@ -61,6 +61,7 @@ internal sealed class OperatorRequests(
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
+        Invariant.That(!isDecision || request.Once == "" || decisions.HasTaken(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return true;
         var resource = view.Configuration.FindResource(request.Subject);
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
@@ -124,6 +125,7 @@ internal sealed class OperatorRequests(
         foreach (var each in _unconfirmed)
         {
             if (!each.Asked.IsEmpty || each.Once == "") continue;
+            Invariant.That(each.IsInState); // Else the order would be confirmed before its key is agreed on.
             if (decisions.TryKeepKey(each.Once, effects)) spread(effects);
             each.Once = "";
         }
