@@ -165,6 +165,7 @@ internal sealed class ClonePlacement(
             each.Place(null);
             scores.CopyTo(each.Scores, 0);
             (each.Phase, each.NextRole) = (PlacingPhase.Open, role);
+            placement.Reservations?.Update(each);
         }
 
         instance.Phase = PlacingPhase.Open;
@@ -180,6 +181,7 @@ internal sealed class ClonePlacement(
                 || (held is not null && node != held))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                     each.Scores[node.Index] = Score.MinusInfinity;
+        foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
         // An unmanaged instance beyond the size of the clone counts in no node's load.
         if (_placed >= _settings.Max && state.Input.IsOfPacemaker)

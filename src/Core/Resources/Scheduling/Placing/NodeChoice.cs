@@ -7,7 +7,7 @@ internal sealed class NodeChoice(ClusterState state)
 {
     private readonly List<Node> _possible = new(state.Nodes.Count);
 
-    public Node? Best(Instance instance)
+    public Node? Best(Instance instance, Reservations? reservations)
     {
         Invariant.That(instance.IsPrimitive);
         _possible.Clear();
@@ -17,7 +17,7 @@ internal sealed class NodeChoice(ClusterState state)
         var nodes = _possible;
         if (instance.SettledOn is { } home && nodes.Contains(home) && IsBest(home, instance.Scores)
             && (!state.Options.CountsCapacity || Utilization.Fits(instance.Needs, home))) return home;
-        if (state.Options.CountsCapacity && !state.Input.IsOfPacemaker) Utilization.Spare(state, instance, nodes);
+        if (reservations is not null) RemoveReserved(instance, reservations);
         if (state.Options.CountsCapacity) nodes = Utilization.Choose(instance, nodes, state.Input.IsOfPacemaker);
         Node? best = null;
         foreach (var node in nodes)
@@ -28,6 +28,9 @@ internal sealed class NodeChoice(ClusterState state)
         return instance.Scores[best.Index] > 0 && instance.Scores[current.Index] == instance.Scores[best.Index]
             ? current : best;
     }
+
+    private void RemoveReserved(Instance instance, Reservations reservations) =>
+        _possible.RemoveAll(node => reservations.Forbid(instance, node));
 
     /// <summary>The first copy counts. What needs no fencing ignores those on nodes to be fenced.</summary>
     private static Node? HomeOf(Instance instance) => instance.NeedsFencing

@@ -8,6 +8,10 @@ internal sealed class Placement(ClusterState state)
     private readonly ColocationScores _colocations = new(state);
     private readonly NodeChoice _choice = new(state);
 
+    /// <summary>Null where capacity does not count. Pacemaker has none either.</summary>
+    public Reservations? Reservations { get; } =
+        state.Options.CountsCapacity && !state.Input.IsOfPacemaker ? new Reservations(state) : null;
+
     public void PlaceAll()
     {
         Invariant.That(state.Nodes.TrueForAll(node => node.Load == 0));
@@ -58,10 +62,12 @@ internal sealed class Placement(ClusterState state)
                 && !(state.Input.IsOfPacemaker && Math.Abs(colocation.Score) < Score.Infinity)) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
+            Reservations?.Update(instance);
         }
 
         _colocations.HearDependents(instance, instance.Scores);
         instance.Place(Choose(instance));
+        Reservations?.Update(instance);
         instance.NextRole = instance.Target is null ? Role.Stopped
             : instance.EnclosingClone is { Clone.IsPromotable: true } ? Role.Unpromoted : Role.Started;
         return instance.Target;
@@ -76,7 +82,7 @@ internal sealed class Placement(ClusterState state)
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (mustStop) return null;
         // What is inside a container has no choice; if that does not run, nothing in it can be started.
-        return instance.Home ?? _choice.Best(instance);
+        return instance.Home ?? _choice.Best(instance, Reservations);
     }
 
     public static bool IsManaged(Instance instance) =>

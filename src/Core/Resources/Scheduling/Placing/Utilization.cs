@@ -33,31 +33,6 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Removes the nodes on which the instance would push out a running resource of no lower priority that has yet to
-    /// be placed. The two would chase each other otherwise (a-resource-does-not-push-out-its-follower).
-    /// </summary>
-    public static void Spare(ClusterState state, Instance instance, List<Node> nodes)
-    {
-        Invariant.That(instance.Phase == PlacingPhase.Placing);
-        if (instance.Needs.Length == 0) return;
-        var (priority, needs) = (PriorityOf(instance), new int[state.Nodes.Count, instance.Needs.Length]);
-        foreach (var other in state.Primitives)
-        {
-            if (other is not { Phase: not PlacingPhase.Placed, Target: null, RunningOn: [var home] }) continue;
-            if (other == instance || other.Scores[home.Index] < 0 || PriorityOf(other) < priority) continue;
-            foreach (var (i, (name, _)) in instance.Needs.Index())
-                needs[home.Index, i] += Array.Find(other.Needs, need => need.Key == name).Value;
-        }
-
-        nodes.RemoveAll(node => !instance.RunningOn.Contains(node) && !Fits(
-            [.. instance.Needs.Select((need, i) => KeyValuePair.Create(need.Key, need.Value + needs[node.Index, i]))],
-            node));
-    }
-
-    private static int PriorityOf(Instance instance) =>
-        instance.Parent is { } parent ? PriorityOf(parent) : instance.Priority;
-
-    /// <summary>
     /// Of equal nodes Pacemaker takes the first of a hash table over their ids. This is the order that was observed in
     /// clusters of up to five nodes.
     /// </summary>

@@ -1,0 +1,57 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources.Scheduling;
+
+/// <summary>
+/// The capacity that running resources keep on their nodes until they are placed. A resource that took it would push
+/// out the other one, and the two would chase each other (a-resource-does-not-push-out-its-follower).
+/// </summary>
+internal sealed class Reservations
+{
+    private readonly bool[] _isCounted;
+
+    /// <summary>By node: the sums for each priority and kind of need.</summary>
+    private readonly List<(int Priority, string Name, int Amount)>[] _sums;
+
+    public Reservations(ClusterState state)
+    {
+        _isCounted = new bool[state.InstanceCount];
+        _sums = state.Nodes.Select(_ => new List<(int, string, int)>()).ToArray();
+        foreach (var instance in state.Primitives) Update(instance);
+    }
+
+    /// <summary>To be called when the instance was placed or opened again, or its scores have changed.</summary>
+    public void Update(Instance instance)
+    {
+        if (instance.RunningOn is not [var home]) return;
+        var counts = instance.Phase != PlacingPhase.Placed && instance.Scores[home.Index] >= 0;
+        if (counts == _isCounted[instance.Index]) return;
+        _isCounted[instance.Index] = counts;
+        var (sums, priority) = (_sums[home.Index], instance.Top.Priority);
+        foreach (var (name, amount) in instance.Needs)
+        {
+            var at = sums.FindIndex(sum => sum.Priority == priority && sum.Name == name);
+            Invariant.That(counts || at >= 0);
+            if (at < 0) sums.Add((priority, name, amount));
+            else sums[at] = (priority, name, sums[at].Amount + (counts ? amount : -amount));
+        }
+    }
+
+    /// <summary>Whether the instance would push out a resource of no lower priority there.</summary>
+    public bool Forbid(Instance instance, Node node)
+    {
+        Invariant.That(instance.Phase == PlacingPhase.Placing);
+        if (instance.RunningOn.Contains(node)) return false;
+        var least = instance.Top.Priority;
+        foreach (var (need, amount) in instance.Needs)
+        {
+            var left = node.Capacity.GetValueOrDefault(need);
+            foreach (var (priority, name, reserved) in _sums[node.Index])
+                if (priority >= least && name == need)
+                    left -= reserved;
+            if (left < amount) return true;
+        }
+
+        return false;
+    }
+}
