@@ -20,11 +20,13 @@ internal static class ExportedCluster
         var options = settings["properties"]
             .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness"))
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
-        return input with
+        var whole = input with
         {
             Options = [.. input.Options, Block([("cluster-name", cluster.Name), .. options])],
             Resources = [.. cluster.Fencing.Select(each => Device(each, cluster)), .. input.Resources.Select(WithMeta)],
         };
+        return cluster.Groups.Select(group => group.Instance).OfType<CloneInstance>().Where(each => each.Number == 0)
+            .Aggregate(whole, (all, first) => new ExportedInstances(cluster, first.Owner).Into(all));
 
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
         {
@@ -58,6 +60,6 @@ internal static class ExportedCluster
 
     private static string Text(TimeSpan span) => $"{(long)span.TotalMilliseconds}ms";
 
-    private static AttributeBlock Block(IEnumerable<(string Name, string Value)> values) =>
+    public static AttributeBlock Block(IEnumerable<(string Name, string Value)> values) =>
         new("", 0, null, [.. values.Select(each => KeyValuePair.Create(each.Name, each.Value))]);
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -24,7 +23,12 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     {
         "primitive" => Primitive(element),
         "group" => Outer(element, ResourceKind.Group),
-        "bundle" => Bundle(element),
+        "bundle" => new ResourceDefinition(ResourceKind.Bundle, element.Id)
+        {
+            Meta = sets.Blocks(element, "meta_attributes"),
+            Children = [.. element.Children("primitive").Select(Resource)],
+            Container = ContainerReader.Read(element),
+        },
         _ => Outer(element, ResourceKind.Clone),
     };
 
@@ -87,31 +91,4 @@ internal sealed class ResourceReader(AttributeReader sets, CibElement? configura
     {
         Parameters = sets.Blocks(element, "instance_attributes"),
     };
-
-    private ResourceDefinition Bundle(CibElement element)
-    {
-        var technology = element.Children("docker", "podman", "rkt").FirstOrDefault();
-        technology?.Without("image", "options", "network", "run-command");
-        var network = element.Child("network");
-        network?.Without("control-port", "host-interface", "host-netmask", "add-host", "id");
-        foreach (var port in network?.Children("port-mapping") ?? []) port.Ignore();
-        element.Child("storage")?.Ignore();
-        var promoted = Number(technology, "promoted-max", Number(technology, "masters", 0));
-        var inner = element.Children("primitive").Select(Resource).ToList();
-        return new ResourceDefinition(ResourceKind.Bundle, element.Id)
-        {
-            Meta = sets.Blocks(element, "meta_attributes"),
-            Children = inner,
-            Container = new ContainerDefinition(
-                technology?.Name ?? "docker",
-                Number(technology, "replicas", Math.Max(1, promoted)),
-                Number(technology, "replicas-per-host", 1),
-                promoted,
-                network?["ip-range-start"],
-                inner.Count > 0),
-        };
-    }
-
-    private static int Number(CibElement? element, string name, int otherwise) =>
-        int.TryParse(element?[name], CultureInfo.InvariantCulture, out var number) ? number : otherwise;
 }

@@ -38,7 +38,8 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
             ExitCode.Usage, $"--over-time: {read.Diagnostics.First(each => each.Severity == Severity.Error).Message}");
     }
 
-    private string Name(string id) => supposed.Names.GetValueOrDefault(id.Split(':')[0])
+    private string Name(string id) => supposed.Names.GetValueOrDefault(id)
+        ?? supposed.Names.GetValueOrDefault(id.Split(':')[0])
         ?? throw new CommandFailure(ExitCode.Usage, $"--over-time: a cluster of Ocf cannot have '{id}'");
 
     private static string Quoted(string text) => $"\"{JsonEncodedText.Encode(text)}\"";

@@ -21,6 +21,9 @@ public sealed record ClusterProperties(
     /// <summary>What the health of a node (<c>#health-...</c>) does to its resources.</summary>
     public NodeHealthStrategy NodeHealthStrategy { get; init; }
 
+    /// <summary>What the colours are worth where the strategy adds them up.</summary>
+    public HealthScores HealthScores { get; init; } = HealthScores.Default;
+
     /// <summary>Whether a resource leaves a node on which its start has failed once.</summary>
     public bool StartFailureIsFatal { get; init; } = true;
 
@@ -56,18 +59,6 @@ public sealed record ClusterProperties(
 
     public static ClusterProperties Default { get; } =
         new(true, NoQuorumPolicy.Stop, TimeSpan.FromSeconds(60), true, TimeSpan.FromSeconds(20), 0);
-}
-
-/// <summary>Which nodes run no resources, by what is said of their health.</summary>
-public enum NodeHealthStrategy
-{
-    None,
-
-    /// <summary>Nodes with anything red.</summary>
-    MigrateOnRed,
-
-    /// <summary>Nodes with anything yellow or red.</summary>
-    OnlyGreen,
 }
 
 /// <summary>How the needs of resources and the capacity of nodes decide where resources run.</summary>

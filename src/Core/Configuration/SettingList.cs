@@ -108,6 +108,7 @@ public sealed class SettingList
             Vital("properties.placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant());
         if (properties.NodeHealthStrategy != NodeHealthStrategy.None)
             Vital("properties.node-health-strategy", properties.NodeHealthStrategy.ToString().ToLowerInvariant());
+        foreach (var (name, score) in properties.HealthScores.Given) Vital($"properties.{name}", Text(score));
         if (!properties.StartFailureIsFatal) Lesser("properties.start-failure-is-fatal", Text(false));
         if (properties.MaintenanceMode) Vital("properties.maintenance-mode", Text(true));
         if (properties.StopAllResources) Vital("properties.stop-all-resources", Text(true));

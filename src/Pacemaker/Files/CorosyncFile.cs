@@ -27,11 +27,14 @@ internal sealed class CorosyncFile
             else if (line.Split(':', 2) is [var key, var value] && open.TryPeek(out var section))
             {
                 section.Values[key.Trim()] = value.Trim();
+                section.Lines[key.Trim()] = index + 1;
             }
         }
     }
 
     public string Name { get; }
+
+    public IReadOnlyList<CorosyncSection> Sections => _sections;
 
     public IEnumerable<CorosyncSection> Nodes => _sections.Where(section => section.Name == "node");
 
@@ -44,6 +47,9 @@ internal sealed class CorosyncFile
 internal sealed record CorosyncSection(string Name, int Line)
 {
     public Dictionary<string, string> Values { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>By key.</summary>
+    public Dictionary<string, int> Lines { get; } = new(StringComparer.Ordinal);
 
     public string? this[string key] => Values.GetValueOrDefault(key);
 }

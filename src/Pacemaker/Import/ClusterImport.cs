@@ -29,7 +29,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         var name = corosync?.Section("totem")?["cluster_name"] ?? options.Take("cluster-name") ?? "imported";
         foreach (var own in Own) options.Take(own);
         var properties = Properties(options, defaults);
-        var resources = new ResourceImport(nodes, properties, defaults, remarks);
+        var operations = new Attributes("", _input.OperationDefaults, remarks);
+        var resources = new ResourceImport(
+            nodes, properties, defaults, operations.Time("timeout", TimeSpan.FromSeconds(20)), remarks);
         foreach (var definition in _input.Resources.Except(Connections)) resources.Add(definition);
         foreach (var connection in Connections) Names[connection.Id] = PlainName.Of(connection.Id);
         foreach (var (id, plain) in resources.Names) Names[id] = plain;
@@ -37,6 +39,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             Names[node.Name] = PlainName.Of(node.Name);
         options.Refuse("the option", remarks);
         defaults.Refuse("the default", remarks);
+        operations.Refuse("the default", remarks);
         var constraints = new ConstraintImport(resources, _input.Tags, properties.SymmetricCluster, remarks);
         foreach (var location in _input.Locations) constraints.Add(location);
         foreach (var colocation in _input.Colocations) constraints.Add(colocation);
@@ -157,7 +160,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
 
     private ClusterProperties Properties(Attributes options, Attributes defaults)
     {
-        var usual = ClusterProperties.Default;
+        var (usual, health) = (ClusterProperties.Default, Health(options.Take("node-health-strategy") ?? "none"));
         return new ClusterProperties(
             options.Flag("stonith-enabled", usual.FencingEnabled),
             Policy(options.Take("no-quorum-policy")),
@@ -167,7 +170,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             defaults.Score("resource-stickiness", usual.Stickiness))
         {
             PlacementStrategy = Strategy(options.Take("placement-strategy")),
-            NodeHealthStrategy = Health(options.Take("node-health-strategy")),
+            NodeHealthStrategy = health,
+            HealthScores = HealthScores.Read(
+                (name, otherwise) => health.Counts(name) ? options.Score(name, otherwise) : otherwise),
             StartFailureIsFatal = options.Flag("start-failure-is-fatal", usual.StartFailureIsFatal),
             MaintenanceMode = options.Flag("maintenance-mode", usual.MaintenanceMode),
             StopAllResources = options.Flag("stop-all-resources", false),
@@ -181,15 +186,11 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         };
     }
 
-    private NodeHealthStrategy Health(string? text)
+    private NodeHealthStrategy Health(string text)
     {
-        if (text is null or "none") return NodeHealthStrategy.None;
-        if (text == "migrate-on-red") return NodeHealthStrategy.MigrateOnRed;
-        if (text != "only-green")
-            remarks.Add(
-                "node-health-strategy",
-                $"node-health-strategy={text} became 'only-green': Ocf has no '{text}' yet");
-        return NodeHealthStrategy.OnlyGreen;
+        var (word, strategy) = NodeHealthStrategies.All.FirstOrDefault(each => each.Word == text);
+        if (word != text) remarks.Add("node-health-strategy", $"node-health-strategy={text} became 'none'");
+        return strategy;
     }
 
     private static PlacementStrategy Strategy(string? text) =>

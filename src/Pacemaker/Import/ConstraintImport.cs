@@ -73,11 +73,12 @@ internal sealed class ConstraintImport(
         if (role == Role.Unknown && location.Discovery == LocationConstraint.Always && (isSymmetric || sum != 0)
             && group.Scores is int[] scores)
             scores[node] = sum;
+        else if (PartsOf(group.Id, role > Role.Started) is not { } parts) LeaveOut(location.Id);
         else
-            _locations.Add(location with
+            _locations.AddRange(parts.Select(part => location with
             {
-                Id = $"{Word(role)}{group.Id} on {name}", Resources = [group.Id], Node = name, Role = role,
-            });
+                Id = $"{Word(role)}{part} on {name}", Resources = [part], Node = name, Role = role,
+            }));
     }
 
     private void AddRule(LocationConstraint location, Rule rule)
@@ -85,19 +86,20 @@ internal sealed class ConstraintImport(
         var role = rule.Role > location.Role ? rule.Role : location.Role;
         foreach (var id in location.Resources)
         {
-            if (RuleText.Write(rule) is not { } text || resources.NameOf(id) is not { } name)
+            if (RuleText.Write(rule) is not { } text
+                || PartsOf(resources.NameOf(id), role > Role.Started) is not { } parts)
             {
                 LeaveOut(location.Id);
                 return;
             }
 
-            _locations.Add(location with
+            _locations.AddRange(parts.Select(name => location with
             {
                 Id = $"{Word(role)}{name} if {text}",
                 Resources = [name],
                 Role = role,
                 Rules = [rule with { Id = "", Role = Role.Unknown }],
-            });
+            }));
         }
     }
 
@@ -121,12 +123,12 @@ internal sealed class ConstraintImport(
     {
         foreach (var set in ticket.Sets.DefaultIfEmpty(new([ticket.Resource], false, true, null, ticket.Role, null)))
         foreach (var id in Resolve(set.Resources))
-            if (resources.NameOf(id) is not { } name) LeaveOut(ticket.Id);
+            if (PartsOf(resources.NameOf(id), set.Role > Role.Started) is not { } parts) LeaveOut(ticket.Id);
             else
-                _tickets.Add(ticket with
+                _tickets.AddRange(parts.Select(name => ticket with
                 {
                     Id = $"{Word(set.Role)}{name} needs {ticket.Ticket}", Resource = name, Role = set.Role, Sets = [],
-                });
+                }));
     }
 
     public void Add(OrderConstraint order)
@@ -171,45 +173,79 @@ internal sealed class ConstraintImport(
 
     private void AddAfterAny(OrderConstraint order, string[] earlier, string later)
     {
-        string[] firsts = [.. earlier.Select(resources.NameOf).OfType<string>()];
-        if (order.Kind == OrderKind.Mandatory
-            && firsts.Length == earlier.Length && firsts.Length > 0 && resources.NameOf(later) is { } then)
+        var firsts = Array.ConvertAll(earlier, id => SubjectsOf(id, IsOfRole(order.FirstAction)));
+        if (order.Kind != OrderKind.Mandatory || firsts.Length == 0 || firsts.Contains(null)
+            || SubjectsOf(later, IsOfRole(order.ThenAction)) is not { } thens)
+        {
+            LeaveOut(order.Id);
+            return;
+        }
+
+        var any = firsts.SelectMany(each => each ?? []).Distinct().ToList();
+        var sentence = string.Join(" or ", any.Select(first => OrderConstraint.Word(order.FirstAction) + first.Name));
+        foreach (var then in thens)
             _orders.Add(OrderConstraint.AfterAny(
-                [.. firsts.Distinct()], order.FirstAction, then, order.ThenAction, order.Symmetrical));
-        else LeaveOut(order.Id);
+                [.. any.Select(first => first.Id)], order.FirstAction, then.Id, order.ThenAction, order.Symmetrical)
+                with { Id = $"{sentence} then {OrderConstraint.Word(order.ThenAction)}{then.Name}" });
     }
 
     private void AddPair(ColocationConstraint pair)
     {
-        if (resources.NameOf(pair.Dependent) is not { } dependent || resources.NameOf(pair.Primary) is not { } primary)
-        {
+        if (SubjectsOf(pair.Dependent, pair.DependentRole > Role.Started) is not { } dependents
+            || SubjectsOf(pair.Primary, pair.PrimaryRole > Role.Started) is not { } primaries)
             LeaveOut(pair.Id);
-            return;
-        }
-
-        _colocations.Add(pair with
-        {
-            Id = $"{Word(pair.DependentRole)}{dependent} with {Word(pair.PrimaryRole)}{primary}",
-            Dependent = dependent,
-            Primary = primary,
-        });
+        else if (pair.Score > 0 && primaries is [var (one, _), _, ..])
+            remarks.Add(
+                pair.Id, $"the constraint {pair.Id} is left out: write it for one instance here, such as {one}");
+        else
+            _colocations.AddRange(
+                from dependent in dependents
+                from primary in primaries
+                select pair with
+                {
+                    Id = $"{Word(pair.DependentRole)}{dependent.Name} with {Word(pair.PrimaryRole)}{primary.Name}",
+                    Dependent = dependent.Id,
+                    Primary = primary.Id,
+                });
     }
 
     private void AddPair(OrderConstraint pair)
     {
-        if (resources.NameOf(pair.First) is not { } first || resources.NameOf(pair.Then) is not { } then)
-        {
+        if (SubjectsOf(pair.First, IsOfRole(pair.FirstAction)) is not { } firsts
+            || SubjectsOf(pair.Then, IsOfRole(pair.ThenAction)) is not { } thens)
             LeaveOut(pair.Id);
-            return;
-        }
-
-        _orders.Add(pair with
-        {
-            Id = $"{OrderConstraint.Word(pair.FirstAction)}{first} then {OrderConstraint.Word(pair.ThenAction)}{then}",
-            First = first,
-            Then = then,
-        });
+        // In Pacemaker one running instance is enough for what follows a clone.
+        else if (pair is { Kind: OrderKind.Mandatory, FirstAction: "start" }
+            && resources.UniqueOf(resources.NameOf(pair.First) ?? "") is { } clone && !resources.NeedsAll(clone))
+            AddAfterAny(pair, [pair.First], pair.Then);
+        else
+            _orders.AddRange(
+                from first in firsts
+                from then in thens
+                select pair with
+                {
+                    Id = $"{OrderConstraint.Word(pair.FirstAction)}{first.Name} then "
+                        + $"{OrderConstraint.Word(pair.ThenAction)}{then.Name}",
+                    First = first.Id,
+                    Then = then.Id,
+                });
     }
+
+    /// <summary>The instances of a globally unique clone or bundle, else the resource; null if left out.</summary>
+    private string[]? PartsOf(string? name, bool needsRoles) => name is null ? null : resources.UniqueOf(name) switch
+    {
+        null => [name],
+        { PromotedMax: 0 } when needsRoles => null,
+        var clone => [.. Groups.Where(group => group.Instance?.Owner == clone).Select(group => group.Id)],
+    };
+
+    /// <summary>In a colocation or an order a role is that of any instance, and the first one stands for all.</summary>
+    private (string Id, string Name)[]? SubjectsOf(string id, bool needsRoles) =>
+        resources.NameOf(id) is not { } name || PartsOf(name, needsRoles) is not { } parts ? null
+        : needsRoles ? [(parts[0], name)]
+        : Array.ConvertAll(parts, part => (part, part));
+
+    private static bool IsOfRole(string action) => action is "promote" or "demote";
 
     private static string Word(Role role) =>
         role is Role.Promoted or Role.Unpromoted ? role.ToString().ToLowerInvariant() + " " : "";
@@ -219,7 +255,7 @@ internal sealed class ConstraintImport(
 
     private ResourceGroup? GroupOf(string id) =>
         resources.NameOf(id) is { } name
-            ? resources.Groups.FirstOrDefault(group => group.Id == name || group.Members.Any(each => each.Id == name))
+            ? resources.UniqueOf(name)?.Pattern ?? Groups.FirstOrDefault(group => group.Has(name))
             : null;
 
     private int IndexOf(string node)

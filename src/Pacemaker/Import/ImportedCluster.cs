@@ -6,6 +6,7 @@ namespace Ocf.Pacemaker;
 public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList<ImportRemark> Remarks)
 {
     /// <summary>What Ocf calls the nodes and resources of the CIB; a part of a clone goes by the clone.</summary>
+    /// <remarks>Of a globally unique clone only the instances have names, as <c>ip:0</c>.</remarks>
     public IReadOnlyDictionary<string, string> Names { get; private init; } = new Dictionary<string, string>();
 
     /// <summary>How long actions have taken, as far as the CIB has a history.</summary>
@@ -19,10 +20,11 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
         var read = CibReader.Read(cib.Text, now: 0);
         var remarks = new ImportRemarks(cib.Name, cib.Text);
         foreach (var each in read.Unsupported) remarks.AddAt(each.Line, $"'{each.What}' is not known");
+        Unimported.Name(cib.Text, remarks);
         var file = corosync is { } given ? new CorosyncFile(given.Name, given.Text) : null;
         var import = new ClusterImport(read, file, remarks);
         var cluster = import.Make();
-        return new ImportedCluster(cluster, remarks.All)
+        return new ImportedCluster(cluster, [.. remarks.All, .. Unimported.In(file)])
         {
             Names = import.Names,
             History = RecordedAction.In(cib.Text, cluster),

@@ -1,21 +1,22 @@
 using Ocf.Configuration;
-using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
 
 namespace Ocf.Pacemaker;
 
 /// <summary>Translates resources, and those of the class <c>stonith</c> into fence devices.</summary>
 internal sealed class ResourceImport(
-    IReadOnlyList<NodeConfiguration> nodes, ClusterProperties properties, Attributes defaults, ImportRemarks remarks)
+    IReadOnlyList<NodeConfiguration> nodes, ClusterProperties properties, Attributes defaults, TimeSpan usualTimeout,
+    ImportRemarks remarks)
 {
-    private static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
-
     private readonly int _threshold = defaults.Score("migration-threshold", Score.Infinity);
     private readonly TimeSpan _failureTimeout = defaults.Time("failure-timeout", TimeSpan.Zero);
     private readonly List<ResourceGroup> _groups = [];
     private readonly List<FencingDevice> _devices = [];
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _instanceNames = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _leastInstances = new(StringComparer.Ordinal);
     private int _resources;
 
     public IReadOnlyList<ResourceGroup> Groups => _groups;
@@ -27,22 +28,89 @@ internal sealed class ResourceImport(
     /// <summary>What a resource, or the clone around it, is called now; null if it was left out.</summary>
     public string? NameOf(string id) => _names.GetValueOrDefault(id);
 
-    public IReadOnlyDictionary<string, string> Names => _names;
+    /// <summary>See <see cref="ImportedCluster.Names"/>.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Names =>
+        _names.Where(each => UniqueOf(each.Value) is null).Concat(_instanceNames);
+
+    /// <summary>The globally unique clone or bundle that has that name now; else null.</summary>
+    public UniqueClone? UniqueOf(string name) => _groups.Find(each => each.Instance?.Owner.Id == name)?.Instance?.Owner;
+
+    /// <summary>Whether what follows that globally unique clone waits for all instances (<c>clone-min</c>).</summary>
+    public bool NeedsAll(UniqueClone clone) => _leastInstances.GetValueOrDefault(clone.Id, 1) >= clone.Max;
 
     public bool IsFenceDevice(string id) => _devices.Exists(device => device.Id == PlainName.Of(id));
 
     public void Add(ResourceDefinition definition)
     {
-        if (definition.Class == "stonith") AddDevice(definition);
-        else if (definition.Kind == ResourceKind.Bundle)
-            Refuse(definition, "this bundle is left out: a bundle of Ocf starts no container by itself");
+        if (definition.Class == "stonith")
+            _devices.Add(DeviceImport.Of(definition, _devices.Count, nodes, properties, remarks));
+        else if (definition.Container is { } container) AddBundle(definition, container);
         else if (definition.Kind == ResourceKind.Clone) AddClone(definition);
-        else AddGroup(definition, null, definition.Id);
+        else if (Group(definition, null, definition.Id) is { } group) Add(group);
+    }
+
+    private void Add(ResourceGroup group)
+    {
+        _groups.Add(Movable(group));
+        _resources += group.Members.Count;
+    }
+
+    private void AddBundle(ResourceDefinition bundle, ContainerDefinition container)
+    {
+        var inner = UniqueImport.GroupOf(bundle, container);
+        if (Group(inner, null, bundle.Id) is { } pattern)
+            AddInstances(UniqueImport.Bundle(pattern, bundle, container, remarks), inner);
+    }
+
+    private void AddUnique(ResourceDefinition clone, ResourceDefinition inner, Attributes meta)
+    {
+        if (Group(inner, null, clone.Id, meta) is not { } pattern) return;
+        var unique = UniqueImport.Clone(pattern, clone.Id, meta, nodes.Count, remarks);
+        var least = _leastInstances[unique.Id] = Math.Max(1, meta.Score("clone-min", 0));
+        if (least > 1 && least < unique.Max)
+            remarks.Add("clone-min", $"clone-min={least} of {clone.Id} is left out: one instance is enough", clone.Id);
+        AddInstances(unique, inner);
+    }
+
+    private void AddInstances(UniqueClone clone, ResourceDefinition inner)
+    {
+        if (clone.Pattern.Members.Any(member => member.AllowsMigration))
+            clone = clone with { Pattern = Plain(clone.Pattern, UniqueCloneText.Instances(clone).First()) };
+        foreach (var instance in UniqueCloneText.Instances(clone)) Add(instance);
+        foreach (var part in inner.Children.Prepend(inner))
+        {
+            _names[part.Id] = clone.Id;
+            for (var number = 0; number < clone.Max; number++)
+                _instanceNames[$"{part.Id}{(clone.IsBundle ? '-' : ':')}{number}"] =
+                    $"{PlainName.Of(part.Id)}-{number}";
+        }
+    }
+
+    private ResourceGroup Movable(ResourceGroup group) => group.MigrationObstacle is null ? group : Plain(group, group);
+
+    /// <summary>The group without <c>allow-migrate</c>, for the reason that <paramref name="running"/> has.</summary>
+    private ResourceGroup Plain(ResourceGroup group, ResourceGroup running)
+    {
+        var id = _names.First(each => each.Value == group.Id).Key;
+        remarks.Add(id, $"allow-migrate in {id} is left out: {running.MigrationObstacle}");
+        return group with { Members = [.. group.Members.Select(member => member with { AllowsMigration = false })] };
     }
 
     private void AddClone(ResourceDefinition clone)
     {
         var meta = new Attributes(clone.Id, clone.Meta, remarks);
+        var inner = Heir(clone.Children[0], clone);
+        if (meta.Flag("globally-unique", false)) AddUnique(clone, inner, meta);
+        else AddAnonymous(clone, inner, meta);
+        meta.Refuse("the attribute", remarks);
+    }
+
+    /// <summary>A resource has the parameters of the group or clone around it, unless it has its own.</summary>
+    private static ResourceDefinition Heir(ResourceDefinition inner, ResourceDefinition outer) =>
+        inner with { Parameters = [.. inner.Parameters, .. outer.Parameters] };
+
+    private void AddAnonymous(ResourceDefinition clone, ResourceDefinition inner, Attributes meta)
+    {
         var isPromotable = meta.Flag("promotable", false);
         var promoted = meta.Score("promoted-max", meta.Score("master-max", 1));
         var options = new CloneOptions(
@@ -52,27 +120,27 @@ internal sealed class ResourceImport(
             Notifies = meta.Flag("notify", false),
             Min = meta.Score("clone-min", 0),
         };
-        if (meta.Flag("globally-unique", false))
-            remarks.Add(clone.Id, $"{clone.Id} became anonymous: add 'globally-unique: true' to its 'clone'");
         // An instance on each node is what Ocf has anyway.
         if (meta.Take("clone-node-max") is { } most && most != "1")
             remarks.Add(clone.Id, $"{clone.Id} has one instance on a node here, not {most}");
         if (meta.Take("promoted-node-max") is null) meta.Take("master-node-max");
-        AddGroup(clone.Children[0], options, clone.Id, meta);
-        meta.Refuse("the attribute", remarks);
+        if (Group(inner, options, clone.Id, meta) is { } group) Add(group);
     }
 
     /// <param name="outer">The id of the clone, if there is one.</param>
     /// <param name="outerMeta">The attributes of the clone, which come first.</param>
-    private void AddGroup(
+    /// <returns>Null if it is left out.</returns>
+    private ResourceGroup? Group(
         ResourceDefinition definition, CloneOptions? clone, string outer, Attributes? outerMeta = null)
     {
-        var parts = definition.Kind == ResourceKind.Group ? definition.Children : [definition];
+        var parts = definition.Kind == ResourceKind.Group
+            ? definition.Children.Select(member => Heir(member, definition)).ToList()
+            : [definition];
         if (parts.FirstOrDefault(part => part.Class is not ("ocf" or "systemd" or "lsb" or "service")) is { } other)
         {
             Refuse(
                 definition, $"{definition.Id} is left out: agents of the class '{other.Class}' are not supported yet");
-            return;
+            return null;
         }
 
         var meta = new Attributes(definition.Id, definition.Meta, remarks);
@@ -82,24 +150,18 @@ internal sealed class ResourceImport(
         var priority = meta.Score("priority", 0);
         var isManaged = meta.Flag("is-managed", true);
         var multipleActive = MultipleActive(definition.Id, meta.Take("multiple-active") ?? "stop_start");
-        var members = parts.Select(part => Part(part, part == definition ? meta : null, clone)).ToList();
+        var members = parts.Select((part, i) => Part(part, i, part == definition ? meta : null, clone)).ToList();
         if (definition.Kind == ResourceKind.Group) meta.Refuse("the attribute", remarks);
-        _groups.Add(new ResourceGroup(_groups.Count, id, members, new int[nodes.Count], stickiness, isStarted)
+        _names[definition.Id] = _names[outer] = id;
+        foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;
+        if (id != definition.Id) remarks.Add(definition.Id, $"{definition.Id} is called {id} here");
+        stickiness = outerMeta?.Score("resource-stickiness", stickiness) ?? stickiness;
+        return new ResourceGroup(_groups.Count, id, members, new int[nodes.Count], stickiness, isStarted)
         {
             Priority = outerMeta?.Score("priority", priority) ?? priority,
             IsManaged = outerMeta?.Flag("is-managed", isManaged) ?? isManaged,
             MultipleActive = multipleActive,
-        });
-        if (_groups[^1].MigrationObstacle is { } why)
-        {
-            remarks.Add(definition.Id, $"allow-migrate in {definition.Id} is left out: {why}");
-            var plain = members.ConvertAll(member => member with { AllowsMigration = false });
-            _groups[^1] = _groups[^1] with { Members = plain };
-        }
-
-        foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;
-        _names[definition.Id] = _names[outer] = id;
-        if (id != definition.Id) remarks.Add(definition.Id, $"{definition.Id} is called {id} here");
+        };
     }
 
     private MultipleActivePolicy MultipleActive(string id, string text)
@@ -110,7 +172,7 @@ internal sealed class ResourceImport(
     }
 
     /// <param name="meta">Its attributes, if they were read already.</param>
-    private Resource Part(ResourceDefinition definition, Attributes? meta, CloneOptions? clone)
+    private Resource Part(ResourceDefinition definition, int place, Attributes? meta, CloneOptions? clone)
     {
         meta ??= new Attributes(definition.Id, definition.Meta, remarks);
         var threshold = meta.Score("migration-threshold", _threshold);
@@ -123,15 +185,15 @@ internal sealed class ResourceImport(
         if (monitors[false].Count() > WatchOptions.MaxMonitors)
             remarks.Add(definition.Id, $"{definition.Id} keeps {WatchOptions.MaxMonitors} of its further monitors");
         return new Resource(
-            _resources++,
+            _resources + place,
             PlainName.Of(definition.Id),
             definition.Class == "ocf"
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
             new Attributes(definition.Id, definition.Parameters, remarks).Rest,
             monitors[true].Select(each => each.Interval).DefaultIfEmpty().Min(),
-            Timeout(definition, "start"),
-            Timeout(definition, "stop"),
+            Timeout(definition, "start", "promote"),
+            Timeout(definition, "stop", "demote"),
             monitors[true].Select(each => each.Timeout).DefaultIfEmpty(Timeout(definition, "monitor")).Max(),
             threshold >= Score.Infinity ? 0 : threshold,
             failureTimeout)
@@ -139,7 +201,7 @@ internal sealed class ResourceImport(
             CloneOptions = clone,
             Watch = new WatchOptions { Monitors = [.. monitors[false].Take(WatchOptions.MaxMonitors)] },
             AllowsMigration = allowsMigration,
-            MigrateTimeout = Timeout(definition, "migrate_to"),
+            MigrateTimeout = Timeout(definition, "migrate_to", "migrate_from"),
             OnFail = new FailurePolicy(
                 AfterFailed("start", definition), AfterFailed("monitor", definition),
                 AfterFailed("promote", definition), AfterFailed("demote", definition),
@@ -148,7 +210,7 @@ internal sealed class ResourceImport(
         };
     }
 
-    private static RecurringMonitor MonitorOf(OperationDefinition monitor, ResourceDefinition definition)
+    private RecurringMonitor MonitorOf(OperationDefinition monitor, ResourceDefinition definition)
     {
         var depth = monitor.Parameters.SelectMany(block => block.Values)
             .FirstOrDefault(each => each.Key == "OCF_CHECK_LEVEL").Value;
@@ -180,44 +242,13 @@ internal sealed class ResourceImport(
             : gravest ?? usual;
     }
 
-    private static TimeSpan Timeout(ResourceDefinition definition, string action)
-    {
-        var given = definition.Operations.FirstOrDefault(each => each.Name == action && each.Timeout is not null);
-        return given?.Timeout is { } text ? TimeSpan.FromMilliseconds(Written.Milliseconds(text)) : UsualTimeout;
-    }
-
-    private void AddDevice(ResourceDefinition definition)
-    {
-        var parameters = new Attributes(definition.Id, definition.Parameters, remarks);
-        var list = parameters.Take("pcmk_host_list");
-        // The map goes to the agent too, which needs the outlets.
-        var map = parameters.Rest.FirstOrDefault(each => each.Key == "pcmk_host_map").Value;
-        var names = (list ?? map ?? "").Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)
-            .Select(each => PlainName.Of(each.Split(':')[0])).ToList();
-        var targets = NodeSet.Empty;
-        for (var i = 0; i < nodes.Count; i++)
-            if (names.Count == 0 || names.Contains(nodes[i].Name))
-                targets += new NodeId((byte)i);
-        var timeout = parameters.Time(
-            "pcmk_off_timeout", parameters.Time("pcmk_reboot_timeout", properties.FencingTimeout));
-        var delay = parameters.Time("pcmk_delay_base", TimeSpan.Zero);
-        foreach (var other in (string[])["pcmk_host_check", "pcmk_delay_max", "pcmk_monitor_timeout"])
-            parameters.Take(other);
-        var delays = new TimeSpan[nodes.Count];
-        for (var i = 0; i < nodes.Count; i++)
-            if (!targets.Contains(new NodeId((byte)i)))
-                delays[i] = delay;
-        var agent = definition.Type;
-        if (!agent.StartsWith("fence_", StringComparison.Ordinal))
+    /// <summary>Where several actions share one limit here, the longest counts.</summary>
+    private TimeSpan Timeout(ResourceDefinition definition, params string[] actions) => actions.Max(action =>
+        definition.Operations.FirstOrDefault(each => each.Name == action && each.Timeout is not null)?.Timeout switch
         {
-            agent = "fence_" + agent.Split('/')[^1];
-            remarks.Add(
-                definition.Id, $"the agent {definition.Type} became {agent}: Ocf runs fence agents of that form only");
-        }
-
-        _devices.Add(new FencingDevice(
-            _devices.Count, PlainName.Of(definition.Id), agent, targets, parameters.Rest, timeout, delays));
-    }
+            { } text => TimeSpan.FromMilliseconds(Written.Milliseconds(text)),
+            null => action == actions[0] ? usualTimeout : TimeSpan.Zero,
+        });
 
     private void Refuse(ResourceDefinition definition, string why) => remarks.Add(definition.Id, why);
 }

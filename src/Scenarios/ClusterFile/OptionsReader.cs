@@ -91,6 +91,9 @@ internal sealed class OptionsReader(ValueReader values)
                 fencingNode.Place,
                 Codes.NoFencing,
                 "without fencing a lost node counts as off, and nothing keeps a resource from running twice");
+        var health = values.Word(
+            properties.Take("node-health-strategy"), "'node-health-strategy'", NodeHealthStrategy.None,
+            [.. NodeHealthStrategies.All]);
         var read = new ClusterProperties(
             fencing,
             ReadPolicy(properties.Take("no-quorum-policy"), fencing),
@@ -100,7 +103,8 @@ internal sealed class OptionsReader(ValueReader values)
             ScoreText.Read(values, properties.Take("resource-stickiness"), "'resource-stickiness'", usual.Stickiness))
         {
             PlacementStrategy = ReadStrategy(properties.Take("placement-strategy")),
-            NodeHealthStrategy = ReadHealthStrategy(properties.Take("node-health-strategy")),
+            NodeHealthStrategy = health,
+            HealthScores = ReadHealthScores(properties, health),
             StartFailureIsFatal = values.Flag(
                 properties.Take("start-failure-is-fatal"), "'start-failure-is-fatal'", usual.StartFailureIsFatal),
             MaintenanceMode = values.Flag(
@@ -134,17 +138,15 @@ internal sealed class OptionsReader(ValueReader values)
         ("balanced", PlacementStrategy.Balanced),
         ("minimal", PlacementStrategy.Minimal));
 
-    private NodeHealthStrategy ReadHealthStrategy(YamlNode? node)
-    {
-        if (values.IsLater(node, "'node-health-strategy'", "progressive", "custom")) return NodeHealthStrategy.None;
-        return values.Word(
-            node,
-            "'node-health-strategy'",
-            NodeHealthStrategy.None,
-            ("none", NodeHealthStrategy.None),
-            ("migrate-on-red", NodeHealthStrategy.MigrateOnRed),
-            ("only-green", NodeHealthStrategy.OnlyGreen));
-    }
+    private HealthScores ReadHealthScores(MappingReader properties, NodeHealthStrategy strategy) =>
+        HealthScores.Read((key, otherwise) =>
+        {
+            if (!strategy.Counts(key) && properties.Take(key) is { } given)
+                values.Diagnostics.Error(
+                    given.Place, Codes.Contradiction,
+                    $"'{key}' counts for nothing here; remove it, or write 'node-health-strategy: progressive'");
+            return ScoreText.Read(values, properties.Take(key), $"'{key}'", otherwise);
+        });
 
     private NoQuorumPolicy ReadPolicy(YamlNode? node, bool hasFencing)
     {

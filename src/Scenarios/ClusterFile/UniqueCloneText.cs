@@ -81,6 +81,11 @@ public static class UniqueCloneText
                 image.Place,
                 Codes.Contradiction,
                 "a bundle starts no container by itself; put an agent such as ocf:heartbeat:podman into its 'group'");
+        foreach (var key in (string[])["promotable", "promoted-max", "notify"])
+            if (bundle.Take(key) is { } unfit)
+                values.Diagnostics.Error(
+                    unfit.Place, Codes.Contradiction,
+                    $"replicas have no '{key}'; remove it, or write a 'clone' in the place of the 'bundle'");
         bundle.Finish();
         var read = new UniqueClone(pattern, max, nodeMax) { IsBundle = true, Network = network };
         if (network.Count > 0 && AddressOf(read, max - 1) is null)

@@ -93,7 +93,7 @@ internal sealed class ClusterWriter(Scenario scenario)
     {
         var given = _cluster.Properties;
         var usual = ClusterProperties.Default;
-        return new MappingBuilder()
+        var text = new MappingBuilder()
             .AddFlag("fencing-enabled", given.FencingEnabled, usual.FencingEnabled)
             .AddUnless(
                 given.NoQuorumPolicy == usual.NoQuorumPolicy, "no-quorum-policy",
@@ -108,7 +108,7 @@ internal sealed class ClusterWriter(Scenario scenario)
                 given.PlacementStrategy.ToString().ToLowerInvariant())
             .AddUnless(
                 given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
-                given.NodeHealthStrategy == NodeHealthStrategy.OnlyGreen ? "only-green" : "migrate-on-red")
+                given.NodeHealthStrategy.Word())
             .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
             .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode)
             .AddFlag("stop-all-resources", given.StopAllResources)
@@ -120,6 +120,8 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
             .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
             .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
+        foreach (var (name, score) in given.HealthScores.Given) text.Add(name, ScoreText.Write(score));
+        return text;
     }
 
     private YamlMapping Device(FencingDevice device)

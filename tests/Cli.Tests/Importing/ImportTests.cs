@@ -51,6 +51,37 @@ public sealed class ImportTests
         Golden.Verify($"{run}".Replace(file, "cib.xml"));
     }
 
+    /// <summary>A plan reads these, so the reader of a CIB does not name them.</summary>
+    [Fact]
+    public void What_only_a_cluster_file_lacks_is_named_too()
+    {
+        var imported = Pacemaker.ImportedCluster.Read(("cib.xml", """
+            <cib><configuration>
+              <nodes><node id="1" uname="n1"><instance_attributes><nvpair name="rack" value="a"/>
+              </instance_attributes></node></nodes>
+              <resources><group id="g"><utilization><nvpair name="cpu" value="1"/></utilization>
+                <instance_attributes><nvpair name="state" value="s"/></instance_attributes>
+                <primitive id="a" class="ocf" provider="heartbeat" type="Dummy"><operations>
+                  <op name="monitor" interval="5s" start-delay="9s"/>
+                  <op name="notify" interval="0" timeout="9s"/>
+                  <op name="promote" interval="0" timeout="90s"/>
+                </operations></primitive></group>
+                <primitive id="f" class="stonith" type="fence_x">
+                  <meta_attributes><nvpair name="target-role" value="Stopped"/></meta_attributes>
+                </primitive></resources>
+              <op_defaults><meta_attributes><nvpair name="timeout" value="70s"/>
+                <nvpair name="on-fail" value="block"/></meta_attributes></op_defaults>
+            </configuration></cib>
+            """), ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring1_addr: ::2\n }\n}"));
+        Assert.Equal(
+            ["cib.xml:2", "cib.xml:4", "cib.xml:7", "cib.xml:8", "cib.xml:12", "cib.xml:15", "corosync.conf:5"],
+            imported.Remarks.Select(each => $"{each.File}:{each.Line}"));
+        var resource = Assert.Single(imported.Cluster.Resources);
+        Assert.Equal(
+            (90, 70, "s"),
+            (resource.StartTimeout.TotalSeconds, resource.StopTimeout.TotalSeconds, resource.Parameters[0].Value));
+    }
+
     [Fact]
     public async Task The_levels_of_fence_devices_are_imported()
     {

@@ -62,6 +62,7 @@ public sealed class UniqueCloneTests
     [InlineData("id: log", "id: web-1", "'web-1' is listed twice")]
     [InlineData("10.0.0.255", "255.255.255.255", "must be the first of 2 IP addresses")]
     [InlineData("replicas: 2", "image: httpd", "starts no container")]
+    [InlineData("replicas: 2", "promoted-max: 1", "replicas have no 'promoted-max'")]
     [InlineData("remote: true", "remote: true, votes: 1", "'edge' cannot vote")]
     [InlineData("policy: stop", "policy: ignore", "works only for members with quorum")]
     public void A_mistake_is_named(string right, string wrong, string message) =>

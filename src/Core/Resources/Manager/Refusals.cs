@@ -99,17 +99,21 @@ public static class Refusals
         in Situation situation, ResourceGroup group, NodeId node, IReadOnlyList<(string Name, string Value)> facts)
     {
         var configuration = situation.Configuration;
-        var strategy = configuration.Properties.NodeHealthStrategy;
         var said = FixedFacts.Of(configuration.Nodes[node.Index]);
-        foreach (var (name, value) in facts)
-        {
-            said.Add(name, value);
-            var isSick = value == "red" || (value == "yellow" && strategy == NodeHealthStrategy.OnlyGreen);
-            if (isSick && name.StartsWith(NodeFacts.Health, StringComparison.Ordinal)) return $"has {name}={value}";
-        }
-
+        foreach (var (name, value) in facts) said.Add(name, value);
         Invariant.That(said["#uname"] == configuration.NameOf(node)); // No attribute overrides what is fixed.
         var context = new RuleContext(situation.Date) { NodeAttributes = said };
+        if (configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None)
+        {
+            var health = new NodeHealth(
+                new ClusterOptions(context.Evaluate(SchedulerModel.Of(configuration).Input.Options)));
+            // A resource that runs there has its stickiness to set against poor health.
+            var stays = situation.Table[node, group.Members[0].Index].State.IsRunning();
+            var own = Score.Add(group.Scores[node.Index], stays ? Math.Max(1, group.Stickiness) : 0);
+            if (Score.Add(own, health.ScoreOf(said)) < 0)
+                return health.Complaints(said) is { Length: > 0 } text ? $"has {text}" : "has too little health";
+        }
+
         foreach (var location in configuration.Locations)
             if (location is { Role: not Role.Promoted, Rules: [{ Score: <= Score.MinusInfinity } rule] }
                 && location.Resources.Any(id => configuration.FindGroupWith(id) == group.Index) && context.Holds(rule))

@@ -142,18 +142,16 @@ internal sealed class SchedulerModel
         return _resources[colon < 0 ? name : name[..colon]];
     }
 
-    private static AttributeBlock OptionsOf(ClusterProperties properties) => Block(
+    private static AttributeBlock OptionsOf(ClusterProperties properties) => Block(((string, string)[])
+    [
         ("stonith-enabled", "false"), ("no-quorum-policy", "ignore"),
         ("placement-strategy", properties.PlacementStrategy.ToString().ToLowerInvariant()),
         ("maintenance-mode", Text(properties.MaintenanceMode)),
         ("stop-all-resources", Text(properties.StopAllResources)),
         ("symmetric-cluster", Text(properties.SymmetricCluster)),
-        ("node-health-strategy", properties.NodeHealthStrategy switch
-        {
-            NodeHealthStrategy.MigrateOnRed => "migrate-on-red",
-            NodeHealthStrategy.OnlyGreen => "only-green",
-            _ => "none",
-        }));
+        ("node-health-strategy", properties.NodeHealthStrategy.Word()),
+        .. properties.HealthScores.Given.Select(each => (each.Name, Text(each.Score))).ToArray(),
+    ]);
 
     /// <summary>
     /// One of several resources may be enough for what follows. A group is done with its last step. What follows

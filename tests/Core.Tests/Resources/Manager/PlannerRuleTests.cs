@@ -49,6 +49,24 @@ public sealed class PlannerRuleTests
         Assert.Equal(["stop r0 n0", "stop r1 n0"], table.Actions().Order());
     }
 
+    [Theory]
+    [InlineData(NodeHealthStrategy.Progressive, "green", null)]
+    [InlineData(NodeHealthStrategy.Progressive, "-80", "has #health-cpu=-80 and #health-smart=yellow")]
+    [InlineData(NodeHealthStrategy.Custom, "30", null)]
+    [InlineData(NodeHealthStrategy.Custom, "green", "has #health-smart=yellow")]
+    public void Colours_and_numbers_add_up_to_the_health_of_a_node(NodeHealthStrategy strategy, string cpu, string? why)
+    {
+        var properties = ClusterProperties.Default with
+        {
+            NodeHealthStrategy = strategy, HealthScores = HealthScores.Default with { Base = 100, Yellow = -30 },
+        };
+        var table = new PlannerTable(TestResources.Cluster(1, properties, 1), "R");
+        table.Situation = table.Situation with { Facts = [[("#health-smart", "yellow"), ("#health-cpu", cpu)]] };
+        Assert.Equal(why is null ? [] : ["stop r0 n0"], table.Actions());
+        var group = table.Situation.Configuration.Groups[0];
+        Assert.Equal(why, Refusals.Reason(table.Situation, group, TestViews.Set(0).Lowest));
+    }
+
     [Fact]
     public void Only_what_a_rule_asks_for_makes_a_new_plan()
     {

@@ -60,4 +60,11 @@ public sealed record ContainerDefinition(
     int ReplicasPerHost,
     int PromotedMax,
     string? FirstAddress,
-    bool HasConnection);
+    bool HasConnection)
+{
+    /// <summary>Of the agent that starts a container. No plan depends on them.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Parameters { get; init; } = [];
+
+    /// <summary>The address of the replicas, with its netmask and interface.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> Network { get; init; } = [];
+}

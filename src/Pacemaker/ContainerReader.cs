@@ -1,0 +1,54 @@
+using System.Globalization;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>Reads the containers of a bundle. Its ports and folders become options of the container's agent.</summary>
+internal static class ContainerReader
+{
+    public static ContainerDefinition Read(CibElement bundle)
+    {
+        var engine = bundle.Children("docker", "podman", "rkt") is [var first, ..] ? first : null;
+        var network = bundle.Child("network")?.Without("control-port", "add-host", "id");
+        var (promoted, address) = (Number("promoted-max", Number("masters", 0)), network?["ip-range-start"]);
+        var folders = bundle.Child("storage")?.Children("storage-mapping") ?? [];
+        string?[] options =
+        [
+            engine?["network"] is { } name ? $"--net={name}" : null,
+            .. (network?.Children("port-mapping") ?? []).Select(port => Port(port, address is not null)),
+            .. folders.Select(folder => "-v " + Joined(':', Source(folder), folder["target-dir"], folder["options"])),
+            engine?["options"],
+        ];
+        var own = folders.Where(folder => folder["source-dir"] is null).Select(Source);
+        return new ContainerDefinition(
+            engine?.Name ?? "docker", Number("replicas", Math.Max(1, promoted)), Number("replicas-per-host", 1),
+            promoted, address, bundle.Child("primitive") is not null)
+        {
+            Parameters = Given(
+                ("image", engine?["image"]), ("allow_pull", "true"), ("run_opts", Joined(' ', options)),
+                ("run_cmd", engine?["run-command"]), ("mount_points", Joined(',', own))),
+            Network = Given(
+                ("ip-range-start", address), ("host-netmask", network?["host-netmask"]),
+                ("host-interface", network?["host-interface"])),
+        };
+
+        int Number(string key, int otherwise) =>
+            int.TryParse(engine?[key], CultureInfo.InvariantCulture, out var number) ? number : otherwise;
+
+        // Below a root each replica has a folder of its own.
+        string? Source(CibElement folder) =>
+            folder.Without("id")["source-dir"] ?? $"{folder["source-dir-root"]}/{bundle.Id}-${{instance}}";
+    }
+
+    private static string Port(CibElement mapping, bool hasAddress)
+    {
+        var outer = mapping.Without("id")["port"] ?? mapping["range"];
+        return "-p " + Joined(':', hasAddress ? "${address}" : null, outer, mapping["internal-port"] ?? outer);
+    }
+
+    private static string Joined(char between, params IEnumerable<string?> parts) =>
+        string.Join(between, parts.OfType<string>());
+
+    private static KeyValuePair<string, string>[] Given(params (string Name, string? Value)[] all) =>
+        [.. all.Where(each => each.Value?.Length > 0).Select(each => KeyValuePair.Create(each.Name, each.Value ?? ""))];
+}

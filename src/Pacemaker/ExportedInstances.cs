@@ -1,0 +1,98 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Pacemaker;
+
+/// <summary>
+/// Exports a <see cref="UniqueClone"/>. The instances of a clone of Pacemaker have the same parameters and constraints.
+/// So instances that differ in these, and replicas with an address, stay resources of their own.
+/// </summary>
+internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClone clone)
+{
+    private readonly string _name = clone.Id + "-clone";
+    private readonly IReadOnlyList<ResourceGroup> _instances = cluster.InstancesOf(clone.Id);
+    private bool _differ = clone.Network.Count > 0 || clone.Pattern.Members.SelectMany(member => member.Parameters)
+        .Any(each => each.Value.Contains("${instance}", StringComparison.Ordinal));
+
+    public SchedulerInput Into(SchedulerInput input)
+    {
+        // Orders without a name follow from 'ordered', or from an order after any instance.
+        var orders = input.Orders.Where(each => each.Id != "" || !IsPart(each.Then)).ToList();
+        var afterAny = orders.FindAll(each => each.Sets is [var any, _] && any.Resources.Count == clone.Max
+            && any.Resources.All(IsPart));
+        var needsAll = orders.Exists(each =>
+            each is { Kind: OrderKind.Mandatory, FirstAction: "start", Sets: [] } && IsPart(each.First));
+        _differ |= needsAll && afterAny.Count > 0;
+        var folded = input with
+        {
+            Resources = [.. input.Resources.Where(each => _instances.Skip(1).All(later => later.Id != each.Id))
+                .Select(each => IsPart(each.Id) || each.Id == _name ? Clone(each, needsAll) : each)],
+            Locations = Fold(input.Locations, each => [each.Resources[0]],
+                each => each with { Resources = [Whole(each.Resources[0])] },
+                each => $"{each.Resources[0]} {each.Node} {each.Score} {each.Role} {each.Discovery} "
+                    + string.Concat(each.Rules.Select(one => $"{RuleText.Write(one)} {one.Score}{one.ScoreAttribute}"))),
+            TicketConstraints = Fold(input.TicketConstraints, each => [each.Resource],
+                each => each with { Id = "", Resource = Whole(each.Resource) }, each => $"{each}"),
+            Colocations = Fold(input.Colocations, each => [each.Dependent, each.Primary],
+                each => each with { Id = "", Dependent = Whole(each.Dependent), Primary = Whole(each.Primary) },
+                each => $"{each}"),
+            Orders = Fold(
+                orders.Select(each => afterAny.Contains(each)
+                    ? each with { First = _name, Sets = [], RequireAll = true } : each),
+                each => [.. each.Firsts, each.Then],
+                each => each with
+                {
+                    First = Whole(each.First), Then = Whole(each.Then),
+                    Sets = each.Sets is [var any, var next] ? [any, next with { Resources = [Whole(each.Then)] }] : [],
+                },
+                each => $"{string.Join(' ', each.Firsts)} {each with { Id = "" }}"),
+        };
+        return _differ ? input with { Colocations = [.. input.Colocations, .. Apart()] } : folded;
+    }
+
+    private bool IsPart(string id) => _instances.Any(instance => instance.Has(id));
+
+    private string Whole(string id) => IsPart(id) ? _name : id;
+
+    /// <summary>One constraint of the clone for those that are the same for each instance.</summary>
+    private List<T> Fold<T>(IEnumerable<T> all, Func<T, string[]> named, Func<T, T> ofWhole, Func<T, string> text)
+    {
+        var folded = new List<T>();
+        foreach (var same in all.GroupBy(each => text(ofWhole(each))))
+        {
+            var parts = same.SelectMany(named).Where(IsPart).ToList();
+            _differ |= parts.Count > 0 && !parts.Order().SequenceEqual(_instances.Select(each => each.Id).Order());
+            folded.AddRange(parts.Count == 0 ? same : [ofWhole(same.First())]);
+        }
+
+        return folded;
+    }
+
+    /// <param name="first">The first instance, or the clone in which the scheduler gets instances with roles.</param>
+    private ResourceDefinition Clone(ResourceDefinition first, bool needsAll)
+    {
+        (string Name, string Value)[] meta =
+        [
+            ("globally-unique", "true"), ("clone-max", $"{clone.Max}"), ("clone-node-max", $"{clone.NodeMax}"),
+            ("clone-min", $"{(needsAll ? clone.Max : 0)}"), ("ordered", clone.IsOrdered ? "true" : "false"),
+            ("priority", $"{clone.Pattern.Priority}"), ("promotable", clone.PromotedMax > 0 ? "true" : "false"),
+            ("promoted-max", $"{clone.PromotedMax}"), ("promoted-node-max", $"{clone.PromotedNodeMax}"),
+        ];
+        return new ResourceDefinition(ResourceKind.Clone, _name)
+        {
+            Meta = [ExportedCluster.Block(meta.Where(each => each.Value is not ("0" or "false")))],
+            Children = [WithoutNumber(first.Id == _name ? first.Children[0] : first)],
+        };
+    }
+
+    private static ResourceDefinition WithoutNumber(ResourceDefinition part) =>
+        part with { Id = part.Id[..part.Id.LastIndexOf('-')], Children = [.. part.Children.Select(WithoutNumber)] };
+
+    /// <summary>Colocations can say that a node has one instance, but no other limit.</summary>
+    private IEnumerable<ColocationConstraint> Apart() =>
+        from later in clone is { NodeMax: 1, PromotedMax: 0 } ? _instances : []
+        from first in _instances.TakeWhile(each => each.Index < later.Index)
+        select new ColocationConstraint(
+            "", later.Id, Role.Unknown, first.Id, Role.Unknown, Score.MinusInfinity, null, null, []);
+}
