@@ -8,6 +8,16 @@ public sealed class RecoveryTests
         new SmallCluster { HasQuorum = hasQuorum }.Option("stonith-enabled", "true")
             .Add(SmallCluster.Primitive("switch", "target-role=Stopped") with { Class = "stonith" }).Running("switch");
 
+    /// <summary>As the manager of a running cluster has it, so that <c>ocf simulate</c> tells the truth.</summary>
+    [Theory]
+    [InlineData("false", true)]
+    [InlineData("true", false)]
+    public void A_failed_stop_fences_no_node_under_maintenance(string maintenance, bool fences) => Assert.Equal(
+        fences,
+        new SmallCluster().Option("stonith-enabled", "true").Option("stonith-watchdog-timeout", "1s")
+            .Attribute("n1", "maintenance", maintenance).Add("A").Running("A", "n1").Then("A", "n1", "stop", code: 1)
+            .Plan().Actions.Any(action => action.Task == "reboot"));
+
     [Fact]
     public void A_failed_resource_restarts_where_it_is() => Assert.Equal(
         "start A@n1, stop A@n1",

@@ -3,15 +3,54 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>
-/// What must run where another resource runs cannot be there if that one does not get to start.
+/// What must run where another resource runs cannot be there if that one does not get to start. Nor does anything
+/// start where a mandatory colocation forbids it.
 /// </summary>
 internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, StepTable table)
 {
+    private readonly ColocationScores _colocations = new(state);
+
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
+        if (state.Resources.Count(ForbidUnmet) > 0) graph.Settle();
         while (state.Primitives.Count(Limit) > 0) graph.Settle();
     }
+
+    /// <summary>
+    /// Placing keeps a mandatory colocation, except in a circle of them, and for a member of a group behind one that
+    /// cannot be moved. True if a start is forbidden for that.
+    /// </summary>
+    private bool ForbidUnmet(Instance resource)
+    {
+        if (resource.Kind == ResourceKind.Bundle) return false;
+        var isNew = false;
+        foreach (var child in resource.Children) isNew |= ForbidUnmet(child);
+        foreach (var colocation in resource.Primaries)
+        {
+            // Members of one group, and a guest with its container, are ordered too.
+            if (Math.Abs(colocation.Score) < Score.Infinity || colocation.DependentRole == Role.Promoted
+                || colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
+            var hosts = _colocations.HostsFor(colocation).ToList();
+            foreach (var each in resource.Primitives)
+                if (each is { Target: not null, RemoteNode: null } && IsKept(colocation, each)
+                    && hosts.Exists(host => IsBeside(each, host, colocation)) != colocation.Score > 0)
+                    isNew |= Forbid(table.Of(each), colocation);
+        }
+
+        return isNew;
+    }
+
+    /// <summary>In most circles Pacemaker starts a resource against the colocation that comes last.</summary>
+    private bool IsKept(Colocation colocation, Instance dependent) => !state.Input.IsOfPacemaker
+        || (colocation.Score > 0 && (IsLaterMember(dependent)
+            || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));
+
+    private static bool IsLaterMember(Instance instance) =>
+        instance.Parent is { Kind: ResourceKind.Group } group && group.Children[0] != instance;
+
+    private static bool IsBeside(Instance dependent, Node node, Colocation colocation) =>
+        dependent.Target is { } target && ColocationScores.AreAlike(node, target, colocation.Attribute);
 
     /// <summary>Tells those that depend on a resource; true if that is news to one of them.</summary>
     private bool Limit(Instance primary)
@@ -19,7 +58,8 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         Invariant.That(primary.IsPrimitive);
         if (primary.Target is not { } node) return false;
         var steps = table.Of(primary);
-        var starts = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null };
+        var starts = steps.Start is not { IsPossible: false } || primary is { IsBlocked: true, Parent: null }
+            || (state.Input.IsOfPacemaker && primary is { IsFrozen: true, Parent: null });
         var promotes = primary.NextRole != Role.Promoted || steps.Promote is not { IsPossible: false };
         return !(starts && promotes) && Limit(primary, node, starts, promotes);
     }
@@ -30,14 +70,17 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
         var isNew = false;
         foreach (var colocation in primary.Dependents.Concat(primary.EnclosingClone?.Dependents ?? []))
             if (colocation.Score >= Score.Infinity && !(colocation.PrimaryRole == Role.Promoted ? promotes : starts))
-                foreach (var dependent in colocation.Dependent.Primitives.Where(each => each.Target == node))
-                    isNew |= Forbid(table.Of(dependent), colocation);
+                foreach (var dependent in colocation.Dependent.Primitives)
+                    // Another instance of a clone may start on a node with the same attribute.
+                    if (dependent.Target == node
+                        || (primary.EnclosingClone is null && IsBeside(dependent, node, colocation)))
+                        isNew |= Forbid(table.Of(dependent), colocation);
         return isNew;
     }
 
     private bool Forbid(ResourceSteps steps, Colocation colocation)
     {
-        Invariant.That(colocation.Score >= Score.Infinity);
+        Invariant.That(Math.Abs(colocation.Score) >= Score.Infinity);
         var action = colocation.DependentRole == Role.Promoted ? steps.Promote : steps.Start;
         if (action is not { IsPossible: true, IsFixed: false }) return false;
         graph.Forbid(action, "colocation with " + colocation.Primary.Id);

@@ -148,7 +148,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
             var leader = first.Children.Find(
                 each => node is not null && StepsOf(each.Primitives[0]).Node == node);
             if (leader is not null) Pair(leader, firstTask, follower, thenTask, link);
-            else if (link != Link.Order)
+            // Without symmetry Pacemaker starts an instance that has none to follow.
+            else if (state.Input.IsOfPacemaker ? (link & Link.NeedsFirst) != 0 : link != Link.Order)
                 foreach (var each in follower.Primitives)
                     foreach (var action in StepsOf(each).Of(thenTask))
                         graph.Forbid(action, $"no instance of {first.Id} on its node");

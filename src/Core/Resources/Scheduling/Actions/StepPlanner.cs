@@ -31,7 +31,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         if (instance.IsBlocked) graph.Forbid(steps.Start, "a failure blocks " + instance.Id);
         if (instance.IsFrozen) graph.Forbid(steps.Start, "a ticket was lost");
         if (instance is not { Role: Role.Promoted, RunningOn: [{ IsOnline: true }, ..] }
-            || (instance.IsOrphan && state.Input.IsOfPacemaker))
+            || ((instance.IsOrphan || instance.IsFrozen) && state.Input.IsOfPacemaker))
             graph.Forbid(steps.Promote, "unmanaged");
         if (instance.Target is not null && Refusal(instance, true) is { } refusal) graph.Forbid(steps.Start, refusal);
         // A group stops from its end, and not past a member that must stay.
@@ -133,9 +133,11 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
         var isThere = stays && instance.Role == Role.Promoted;
         var promote = graph.Add("promote", instance, instance.Target, isWanted && (leaves || !isThere));
         steps.Promote = promote;
+        // In a frozen partition Pacemaker also lets the role move with its instance.
+        var mayKeepRole = isThere || (state.Input.IsOfPacemaker && instance.Role == Role.Promoted);
         if (!isWanted) graph.Forbid(promote, "not to be promoted");
         else if (!state.HasQuorum && instance.Meta["requires"] != "nothing"
-            && !(isThere && state.Options.QuorumPolicy == QuorumPolicy.Freeze)
+            && !(mayKeepRole && state.Options.QuorumPolicy == QuorumPolicy.Freeze)
             && state.Options.QuorumPolicy != QuorumPolicy.Ignore) graph.Forbid(promote, "no quorum");
         if (steps.Start is { } start && isWanted)
             ClusterAction.Connect(start, promote, Link.RequiresThen | Link.NeedsFirst);

@@ -88,7 +88,9 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         if (isGone && !IsThoughtActive(node, record)) return;
         var (instance, replay) = Match(node, record);
         if (instance is null) return;
-        instance.Records[node.Index] = record;
+        // An expired failure says nothing of the present, and a node that is still joining cannot be asked again.
+        if (!node.IsPending || replay is not { HasExpiredFailure: true, Role: Role.Stopped })
+            instance.Records[node.Index] = record;
         if (replay.IsFailureIgnored) instance.IsFailureIgnored = true;
         if (replay.IsHopeless) Array.Fill(instance.Scores, Score.MinusInfinity);
         if (replay.IsUnfit) Ban(instance, node);
@@ -181,7 +183,8 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
             case FailureResponse.RestartContainer when instance.Container is { } container:
                 container.MustRestart = true;
                 break;
-            case FailureResponse.Fence:
+            // Pacemaker fences a node under maintenance for a failure, and a cluster of Ocf does not.
+            case FailureResponse.Fence when state.Input.IsOfPacemaker || !node.IsUnderMaintenance:
                 node.Fence(instance.Id + " failed there");
                 break;
         }

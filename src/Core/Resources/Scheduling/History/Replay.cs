@@ -36,6 +36,8 @@ internal sealed class Replay
 
     public bool IsFailureIgnored { get; private set; }
 
+    public bool HasExpiredFailure { get; private set; }
+
     /// <summary>What could not be stopped on a node does not come back to it.</summary>
     public bool HasFailedToStop { get; private set; }
 
@@ -173,7 +175,12 @@ internal sealed class Replay
             return;
         }
 
-        if (IsExpired(operation)) return;
+        if (IsExpired(operation))
+        {
+            HasExpiredFailure = true;
+            return;
+        }
+
         if (operation.IntervalMs > 0 && Patience > 0) _lostAt = operation.ChangedAt;
         if (operation.Task == "start" ? code is >= 2 and <= 6 : operation.Task == "monitor" && code is 2 or 4 or 5 or 6)
         {

@@ -236,7 +236,9 @@ internal sealed class ClonePlacement(
         var onNode = new int[state.Nodes.Count];
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
-            .ThenByDescending(instance => RoleToKeep(instance.Primitives[0])))
+            .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
+            .ThenBy(instance => state.Input.IsOfPacemaker
+                && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
@@ -272,7 +274,7 @@ internal sealed class ClonePlacement(
         foreach (var (preferred, value) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
-        if (score is < 0 and > Score.MinusInfinity && ColocationScores.BindsPromotion(first, node))
+        if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))
             return Score.Infinity;
         if (score < 0) return score;
         // No preference of the clone for the node outweighs a wish to be promoted elsewhere.

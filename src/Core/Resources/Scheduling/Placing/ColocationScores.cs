@@ -34,7 +34,7 @@ internal sealed class ColocationScores(ClusterState state)
     }
 
     /// <summary>The colocations of others with a primitive; the last member of a group speaks for the group.</summary>
-    private static IEnumerable<Colocation> DependentsOf(Instance instance)
+    private IEnumerable<Colocation> DependentsOf(Instance instance)
     {
         Invariant.That(instance.IsPrimitive);
         var all = instance.Dependents.AsEnumerable();
@@ -45,8 +45,10 @@ internal sealed class ColocationScores(ClusterState state)
             whole = group;
         }
 
-        if (whole.Parent is { Clone: not null, IsEverywhere: false } clone)
-            all = all.Concat(clone.Dependents.Where(colocation => colocation.PrimaryRole != Role.Promoted));
+        // In Pacemaker every instance hears what is to keep away from its clone.
+        if (whole.Parent is { Clone: not null } clone)
+            all = all.Concat(clone.Dependents.Where(colocation => (state.Input.IsOfPacemaker && colocation.Score < 0)
+                || (!clone.IsEverywhere && colocation.PrimaryRole != Role.Promoted)));
         return all.Reverse().OrderByDescending(colocation => colocation.Dependent.Priority)
             .ThenByDescending(colocation => colocation.Dependent.Kind)
             .ThenBy(colocation => colocation.Dependent.Id, StringComparer.Ordinal);
@@ -64,8 +66,17 @@ internal sealed class ColocationScores(ClusterState state)
         // A wish for the company of one resource says nothing to a clone that has an instance for every node.
         if (colocation.Dependent.IsEverywhere && colocation.DependentRole != Role.Promoted
             && colocation.Score is > 0 and < Score.Infinity) return;
-        var hosts = HostsFor(colocation)
-            .Select(host => NodeFor(colocation.Dependent, host)).ToList();
+        if (state.Input.IsOfPacemaker && isWish && Math.Abs(colocation.Score) < Score.Infinity
+            && colocation is { Primary.Clone: not null, PrimaryRole: Role.Unknown })
+        {
+            // Pacemaker counts each instance, and a stopped one against all nodes.
+            foreach (var each in colocation.Primary.PlacingOrder.Select(First))
+                if (each.Target is not null || colocation.Score > 0)
+                    Follow(colocation, each.Target, scores, isWish);
+            return;
+        }
+
+        var hosts = HostsFor(colocation).Select(host => NodeFor(colocation.Dependent, host)).ToList();
         // A connection without its container cannot start anyway.
         if (hosts.Count == 0 && colocation.Dependent is { RemoteNode: not null, Parent: not null }) return;
         if (hosts.Count == 0 && !isWish && colocation.Score < Score.Infinity) return;
@@ -79,8 +90,11 @@ internal sealed class ColocationScores(ClusterState state)
         }
         else if (colocation.Score >= Score.Infinity)
         {
+            // With a clone as a whole Pacemaker ignores the attribute.
+            var isOfClone = colocation is { Primary.Clone: not null, PrimaryRole: not Role.Promoted };
+            var attribute = state.Input.IsOfPacemaker && isOfClone ? "#uname" : colocation.Attribute;
             foreach (var node in state.Nodes)
-                if (!hosts.Exists(host => AreAlike(host, node, colocation.Attribute)))
+                if (!hosts.Exists(host => AreAlike(host, node, attribute)))
                     scores[node.Index] = Score.MinusInfinity;
             if (isWish && colocation is { Primary.Clone: not null, PrimaryRole: Role.Promoted })
                 PreferBestInstance(colocation.Primary, scores);
@@ -102,16 +116,19 @@ internal sealed class ColocationScores(ClusterState state)
                 scores[node] = Score.Add(scores[node], instance.Scores[node]);
     }
 
-    private void Follow(Colocation colocation, Node host, int[] scores, bool isWish)
+    private void Follow(Colocation colocation, Node? host, int[] scores, bool isWish)
     {
         Invariant.That(colocation.Score < Score.Infinity);
         var before = (int[])scores.Clone();
         foreach (var node in state.Nodes)
-            if (AreAlike(host, node, colocation.Attribute))
-                scores[node.Index] = Score.Add(scores[node.Index], colocation.Score);
-        if (isWish && colocation.Score > Score.MinusInfinity && !IsPossible(scores) && IsPossible(before))
-            before.CopyTo(scores, 0);
+            if (host is null || AreAlike(host, node, colocation.Attribute))
+                scores[node.Index] = Score.Add(scores[node.Index], host is null ? -colocation.Score : colocation.Score);
+        if (isWish && colocation.Score > Score.MinusInfinity && IsVoid(before, scores)) before.CopyTo(scores, 0);
     }
+
+    /// <summary>A wish does not count if it takes the last node. Pacemaker drops each that leaves no node.</summary>
+    private bool IsVoid(int[] before, int[] after) =>
+        !IsPossible(after) && (state.Input.IsOfPacemaker || IsPossible(before));
 
     /// <summary>Those that will follow this resource have a say in where it goes.</summary>
     public void HearDependents(Instance instance, int[] scores)
@@ -145,11 +162,13 @@ internal sealed class ColocationScores(ClusterState state)
     }
 
     /// <summary>Must the promoted instance be where another resource is? Then its agent is not asked.</summary>
-    public static bool BindsPromotion(Instance instance, Node node)
+    public bool BindsPromotion(Instance instance, Node node)
     {
         Invariant.That(instance.IsPrimitive);
         return (instance.EnclosingClone ?? instance).Primaries.Any(
             colocation => colocation is { DependentRole: Role.Promoted, Score: >= Score.Infinity }
+                && !(state.Input.IsOfPacemaker && colocation is
+                    { Primary.Clone: not null, PrimaryRole: not Role.Promoted, Dependent.Clone.IsInterleaved: false })
                 && HostsOf(colocation.Primary, colocation.PrimaryRole).Contains(node));
     }
 
@@ -162,7 +181,7 @@ internal sealed class ColocationScores(ClusterState state)
         foreach (var node in state.Nodes)
             next[node.Index] = Score.Add(
                 next[node.Index], Scale(Wish(dependent, node, colocation), sign * colocation.Score));
-        if (!IsPossible(next) && IsPossible(scores)) return;
+        if (IsVoid(scores, next)) return;
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
         // Those that follow a group as a whole are heard when the group is placed, unless it has one member.
@@ -205,7 +224,7 @@ internal sealed class ColocationScores(ClusterState state)
     private bool IsPossible(int[] scores) =>
         state.Nodes.Exists(node => scores[node.Index] >= 0 && node.IsAvailable);
 
-    private static bool AreAlike(Node host, Node node, string attribute) =>
+    public static bool AreAlike(Node host, Node node, string attribute) =>
         attribute == "#uname" ? host == node
             : host.Attributes[attribute] == node.Attributes[attribute];
 
@@ -213,7 +232,7 @@ internal sealed class ColocationScores(ClusterState state)
     /// What must be with a group needs the whole group. What must keep away does so from every member of a group, and
     /// from every instance of a clone, also from a blocked one.
     /// </summary>
-    private static IEnumerable<Node> HostsFor(Colocation colocation) => colocation switch
+    public IEnumerable<Node> HostsFor(Colocation colocation) => colocation switch
     {
         { Score: >= Score.Infinity, Primary: { Kind: ResourceKind.Group, Children: [.., var last] } } =>
             HostsOf(last, colocation.PrimaryRole),
@@ -222,7 +241,7 @@ internal sealed class ColocationScores(ClusterState state)
         _ => HostsOf(colocation.Primary, colocation.PrimaryRole),
     };
 
-    private static IEnumerable<Node> HostsOf(Instance primary, Role role)
+    private IEnumerable<Node> HostsOf(Instance primary, Role role)
     {
         Invariant.That(role != Role.Started);
         if (primary is { Kind: ResourceKind.Bundle, Children: [var replicas, ..] })
@@ -240,8 +259,9 @@ internal sealed class ColocationScores(ClusterState state)
             ? [speaker]
             : speaker.PlacingOrder.Select(First);
         foreach (var instance in candidates)
-            if (instance.Target is { } node && !(instance.IsBlocked && speaker.Clone is not null)
-                && Fits(instance, role))
+            if (instance.Target is { } node && Fits(instance, role)
+                && !(speaker.Clone is not null
+                    && (instance.IsBlocked || (instance.IsFrozen && state.Input.IsOfPacemaker))))
                 yield return node;
     }
 

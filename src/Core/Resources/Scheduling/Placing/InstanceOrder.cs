@@ -24,6 +24,7 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
             if (order == 0) order = Best(second).CompareTo(Best(first));
             if (order == 0) order = second.IsActive.CompareTo(first.IsActive);
             if (order == 0) order = IsOnline(second).CompareTo(IsOnline(first));
+            if (order == 0 && state.Input.IsOfPacemaker) order = IsLeaving(first).CompareTo(IsLeaving(second));
             if (order == 0) order = first.IsFailed.CompareTo(second.IsFailed);
         }
 
@@ -55,6 +56,8 @@ internal sealed class InstanceOrder(ClusterState state, Instance clone) : ICompa
         && !(node.IsPending && instance.Scores[node.Index] >= 0);
 
     private static bool IsOnline(Instance instance) => instance.RunningOn is [{ IsOnline: true }, ..];
+
+    private static bool IsLeaving(Instance instance) => instance.RunningOn is [{ IsShuttingDown: true }, ..];
 
     private int Best(Instance instance)
     {

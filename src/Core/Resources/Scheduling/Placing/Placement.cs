@@ -57,9 +57,9 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(instance.IsPrimitive);
         foreach (var colocation in ColocationScores.PrimariesOf(instance))
         {
-            // For Pacemaker a mere wish about the promoted role also places the instance.
+            // For Pacemaker a mere wish not to be promoted somewhere also places the instance.
             if (colocation.DependentRole == Role.Promoted
-                && !(state.Input.IsOfPacemaker && Math.Abs(colocation.Score) < Score.Infinity)) continue;
+                && !(state.Input.IsOfPacemaker && colocation.Score is < 0 and > Score.MinusInfinity)) continue;
             Place(colocation.Primary);
             _colocations.Follow(colocation, instance.Scores);
             Reservations?.Update(instance);

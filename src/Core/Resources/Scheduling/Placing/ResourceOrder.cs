@@ -16,26 +16,32 @@ internal static class ResourceOrder
         nodes = [.. nodes.OrderBy(node => !node.IsAvailable)];
         Invariant.That(nodes.Count == state.Nodes.Count);
         var byFirstDifference = Comparer<int[]>.Create((one, other) => one.AsSpan().SequenceCompareTo(other));
-        return [.. state.Resources.OrderByDescending(resource => RankOf(resource, nodes), byFirstDifference)];
+        var isOfPacemaker = state.Input.IsOfPacemaker;
+        return [.. state.Resources.OrderByDescending(each => RankOf(each, nodes, isOfPacemaker), byFirstDifference)];
     }
 
-    private static int[] RankOf(Instance resource, List<Node> nodes) =>
-        [resource.Priority, ScoreAtHome(resource), .. nodes.Select(node => ScoreOn(resource, node))];
+    private static int[] RankOf(Instance resource, List<Node> nodes, bool isOfPacemaker) =>
+    [
+        resource.Priority, ScoreAtHome(resource, isOfPacemaker),
+        .. nodes.Select(node => ScoreOn(resource, node, isOfPacemaker)),
+    ];
 
     /// <summary>A group or clone is at home on the first node that runs a part of it.</summary>
-    private static int ScoreAtHome(Instance instance) =>
+    private static int ScoreAtHome(Instance instance, bool isOfPacemaker) =>
         instance.Primitives.SelectMany(each => each.RunningOn.Take(1)).MinBy(node => node.Index) is { } home
-            ? ScoreOn(instance, home)
+            ? ScoreOn(instance, home, isOfPacemaker)
             : Score.MinusInfinity;
 
     /// <summary>
     /// The scores of those with which it is colocated count too, except those of a clone that follows it. For that
-    /// company, and for a group, a node that can run nothing has the lowest score.
+    /// company, and for a group, a node that can run nothing has the lowest score. Pacemaker also counts those
+    /// that it avoids.
     /// </summary>
-    private static int ScoreOn(Instance instance, Node node)
+    private static int ScoreOn(Instance instance, Node node, bool isOfPacemaker)
     {
         Invariant.That(instance.Parent is null);
-        var company = instance.Primaries.Where(each => each.Score > 0).Select(each => (each.Primary, each.Score))
+        var company = instance.Primaries.Where(each => each.Score > 0 || isOfPacemaker)
+            .Select(each => (each.Primary, each.Score))
             .Concat(instance.Dependents.Where(each => each.Dependent.Clone is null)
                 .Select(each => (each.Dependent, each.Score)));
         if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Count: > 1 })

@@ -15,7 +15,7 @@ internal static class Utilization
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.Needs, node));
-        var together = Companions(instance);
+        var together = Companions(instance, isOfPacemaker);
         if (together.Count == 1 || fitting.Count == 0) return fitting;
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var (name, amount) in together.SelectMany(each => each.Needs))
@@ -48,22 +48,25 @@ internal static class Utilization
         return Math.Sign(order);
     }
 
-    /// <summary>Itself, the rest of its group, and what is directly bound to either.</summary>
-    private static List<Instance> Companions(Instance instance)
+    /// <summary>
+    /// Itself, the rest of its group, and what is directly bound to either. Pacemaker goes on from there, up to clones.
+    /// </summary>
+    private static List<Instance> Companions(Instance instance, bool isOfPacemaker)
     {
         var own = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
         var all = own.Primitives.ToList();
-        for (var each = instance; each is not null; each = each.Parent)
-        {
-            var bound = each.Primaries.Where(colocation => colocation.Score >= Score.Infinity)
-                .Select(colocation => colocation.Primary)
-                .Concat(each.Dependents.Where(colocation => colocation.Score >= Score.Infinity)
-                    .Select(colocation => colocation.Dependent));
-            all.AddRange(bound.SelectMany(
-                other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
-        }
-
+        all.AddRange(BoundTo(instance).SelectMany(
+            other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
+        for (var index = 0; isOfPacemaker && index < all.Count; index++)
+            if (all[index].EnclosingClone is null)
+                all.AddRange(BoundTo(all[index]).Where(other => other.Clone is null)
+                    .SelectMany(other => other.Primitives).Except(all).ToArray());
         Invariant.That(all.Contains(instance));
         return all.Distinct().Where(each => each == instance || each.Phase != PlacingPhase.Placed).ToList();
     }
+
+    private static IEnumerable<Instance> BoundTo(Instance instance) =>
+        instance.Primaries.Concat(instance.Dependents).Where(colocation => colocation.Score >= Score.Infinity)
+            .Select(colocation => colocation.Primary == instance ? colocation.Dependent : colocation.Primary)
+            .Concat(instance.Parent is { } outer ? BoundTo(outer) : []);
 }
