@@ -90,7 +90,9 @@ internal static class TransitionCommand
     private static (SchedulerInput, Func<SupposedCluster>) AskNode(string? socket, long time, Terminal terminal)
     {
         const string name = "the running cluster";
-        return (ReadCib(name, Ask("cib", answer => answer.Cib), time, terminal), () => SupposedCluster.Of(
+        // The node describes itself as a CIB, and makes the choices of Ocf all the same.
+        var input = ReadCib(name, Ask("cib", answer => answer.Cib), time, terminal) with { IsOfPacemaker = false };
+        return (input, () => SupposedCluster.Of(
             ConfigurationApplier.Read(Ask("configuration", answer => answer.Configuration).File, name).Cluster,
             Ask("status", answer => answer.Status)));
 
