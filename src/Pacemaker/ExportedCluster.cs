@@ -8,7 +8,7 @@ namespace Ocf.Pacemaker;
 internal static class ExportedCluster
 {
     private static readonly string[] Meta =
-        ["target-role", "is-managed", "multiple-active", "failure-timeout", "allow-migrate", "requires"];
+        ["target-role", "is-managed", "maintenance", "multiple-active", "failure-timeout", "allow-migrate", "requires"];
 
     public static SchedulerInput Of(ClusterConfiguration cluster)
     {

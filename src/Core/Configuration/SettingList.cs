@@ -166,6 +166,7 @@ public sealed class SettingList
         if (group.MultipleActive != MultipleActivePolicy.StopStart)
             Lesser($"{path}.multiple-active", group.MultipleActive.Word());
         if (!group.IsManaged) Vital($"{path}.is-managed", Text(false));
+        if (group.IsUnderMaintenance) Vital($"{path}.maintenance", Text(true));
         for (var i = 0; i < group.Scores.Count; i++)
             if (group.Scores[i] != 0)
                 Vital($"{path}.prefer.{_configuration.Nodes[i].Name}", Text(group.Scores[i]));

@@ -149,6 +149,7 @@ internal sealed class ResourceImport(
         var isStarted = (outerMeta?.Take("target-role") ?? meta.Take("target-role"))?.ToLowerInvariant() != "stopped";
         var priority = meta.Score("priority", 0);
         var isManaged = meta.Flag("is-managed", true);
+        var isLeftAlone = meta.Flag("maintenance", false) | outerMeta?.Flag("maintenance", false) == true;
         var multipleActive = MultipleActive(definition.Id, meta.Take("multiple-active") ?? "stop_start");
         var members = parts.Select((part, i) => Part(part, i, part == definition ? meta : null, clone)).ToList();
         if (definition.Kind == ResourceKind.Group) meta.Refuse("the attribute", remarks);
@@ -160,6 +161,7 @@ internal sealed class ResourceImport(
         {
             Priority = outerMeta?.Score("priority", priority) ?? priority,
             IsManaged = outerMeta?.Flag("is-managed", isManaged) ?? isManaged,
+            IsUnderMaintenance = isLeftAlone,
             MultipleActive = multipleActive,
         };
     }

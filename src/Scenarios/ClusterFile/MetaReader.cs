@@ -18,6 +18,8 @@ internal sealed record MetaAttributes(int MigrationThreshold, TimeSpan FailureTi
 
     public bool IsManaged { get; init; } = true;
 
+    public bool IsUnderMaintenance { get; init; }
+
     public bool AllowsMigration { get; init; }
 
     public Requirement Requires { get; init; }
@@ -52,11 +54,12 @@ internal static class MetaReader
                 Started = ReadRole(values, meta.Take("target-role"), usual.Started),
                 Priority = ScoreText.Read(values, meta.Take("priority"), "'priority'", usual.Priority),
                 IsManaged = values.Flag(meta.Take("is-managed"), "'is-managed'", usual.IsManaged),
+                IsUnderMaintenance = values.Flag(meta.Take("maintenance"), "'maintenance'", false),
                 MultipleActive = values.Word(
                     meta.Take("multiple-active"), "'multiple-active'", usual.MultipleActive,
                     [.. MultipleActivePolicies.All]),
             };
-        meta.NotYet("maintenance", "critical", "allow-unhealthy-nodes", "container-attribute-target");
+        meta.NotYet("critical", "allow-unhealthy-nodes", "container-attribute-target");
         meta.Finish();
         return read;
     }
@@ -84,7 +87,8 @@ internal static class MetaReader
 
     private static void RefuseOfMember(ValueReader values, MappingReader meta)
     {
-        string[] keys = ["resource-stickiness", "target-role", "priority", "is-managed", "multiple-active"];
+        string[] keys =
+            ["resource-stickiness", "target-role", "priority", "is-managed", "maintenance", "multiple-active"];
         foreach (var key in keys)
             if (meta.Take(key) is { } node)
                 values.Diagnostics.Error(

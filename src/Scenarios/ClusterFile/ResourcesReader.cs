@@ -79,6 +79,7 @@ internal sealed class ResourcesReader(
         {
             Priority = meta.Priority,
             IsManaged = meta.IsManaged,
+            IsUnderMaintenance = meta.IsUnderMaintenance,
             MultipleActive = meta.MultipleActive,
         });
     }

@@ -10,7 +10,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     private readonly bool _isEachNodeNeeded =
         cluster.Colocations.Count > 0 || cluster.Groups.Any(group => group.CloneOptions is not null);
 
-    private readonly bool[] _isWanted = [.. cluster.Groups.Select(group => group.Started && group.IsManaged)];
+    private readonly bool[] _isWanted = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
     // Groups and nodes of which two opposite orders were under way at once.
     private readonly bool[] _isOpen = new bool[cluster.Groups.Count];

@@ -167,7 +167,8 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddUnless(group.Started, "target-role", "Stopped")
             .AddUnless(group.Priority == 0, "priority", ScoreText.Write(group.Priority))
             .AddUnless(group.MultipleActive == default, "multiple-active", group.MultipleActive.Word())
-            .AddFlag("is-managed", group.IsManaged, true);
+            .AddFlag("is-managed", group.IsManaged, true)
+            .AddFlag("maintenance", group.IsUnderMaintenance);
         var text = new MappingBuilder().Add("id", group.Id);
         if (isAlone) AddPrimitive(text, group.Members[0], meta);
         else text.Add("group", new YamlSequence(default, [.. group.Members.Select(Member)]));

@@ -119,6 +119,18 @@ public sealed class AdministratorTests : ChangingCluster
     }
 
     [Fact]
+    public async Task What_was_stopped_by_hand_under_maintenance_starts_when_that_ends()
+    {
+        await StartAsync("alice");
+        await UntilStartedAsync("web");
+        await RunAsync("resource", "update", "web", "meta", "maintenance=true");
+        await UntilStatusSaysAsync("Started alice (unmanaged)");
+        File.Delete(Folder.At("alice/running-web"));
+        await RunAsync("resource", "update", "web", "meta", "maintenance=");
+        for (var tries = 0; Count("start", "web") < 2; tries++, await Task.Delay(100)) Assert.InRange(tries, 0, 900);
+    }
+
+    [Fact]
     public async Task A_shell_completes_the_names_of_the_cluster()
     {
         await StartAsync("alice");

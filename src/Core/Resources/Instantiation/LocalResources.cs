@@ -26,7 +26,7 @@ internal sealed class LocalResources
             foreach (var member in group.Members)
                 (_resources[member.Index].IsUnprobed, _resources[member.Index].State) = (true, ResourceState.Stopped);
         var isLeftAlone = configuration.Properties.MaintenanceMode;
-        Care = new CareChanged([.. configuration.Groups.Select(group => group.IsManaged)], isLeftAlone);
+        Care = new CareChanged([.. configuration.Groups.Select(group => group.IsLookedAfter)], isLeftAlone);
         for (var i = 0; i < _resources.Length; i++) Invariant.That(_resources[i].Definition.Index == i);
         Invariant.That(_groupOf.Length == _resources.Length);
     }
@@ -54,6 +54,10 @@ internal sealed class LocalResources
 
     /// <summary>What operators want to be left alone.</summary>
     public CareChanged Care { get; set; }
+
+    /// <summary>False while the node or the group of the resource is under maintenance.</summary>
+    public bool IsWatched(int resource) =>
+        !Care.IsUnderMaintenance && !Configuration.Groups[_groupOf[resource]].IsUnderMaintenance;
 
     /// <summary>Stops under way.</summary>
     public int Stopping { get; private set; }

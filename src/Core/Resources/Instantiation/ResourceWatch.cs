@@ -72,7 +72,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     {
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
         if (resource.Health?.Concern != resource.ToldConcern) resources.Report(resource, effects);
-        if (resources.Care.IsUnderMaintenance) return;
+        if (!resources.IsWatched(resource.Definition.Index)) return;
         if (resource is { CallId: 0, Health: { Failure: { } failure } health })
         {
             health.Failure = null;
@@ -114,7 +114,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 break;
             case NoReportDue due when due.Generation == resource.Generation:
                 Invariant.That(resource.Health is not null);
-                if (resource.Health.NoteSilence(due, resources.Care.IsUnderMaintenance, effects))
+                if (resource.Health.NoteSilence(due, !resources.IsWatched(due.Resource), effects))
                     Notice(now, new FailureNoticed(due.Resource, "its heartbeat has stopped"), effects);
                 break;
         }
@@ -126,8 +126,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
         Invariant.That(resource.Definition.Watch.IsPassive);
-        if (ended.Call < resource.LastChange || !resource.State.IsRunning() || resources.Care.IsUnderMaintenance)
-            return;
+        if (ended.Call < resource.LastChange || !resource.State.IsRunning()
+            || !resources.IsWatched(resource.Definition.Index)) return;
         Notice(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
         GoOn(resource, effects);
     }
@@ -140,7 +140,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     {
         if (resources.Find(report.Resource) is not { } resource) return HealthOutcome.NoSuchResource;
         if (!resource.Definition.Watch.TakesReports) return HealthOutcome.NotAllowed;
-        if (resources.Care.IsUnderMaintenance) return HealthOutcome.NotWatched;
+        if (!resources.IsWatched(resource.Definition.Index)) return HealthOutcome.NotWatched;
         Invariant.That(resource.StartToken <= resource.Token);
         var isReplaced = report.Token != 0 && report.Token < resource.StartToken;
         if (isReplaced || resource.Health is not { } health) return HealthOutcome.NotRunning;
@@ -159,7 +159,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     {
         var health = resources[failure.Resource].Health;
         Invariant.That(health is not null);
-        Invariant.That(!resources.Care.IsUnderMaintenance);
+        Invariant.That(resources.IsWatched(failure.Resource));
         health.Failure ??= failure;
         Traces.Add(failure.Resource, new TraceEntry(DateOf(now), true, failure.Reason, failure.Evidence), effects);
     }

@@ -33,7 +33,8 @@ public static class ClusterDescription
             Members = all, Reported = all, Seen = all, Quorate = true, DeadtimeOver = true, Date = date,
             KnownOff = default, Missed = default, Condemned = default, Standby = default, Maintenance = default,
             Leaving = default, PromotionScores = scores, Pending = new PendingAction?[scores.Length],
-            IsWanted = [.. groups.Select(each => each.Started)], IsManaged = [.. groups.Select(each => each.IsManaged)],
+            IsWanted = [.. groups.Select(each => each.Started)],
+            IsManaged = [.. groups.Select(each => each.IsLookedAfter)],
             Preferred = new NodeId?[groups.Count], Banned = new NodeSet[groups.Count],
             LastTargets = new NodeId?[groups.Count],
         };

@@ -58,7 +58,8 @@ public sealed partial record OperatorState(
         return group.Started;
     }
 
-    public bool IsManaged(ResourceGroup group) => WordOn(group.Id).IsManaged ?? group.IsManaged;
+    public bool IsManaged(ResourceGroup group) =>
+        !group.IsUnderMaintenance && (WordOn(group.Id).IsManaged ?? group.IsManaged);
 
     public NodeId? PreferredNode(ResourceGroup group)
     {

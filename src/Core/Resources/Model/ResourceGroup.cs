@@ -21,6 +21,12 @@ public sealed record ResourceGroup(
     /// <summary>False leaves it as it is: it is neither started nor stopped, but watched.</summary>
     public bool IsManaged { get; init; } = true;
 
+    /// <summary>The group is not even watched (<c>maintenance</c>), whatever else says that it is managed.</summary>
+    public bool IsUnderMaintenance { get; init; }
+
+    /// <summary>Whether the configuration lets the cluster start and stop the group.</summary>
+    public bool IsLookedAfter => IsManaged && !IsUnderMaintenance;
+
     public MultipleActivePolicy MultipleActive { get; init; }
 
     /// <summary>Null if the group runs on one node only.</summary>

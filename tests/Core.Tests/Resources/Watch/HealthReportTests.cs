@@ -84,6 +84,22 @@ public sealed class HealthReportTests
         Assert.Equal((0, ""), (cluster.Failures, cluster.Remark));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RM7_A_resource_under_maintenance_is_probed_and_then_left_alone(bool isUnderMaintenance)
+    {
+        var cluster = new ResourceCluster(TestResources.Cluster(
+            1, Configuration.ClusterProperties.Default, resource => resource with { Monitor = TimeSpan.FromSeconds(1) },
+            group => group with { IsUnderMaintenance = isUnderMaintenance }, 1));
+        // The probe finds it running, and each monitor finds it dead.
+        cluster.Agents.Fault = (_, call) => call.Action != AgentAction.Monitor ? null
+            : new AgentReply(0, AgentOutcome.Exited, call.Interval == TimeSpan.Zero ? 0 : 7, "");
+        cluster.World.BootAll();
+        cluster.World.Run(TimeSpan.FromSeconds(10));
+        Assert.Equal(isUnderMaintenance, cluster.Agents.Calls.Count == 1);
+    }
+
     [Fact]
     public void RW4_RW8_The_end_of_a_process_counts_only_against_its_own_instance()
     {
