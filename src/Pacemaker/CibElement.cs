@@ -21,7 +21,6 @@ internal sealed class CibElement(CibSource source, string kind, int offset, int 
     /// <summary>An element may stand for another one by <c>id-ref</c>.</summary>
     private CibElement? _referred;
     private bool _isAsked;
-    private bool _isIgnored;
 
     public string Name => kind;
 
@@ -87,9 +86,6 @@ internal sealed class CibElement(CibSource source, string kind, int offset, int 
         return this;
     }
 
-    /// <summary>Nothing in this element has a say in what the cluster does next.</summary>
-    public void Ignore() => _isIgnored = true;
-
     public IReadOnlyList<CibElement> Children(params ReadOnlySpan<string> names)
     {
         if (_children is null) return [];
@@ -108,7 +104,6 @@ internal sealed class CibElement(CibSource source, string kind, int offset, int 
 
     public void Report(List<CibRemark> remarks)
     {
-        if (_isIgnored) return;
         foreach (ref var attribute in Attributes)
             if (!attribute.IsAsked)
                 remarks.Add(new CibRemark(source.LineOf(attribute.Name), $"{Name} {source.NameOf(attribute)}"));

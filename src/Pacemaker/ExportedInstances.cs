@@ -31,7 +31,7 @@ internal sealed class ExportedInstances(ClusterConfiguration cluster, UniqueClon
             Locations = Fold(input.Locations, each => [each.Resources[0]],
                 each => each with { Resources = [Whole(each.Resources[0])] },
                 each => $"{each.Resources[0]} {each.Node} {each.Score} {each.Role} {each.Discovery} "
-                    + string.Concat(each.Rules.Select(one => $"{RuleText.Write(one)} {one.Score}{one.ScoreAttribute}"))),
+                    + string.Concat(each.Rules.Select(one => (RuleText.Write(one), one.Score, one.ScoreAttribute)))),
             TicketConstraints = Fold(input.TicketConstraints, each => [each.Resource],
                 each => each with { Id = "", Resource = Whole(each.Resource) }, each => $"{each}"),
             Colocations = Fold(input.Colocations, each => [each.Dependent, each.Primary],

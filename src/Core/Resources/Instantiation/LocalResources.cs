@@ -55,7 +55,6 @@ internal sealed class LocalResources
     /// <summary>What operators want to be left alone.</summary>
     public CareChanged Care { get; set; }
 
-    /// <summary>False while the node or the group of the resource is under maintenance.</summary>
     public bool IsWatched(int resource) =>
         !Care.IsUnderMaintenance && !Configuration.Groups[_groupOf[resource]].IsUnderMaintenance;
 

@@ -37,7 +37,8 @@ internal sealed class NodeReader(ClusterState state)
         Invariant.That(!node.IsOnline);
         ReadAttributes(node);
         if (node.Attributes.All.Exists(IsOfFailure)) node.Failures = node.Attributes.All.FindAll(IsOfFailure);
-        if (state.Options.HealthStrategy != "none") node.Health = new NodeHealth(state.Options).ScoreOf(node.Attributes);
+        if (state.Options.HealthStrategy != "none")
+            node.Health = new NodeHealth(state.Options).ScoreOf(node.Attributes);
         if (node.Definition.Utilization.Count > 0)
             foreach (var (name, value) in (state.Rules with { NodeAttributes = node.Attributes })
                 .Evaluate(node.Definition.Utilization).All)
