@@ -59,6 +59,8 @@ public sealed class ObservedSeedTests
     [InlineData(44337, "with utilization, what a resource avoids lowers its rank")]
     [InlineData(44323, "a chain of colocations needs room as a whole")]
     [InlineData(46354, "an expired failure on a joining node is no probe")]
+    [InlineData(101861, "a group counts as managed on a node under maintenance")]
+    [InlineData(101775, "a group in a circle starts as a whole")]
     public void The_cluster_ends_up_as_with_crm_simulate(int seed, string rule)
     {
         Assert.SkipUnless(CrmSimulate.IsInstalled, "needs Debian's package pacemaker-cli-utils");

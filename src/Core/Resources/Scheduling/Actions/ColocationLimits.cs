@@ -43,11 +43,11 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
 
     /// <summary>In most circles Pacemaker starts a resource against the colocation that comes last.</summary>
     private bool IsKept(Colocation colocation, Instance dependent) => !state.Input.IsOfPacemaker
-        || (colocation.Score > 0 && (IsLaterMember(dependent)
+        || (colocation.Score > 0 && (IsBehindUnmanaged(dependent)
             || colocation is { PrimaryRole: Role.Promoted } or { Dependent.Clone: { }, Primary.Clone: { } }));
 
-    private static bool IsLaterMember(Instance instance) =>
-        instance.Parent is { Kind: ResourceKind.Group } group && group.Children[0] != instance;
+    private static bool IsBehindUnmanaged(Instance instance) => instance.Parent is { Kind: ResourceKind.Group } group
+        && !group.Children.TakeWhile(member => member != instance).All(Placement.IsManaged);
 
     private static bool IsBeside(Instance dependent, Node node, Colocation colocation) =>
         dependent.Target is { } target && ColocationScores.AreAlike(node, target, colocation.Attribute);

@@ -16,7 +16,7 @@ internal sealed class FencingSteps
         {
             if (!node.IsUnclean || !state.Options.FencingEnabled || state.Options.Maintenance) continue;
             // Pacemaker waits with fencing until it has something to manage.
-            if (state.Input.IsOfPacemaker && !Array.Exists(state.Primitives, Placement.IsManaged)) continue;
+            if (state.Input.IsOfPacemaker && !state.Resources.Exists(Placement.IsManaged)) continue;
             var fence = graph.Add(state.Options.FencingAction, null, node, true, node.FenceReason ?? "unclean");
             fence.IsPseudo = node.Kind == NodeKind.Guest;
             if (!state.CanFence(node)) graph.Forbid(fence, "no quorum");
