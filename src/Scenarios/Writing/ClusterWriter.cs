@@ -93,7 +93,7 @@ internal sealed class ClusterWriter(Scenario scenario)
     {
         var given = _cluster.Properties;
         var usual = ClusterProperties.Default;
-        return new MappingBuilder()
+        var text = new MappingBuilder()
             .AddFlag("fencing-enabled", given.FencingEnabled, usual.FencingEnabled)
             .AddUnless(
                 given.NoQuorumPolicy == usual.NoQuorumPolicy, "no-quorum-policy",
@@ -108,7 +108,7 @@ internal sealed class ClusterWriter(Scenario scenario)
                 given.PlacementStrategy.ToString().ToLowerInvariant())
             .AddUnless(
                 given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
-                given.NodeHealthStrategy == NodeHealthStrategy.OnlyGreen ? "only-green" : "migrate-on-red")
+                given.NodeHealthStrategy.Word())
             .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
             .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode)
             .AddFlag("stop-all-resources", given.StopAllResources)
@@ -120,6 +120,8 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
             .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
             .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
+        foreach (var (name, score) in given.HealthScores.Given) text.Add(name, ScoreText.Write(score));
+        return text;
     }
 
     private YamlMapping Device(FencingDevice device)
@@ -165,7 +167,8 @@ internal sealed class ClusterWriter(Scenario scenario)
             .AddUnless(group.Started, "target-role", "Stopped")
             .AddUnless(group.Priority == 0, "priority", ScoreText.Write(group.Priority))
             .AddUnless(group.MultipleActive == default, "multiple-active", group.MultipleActive.Word())
-            .AddFlag("is-managed", group.IsManaged, true);
+            .AddFlag("is-managed", group.IsManaged, true)
+            .AddFlag("maintenance", group.IsUnderMaintenance);
         var text = new MappingBuilder().Add("id", group.Id);
         if (isAlone) AddPrimitive(text, group.Members[0], meta);
         else text.Add("group", new YamlSequence(default, [.. group.Members.Select(Member)]));

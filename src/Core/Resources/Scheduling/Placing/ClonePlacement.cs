@@ -165,6 +165,7 @@ internal sealed class ClonePlacement(
             each.Place(null);
             scores.CopyTo(each.Scores, 0);
             (each.Phase, each.NextRole) = (PlacingPhase.Open, role);
+            placement.Reservations?.Update(each);
         }
 
         instance.Phase = PlacingPhase.Open;
@@ -180,6 +181,7 @@ internal sealed class ClonePlacement(
                 || (held is not null && node != held))
                 foreach (var each in instance.Primitives.Where(each => each.RemoteNode is null))
                     each.Scores[node.Index] = Score.MinusInfinity;
+        foreach (var each in instance.Primitives) placement.Reservations?.Update(each);
         placement.Place(instance);
         // An unmanaged instance beyond the size of the clone counts in no node's load.
         if (_placed >= _settings.Max && state.Input.IsOfPacemaker)
@@ -234,7 +236,9 @@ internal sealed class ClonePlacement(
         var onNode = new int[state.Nodes.Count];
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
-            .ThenByDescending(instance => RoleToKeep(instance.Primitives[0])))
+            .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
+            .ThenBy(instance => state.Input.IsOfPacemaker
+                && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {
             var first = instance.Primitives[0];
             if (first.Target is not { } node) continue;
@@ -270,7 +274,7 @@ internal sealed class ClonePlacement(
         foreach (var (preferred, value) in first.PromotionPreferences)
             if (preferred == node)
                 score = Score.Add(score, value);
-        if (score is < 0 and > Score.MinusInfinity && ColocationScores.BindsPromotion(first, node))
+        if (score is < 0 and > Score.MinusInfinity && colocations.BindsPromotion(first, node))
             return Score.Infinity;
         if (score < 0) return score;
         // No preference of the clone for the node outweighs a wish to be promoted elsewhere.

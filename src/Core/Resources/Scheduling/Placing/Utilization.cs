@@ -15,7 +15,7 @@ internal static class Utilization
     {
         Invariant.That(instance.IsPrimitive);
         var fitting = nodes.FindAll(node => Fits(instance.Needs, node));
-        var together = Companions(instance);
+        var together = Companions(instance, isOfPacemaker);
         if (together.Count == 1 || fitting.Count == 0) return fitting;
         var needs = new SortedDictionary<string, int>(StringComparer.Ordinal);
         foreach (var (name, amount) in together.SelectMany(each => each.Needs))
@@ -33,31 +33,6 @@ internal static class Utilization
     }
 
     /// <summary>
-    /// Removes the nodes on which the instance would push out a running resource of no lower priority that has yet to
-    /// be placed. The two would chase each other otherwise (a-resource-does-not-push-out-its-follower).
-    /// </summary>
-    public static void Spare(ClusterState state, Instance instance, List<Node> nodes)
-    {
-        Invariant.That(instance.Phase == PlacingPhase.Placing);
-        if (instance.Needs.Length == 0) return;
-        var (priority, needs) = (PriorityOf(instance), new int[state.Nodes.Count, instance.Needs.Length]);
-        foreach (var other in state.Primitives)
-        {
-            if (other is not { Phase: not PlacingPhase.Placed, Target: null, RunningOn: [var home] }) continue;
-            if (other == instance || other.Scores[home.Index] < 0 || PriorityOf(other) < priority) continue;
-            foreach (var (i, (name, _)) in instance.Needs.Index())
-                needs[home.Index, i] += Array.Find(other.Needs, need => need.Key == name).Value;
-        }
-
-        nodes.RemoveAll(node => !instance.RunningOn.Contains(node) && !Fits(
-            [.. instance.Needs.Select((need, i) => KeyValuePair.Create(need.Key, need.Value + needs[node.Index, i]))],
-            node));
-    }
-
-    private static int PriorityOf(Instance instance) =>
-        instance.Parent is { } parent ? PriorityOf(parent) : instance.Priority;
-
-    /// <summary>
     /// Of equal nodes Pacemaker takes the first of a hash table over their ids. This is the order that was observed in
     /// clusters of up to five nodes.
     /// </summary>
@@ -73,22 +48,25 @@ internal static class Utilization
         return Math.Sign(order);
     }
 
-    /// <summary>Itself, the rest of its group, and what is directly bound to either.</summary>
-    private static List<Instance> Companions(Instance instance)
+    /// <summary>
+    /// Itself, the rest of its group, and what is directly bound to either. Pacemaker goes on from there, up to clones.
+    /// </summary>
+    private static List<Instance> Companions(Instance instance, bool isOfPacemaker)
     {
         var own = instance.Parent is { Kind: ResourceKind.Group } group ? group : instance;
         var all = own.Primitives.ToList();
-        for (var each = instance; each is not null; each = each.Parent)
-        {
-            var bound = each.Primaries.Where(colocation => colocation.Score >= Score.Infinity)
-                .Select(colocation => colocation.Primary)
-                .Concat(each.Dependents.Where(colocation => colocation.Score >= Score.Infinity)
-                    .Select(colocation => colocation.Dependent));
-            all.AddRange(bound.SelectMany(
-                other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
-        }
-
+        all.AddRange(BoundTo(instance).SelectMany(
+            other => other.Clone is null ? other.Primitives : other.Children[0].Primitives));
+        for (var index = 0; isOfPacemaker && index < all.Count; index++)
+            if (all[index].EnclosingClone is null)
+                all.AddRange(BoundTo(all[index]).Where(other => other.Clone is null)
+                    .SelectMany(other => other.Primitives).Except(all).ToArray());
         Invariant.That(all.Contains(instance));
         return all.Distinct().Where(each => each == instance || each.Phase != PlacingPhase.Placed).ToList();
     }
+
+    private static IEnumerable<Instance> BoundTo(Instance instance) =>
+        instance.Primaries.Concat(instance.Dependents).Where(colocation => colocation.Score >= Score.Infinity)
+            .Select(colocation => colocation.Primary == instance ? colocation.Dependent : colocation.Primary)
+            .Concat(instance.Parent is { } outer ? BoundTo(outer) : []);
 }
