@@ -33,6 +33,7 @@ internal sealed class ResourceOptionsDrawer(Dice dice, int nodes)
             .Add("clone-max", $"{dice.Between(1, 4)}")
             .Add("clone-node-max", $"{dice.Between(1, 2)}")
             .AddFlag("ordered", OneIn(3))
+            .AddFlag("promotable", OneIn(3))
             .Mapping)
         .Mapping;
 
