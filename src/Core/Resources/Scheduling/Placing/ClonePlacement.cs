@@ -40,7 +40,7 @@ internal sealed class ClonePlacement(
         clone.PlacingOrder = instances;
         var areAlike = !_settings.IsUnique && !state.Input.IsOfPacemaker;
         do Keep(instances, limit);
-        while (areAlike && TryPlaceSpare(instances, limit));
+        while (!state.Input.IsOfPacemaker && (areAlike ? TryPlaceSpare(instances, limit) : TryPlaceNext(instances)));
         foreach (var instance in instances) Place(instance, limit);
         if (state.Input.IsOfPacemaker) KeepLimit(instances, limit);
         if (areAlike) KeepInPlace(instances);
@@ -68,6 +68,22 @@ internal sealed class ClonePlacement(
         Place(spare ??= open[^1], limit);
         Invariant.That(spare.Phase == PlacingPhase.Placed);
         return true;
+    }
+
+    /// <summary>
+    /// Unique instances that cannot stay choose in the order of their numbers; false if none is left. An order by what
+    /// runs would change with each start (two-instances-that-want-one-node-come-to-rest).
+    /// </summary>
+    private bool TryPlaceNext(List<Instance> instances)
+    {
+        var placed = _placed;
+        Keep(instances, _settings.NodeMax); // An instance that stays may have filled the better node of another.
+        if (_placed > placed) return true;
+        var next = instances.Where(each => each.Phase == PlacingPhase.Open)
+            .MinBy(each => (Placement.IsManaged(each.Primitives[0]), each.Number));
+        if (next is not null) Place(next, _settings.NodeMax);
+        Invariant.That(next is null or { Phase: PlacingPhase.Placed });
+        return next is not null;
     }
 
     /// <summary>
