@@ -157,9 +157,14 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     /// learns from then on is for this life only. Where more nodes have to agree, any two views that may act share a
     /// member that knows better.
     /// </summary>
+    /// <remarks>
+    /// What one of two nodes knows of a remote node is for this life too. The other member may attach a later life
+    /// alone, and lose its disk (a-remote-node-that-only-a-lost-disk-knew-is-fenced).
+    /// </remarks>
     private void Remember(OffFact fact, Effects effects)
     {
-        if (!IsLeaving || !configuration.Quorum.TwoNode) effects.Write(new OffRecord(fact));
+        var isForThisLife = IsLeaving || configuration.RemoteNodes.Contains(fact.Node);
+        if (!isForThisLife || !configuration.Quorum.TwoNode) effects.Write(new OffRecord(fact));
     }
 
     private void Notify(Effects effects)
