@@ -213,11 +213,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
         {
             var leader = _state.Contacts.Leader(group);
             if (leader != _state.Self) Await(leader, _state.Deadline(group), now, effects);
-            else if (_agreement.MayProposeAt(now)) _agreement.Begin(group & Reachable, effects);
+            else if (_agreement.MayProposeAt(now) && !WaitsForLink(group)) _agreement.Begin(group & Reachable, effects);
         }
     }
 
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
+
+    /// <summary>A member behind a link that may heal is not given up only to let a newcomer in.</summary>
+    private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && !_state.Contacts.HasLostMember;
 
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;

@@ -47,7 +47,8 @@ internal sealed class MissingNodes(ManagerView view)
         effects.After(timing.Join + timing.Join, new ViewLasted(begun.Id, false));
         // One whose disk is slow is left out at first, and has to write a promise to be back.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
-        effects.After(isSlow ? 2 * timing.Patience : timing.Patience, new ViewLasted(begun.Id, true));
+        var patience = (HasBadLinks() ? 4 : isSlow ? 2 : 1) * timing.Patience;
+        effects.After(patience, new ViewLasted(begun.Id, true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
 
@@ -78,6 +79,18 @@ internal sealed class MissingNodes(ManagerView view)
                 (IsDeadtimeOver, IsRegrouping) = (true, false);
                 return true;
         }
+    }
+
+    /// <summary>
+    /// Most nodes lose many heartbeats of this node. A node that others hear is then absent by the fault of this node,
+    /// and the others get the time to go on without this one.
+    /// </summary>
+    private bool HasBadLinks()
+    {
+        if (_contacts is not { Hears: var heard }) return false;
+        Invariant.That(!heard.Contains(view.Self));
+        var bad = _contacts.BadLinksOf(view.Self, heard, heard).Count;
+        return bad > 1 && 2 * bad > heard.Count;
     }
 
     private bool OnViewLasted(Instant now, ViewLasted lasted)

@@ -32,6 +32,26 @@ public sealed class PatienceTests
         Assert.Equal(NodeSet.FirstNodes(4), cluster.Nodes[0].View?.Nodes);
     }
 
+    /// <summary>The third node boots at each moment around that at which the two members notice the break.</summary>
+    [Fact]
+    public void A_member_behind_a_link_that_heals_is_not_given_up_for_a_newcomer()
+    {
+        for (var milliseconds = 500; milliseconds < 1100; milliseconds += 10)
+        {
+            var cluster = new MiniCluster(3);
+            foreach (var node in cluster.Nodes[..2]) node.Boot();
+            cluster.RunSeconds(3);
+            cluster.Views.Clear();
+            cluster.Cut = (from, to) => from.Index == 0 && to.Index == 1;
+            cluster.Run(TimeSpan.FromMilliseconds(milliseconds));
+            cluster.Nodes[2].Boot();
+            cluster.Run(JustOverAToken - TimeSpan.FromMilliseconds(milliseconds));
+            cluster.Heal();
+            cluster.RunSeconds(5);
+            Assert.NotEqual(TestViews.Set(0, 2), cluster.Views.First(each => each.Node.Index == 0).View.Nodes);
+        }
+    }
+
     [Fact]
     public void It_stays_although_another_one_is_silent()
     {

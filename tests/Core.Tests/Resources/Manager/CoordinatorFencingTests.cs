@@ -38,6 +38,16 @@ public sealed class CoordinatorFencingTests : CoordinatorBench
     }
 
     [Fact]
+    public void A_coordinator_whose_heartbeats_most_nodes_lose_waits_longer_for_a_node_that_is_heard()
+    {
+        var picture = TestPictures.Of(Self, Set(1, 2), Set(0, 2), Set(0, 1));
+        Bench.Tell(new ConnectivityChanged(picture.With((said, i) => i == 0 ? said : said with { Doubts = Set(0) })));
+        Enter(View(5, 0, 1));
+        var alarm = Assert.Single(Bench.All, effect => effect.Event is ViewLasted { IsPatienceOver: true });
+        Assert.Equal(4 * TimingOptions.Default.Patience, alarm.Delay);
+    }
+
+    [Fact]
     public void A_lost_node_that_falls_silent_is_missed_at_once()
     {
         var two = View(5, 0, 1);
