@@ -18,15 +18,19 @@ public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong C
 }
 
 /// <summary>
-/// Protocol level 1 has no replicated state. There a decision counts once every member of the view has it in an
-/// <see cref="OperatorRecord"/>. This file goes with that level.
+/// Which members hold the decisions of operators, where agreement is not enough. Protocol level 1 has no replicated
+/// state, so every member needs an <see cref="OperatorRecord"/>. And a node that does not know what to leave alone
+/// stops it when the operator pulls its cable.
 /// </summary>
-internal sealed class LevelOneDecisions(ManagerView view)
+internal sealed class DecisionHolders(ManagerView view)
 {
     // On the coordinator: the number of the state that each member is known to hold.
     private readonly (ulong, ulong)?[] _held = new (ulong, ulong)?[view.Configuration.Nodes.Count];
 
-    public bool IsInForce => view.Current is { Level: 1 };
+    public bool IsLevelOne => view.Current is { Level: 1 };
+
+    public static bool LeavesAlone(OperatorState state) =>
+        !state.Maintenance.IsEmpty || state.Overrides.Any(each => each.IsManaged == false);
 
     public void Begin() => Array.Clear(_held);
 
@@ -36,11 +40,11 @@ internal sealed class LevelOneDecisions(ManagerView view)
         _held[node.Index] = number;
     }
 
-    /// <summary>Members of the view that are not known to hold that state.</summary>
+    /// <summary>Members of the view that must hold that state, and are not known to.</summary>
     public NodeSet Behind(OperatorState state)
     {
         var behind = NodeSet.Empty;
-        foreach (var node in IsInForce ? view.Members - view.Self : NodeSet.Empty)
+        foreach (var node in IsLevelOne || LeavesAlone(state) ? view.Members - view.Self : NodeSet.Empty)
             if (_held[node.Index] != state.Number)
                 behind += node;
         return behind;

@@ -19,7 +19,10 @@ internal sealed class OperatorDecisions
     private readonly NodeId?[] _preferred;
     private readonly NodeSet[] _banned;
     private readonly DecisionLog _log;
-    private readonly LevelOneDecisions _levelOne;
+    private readonly DecisionHolders _holders;
+
+    // The keys of restarts and their like that this node has seen to. No later view can take these orders back.
+    private readonly Queue<string> _performed = new();
     private OperatorState _recorded = OperatorState.Initial;
 
     // The state is newer than the log of this node: a member has reported it, or this node has decided it.
@@ -31,7 +34,7 @@ internal sealed class OperatorDecisions
 
     public OperatorDecisions(ManagerView view)
     {
-        (_view, _log, _levelOne) = (view, new DecisionLog(view), new LevelOneDecisions(view));
+        (_view, _log, _holders) = (view, new DecisionLog(view), new DecisionHolders(view));
         _isWanted = new bool[view.Configuration.Groups.Count];
         _isManaged = new bool[view.Configuration.Groups.Count];
         _preferred = new NodeId?[view.Configuration.Groups.Count];
@@ -54,17 +57,17 @@ internal sealed class OperatorDecisions
     /// <summary>By group: the nodes that an operator keeps it off.</summary>
     public IReadOnlyList<NodeSet> Banned => _banned;
 
-    /// <summary>At protocol level 1: members of the view that are not known to hold the state.</summary>
-    public NodeSet Behind => _levelOne.Behind(State);
+    /// <summary>Members of the view that must hold the state, and are not known to.</summary>
+    public NodeSet Behind => _holders.Behind(State);
 
     /// <summary>On the coordinator: no crash can undo the state.</summary>
-    public bool IsKept => _levelOne.IsInForce ? Behind.IsEmpty : _log.HasAgreedOn(State);
+    public bool IsKept => Behind.IsEmpty && (_holders.IsLevelOne || _log.HasAgreedOn(State));
 
     /// <summary>A plan that waits for this has its orders leave only after the decision is on the disk.</summary>
     public bool IsBeingLogged => _log.IsAwaited;
 
     /// <summary>What the disk of this node says.</summary>
-    private OperatorState Own => _log.State ?? _recorded;
+    private OperatorState Own => _log.State is { } logged && !IsSetBack(logged) ? logged : _recorded;
 
     private bool IsRemote => !_view.Configuration.MemberNodes.Contains(_view.Self);
 
@@ -81,9 +84,9 @@ internal sealed class OperatorDecisions
     /// <summary>What has not reached the log ends with its view: it could hide what others have confirmed.</summary>
     public void Begin(Effects effects)
     {
-        Invariant.That(IsRemote || !_levelOne.IsInForce || _log.State is null); // The level never sinks.
+        Invariant.That(IsRemote || !_holders.IsLevelOne || _log.State is null); // The level never sinks.
         _log.Begin();
-        _levelOne.Begin();
+        _holders.Begin();
         (_isAhead, _hasDecided) = (false, false);
         Take(Own, effects);
     }
@@ -94,6 +97,8 @@ internal sealed class OperatorDecisions
         Invariant.That(!_hasDecided || !Own.IsNewerThan(State)); // Else the next write would undo a decision.
         Invariant.That(!IsRemote || logged.IsAgreed); // No leader would take its record back.
         if (IsRemote && Own != _recorded) Record(Own, effects);
+        if (_view is { IsHead: false, Current: { } view } && DecisionHolders.LeavesAlone(Own))
+            effects.Send(view.Coordinator, new OperatorStateKept(view.Id, Own.Epoch, Own.Change));
         if (_hasDecided || (_isAhead && !IsLogFinal && State.IsNewerThan(Own))) return;
         _isAhead = false;
         Take(Own, effects);
@@ -103,7 +108,7 @@ internal sealed class OperatorDecisions
     public void Hear(NodeId from, OperatorState theirs, Effects effects)
     {
         Invariant.That(_view.IsHead && _view.Members.Contains(from));
-        if (_levelOne.IsInForce) _levelOne.OnHeld(from, theirs.Number);
+        _holders.OnHeld(from, theirs.Number);
         if (theirs.IsNewerThan(State) && !IsLogFinal) Adopt(theirs, effects);
     }
 
@@ -116,7 +121,7 @@ internal sealed class OperatorDecisions
 
     public void OnChosen(NodeId from, OperatorStateChosen chosen, Effects effects)
     {
-        if (!_levelOne.IsInForce || !_view.IsFromCoordinator(from, chosen.View)) return;
+        if (!_holders.IsLevelOne || !_view.IsFromCoordinator(from, chosen.View)) return;
         if (chosen.State.IsNewerThan(State)) Adopt(chosen.State, effects);
         Invariant.That(State == _recorded); // The coordinator takes the answer for a promise of the disk.
         effects.Send(from, new OperatorStateKept(chosen.View, State.Epoch, State.Change));
@@ -126,7 +131,7 @@ internal sealed class OperatorDecisions
     public bool OnKept(NodeId from, OperatorStateKept kept)
     {
         if (!_view.IsReportFor(from, kept.View)) return false;
-        _levelOne.OnHeld(from, (kept.Epoch, kept.Change));
+        _holders.OnHeld(from, (kept.Epoch, kept.Change));
         return true;
     }
 
@@ -134,7 +139,7 @@ internal sealed class OperatorDecisions
         State.After(_view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until),
         effects);
 
-    public bool HasTaken(string once) => State.Taken.Contains(once);
+    public bool HasTaken(string once) => State.Taken.Contains(once) || _performed.Contains(once);
 
     /// <summary>
     /// Remembers the key of an order; false if this view has done so. A key from an earlier view may never have been
@@ -143,9 +148,12 @@ internal sealed class OperatorDecisions
     public bool TryKeepKey(string once, Effects effects)
     {
         Invariant.That(once != "");
-        if (HasTaken(once) && _hasDecided) return false;
-        Decide(State.Numbered(_view.Id.Packed, HasTaken(once) ? "" : once), effects);
-        Invariant.That(HasTaken(once));
+        var isInState = State.Taken.Contains(once);
+        if (isInState && _hasDecided) return false;
+        if (!HasTaken(once)) _performed.Enqueue(once);
+        if (_performed.Count > OperatorCommand.MaxWaiting) _performed.Dequeue();
+        Decide(State.Numbered(_view.Id.Packed, isInState ? "" : once), effects);
+        Invariant.That(State.Taken.Contains(once));
         return true;
     }
 
@@ -175,10 +183,17 @@ internal sealed class OperatorDecisions
         Invariant.That(_view.IsHead);
         if (_view.IsCoordinator && State.Epoch > 0 && State.WithoutDeleted(_view.Configuration) is { } pruned)
             Decide(pruned.Numbered(_view.Id.Packed, ""), effects);
-        if (_levelOne.IsInForce) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
+        if (_holders.IsLevelOne) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
         else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) Log(effects);
         return !Behind.IsEmpty;
     }
+
+    /// <summary>
+    /// A new coordinator may tell a remote node what it knew before it caught up. Only where the views have begun anew,
+    /// on empty disks, does an older number count.
+    /// </summary>
+    private bool IsSetBack(OperatorState told) =>
+        IsRemote && _recorded.IsNewerThan(told) && _recorded.Epoch <= _view.Id.Packed;
 
     private void Log(Effects effects)
     {
@@ -203,7 +218,7 @@ internal sealed class OperatorDecisions
     {
         Invariant.That(_view.Current is not null && !State.IsNewerThan(state));
         _isAhead = true;
-        if (_levelOne.IsInForce) Record(state, effects);
+        if (_holders.IsLevelOne) Record(state, effects);
         Take(state, effects);
     }
 

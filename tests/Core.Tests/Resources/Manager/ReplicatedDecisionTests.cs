@@ -40,6 +40,31 @@ public sealed class ReplicatedDecisionTests
     }
 
     [Fact]
+    public void Maintenance_is_not_confirmed_before_its_node_knows()
+    {
+        _cluster.World.Lose = (_, to, message) => to.Index == 2 && message is Data;
+        _cluster[1].Raise(
+            new OperatorCommand(OperatorAction.Maintenance, new NodeId(2), 0) { IsToBeCarriedOut = false });
+        _cluster.World.Run(TimeSpan.FromMilliseconds(500));
+        Assert.Empty(_cluster[1].Raised.OfType<OperatorAnswer>());
+        _cluster.World.Lose = (_, _, _) => false;
+        Assert.Equal(OperatorOutcome.Done, Assert.Single(_cluster.Run(2)[1].Raised.OfType<OperatorAnswer>()).Outcome);
+    }
+
+    [Fact]
+    public void A_restart_that_no_log_could_keep_is_not_repeated_in_the_next_view()
+    {
+        _cluster = ResourceCluster.Up(
+            TestResources.Cluster(3, Unfenced with { NoQuorumPolicy = NoQuorumPolicy.Ignore }, 1));
+        _cluster[1].PowerOff();
+        _cluster[2].PowerOff();
+        _cluster.Run(10)[0].Raise(new OperatorCommand(OperatorAction.Restart, default, 0) { Once = "key" });
+        _cluster.Run(5)[1].Boot();
+        Assert.Equal(OperatorOutcome.Done, Assert.Single(_cluster.Run(10)[0].Raised.OfType<OperatorAnswer>()).Outcome);
+        Assert.Single(_cluster[0].Raised.OfType<OrderTaken>());
+    }
+
+    [Fact]
     public void The_order_of_a_coordinator_that_was_cut_off_does_not_undo_a_later_one()
     {
         Assert.Equal(OperatorOutcome.Done, Give(1, OperatorAction.Disable, 0));
