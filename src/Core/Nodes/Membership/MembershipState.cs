@@ -78,6 +78,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void Take(RemotesWanted wanted)
     {
         Invariant.That(configuration.RemoteNodes.Contains(wanted.Nodes));
+        Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self)); // This node asks, so it yields too.
         (_remotes, Yielding) = (wanted.Nodes, wanted.Yielding);
         IsSpent |= wanted.Outdated == View?.Id;
     }

@@ -35,6 +35,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
         _lacksSince ??= now;
         if (now - _lacksSince.Value < configuration.Timing.Token) return NodeSet.Empty;
         _mayYieldAt = now + new TimeSpan(TokensBetween * configuration.Timing.Token.Ticks);
+        Invariant.That(headed.Nodes.Contains(better) && !better.Contains(picture.Self)); // Else it would lead again.
         return headed.Nodes - better;
     }
 
