@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Unicode;
 
@@ -30,6 +31,7 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     public readonly bool IsComplete => !Failed && IsAtEnd;
 
     /// <summary>The key of the next field: its number and the form of its value; zero at the end.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public uint Key()
     {
         if (_rest.IsEmpty) return 0;
@@ -62,16 +64,17 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ulong UInt()
     {
         // Most numbers are small.
-        if (!_rest.IsEmpty && _rest[0] < 0x80)
-        {
-            var small = _rest[0];
-            _rest = _rest[1..];
-            return small;
-        }
+        if (_rest is not [< 0x80 and var small, ..]) return LongUInt();
+        _rest = _rest[1..];
+        return small;
+    }
 
+    private ulong LongUInt()
+    {
         ulong value = 0;
         for (var i = 0; i < _rest.Length && i < 10; i++)
         {

@@ -1,4 +1,6 @@
 using System.Buffers.Binary;
+using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Text;
 
 namespace Ocf.Kernel;
@@ -26,18 +28,16 @@ public sealed class WireWriter(int capacity = 256)
     public void Clear() => Length = 0;
 
     /// <summary>An unsigned number in groups of seven bits, lowest first.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void UInt(ulong value)
     {
-        while (value >= 0x80)
-        {
-            Byte((byte)(value & 0x7f | 0x80));
-            value >>= 7;
-        }
-
-        Byte((byte)value);
+        // Most numbers are small.
+        if (value < 0x80 && Length < _buffer.Length) _buffer[Length++] = (byte)value;
+        else LongUInt(value);
     }
 
     /// <summary>A field that holds a number.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void UInt(uint key, ulong value)
     {
         if (value == 0) return;
@@ -98,7 +98,7 @@ public sealed class WireWriter(int capacity = 256)
     {
         var start = Length;
         UInt(key);
-        Byte(0);
+        UInt(0);
         return new WirePart(start, Length);
     }
 
@@ -142,10 +142,11 @@ public sealed class WireWriter(int capacity = 256)
         return value[..kept];
     }
 
-    private void Byte(byte value)
+    private void LongUInt(ulong value)
     {
-        if (Length == _buffer.Length) Array.Resize(ref _buffer, _buffer.Length * 2);
-        _buffer[Length++] = value;
+        var bytes = Reserve(BitOperations.Log2(value) / 7 + 1);
+        for (var i = 0; i < bytes.Length; i++, value >>= 7) bytes[i] = (byte)(value & 0x7f | 0x80);
+        bytes[^1] &= 0x7f;
     }
 
     private Span<byte> Reserve(int count)

@@ -45,8 +45,8 @@ internal sealed class ItemStream(OrderId id)
         Stable = Math.Max(Stable, stable);
         Invariant.That(Stable <= Received);
         var unneeded = (int)(Math.Min(Stable, Delivered) - _before);
-        // Few large moves instead of many small ones.
-        if (unneeded < 256 && unneeded < _items.Count) return;
+        // Few moves, but soon: the garbage collector copies the contents that are still kept.
+        if (4 * unneeded < _items.Count) return;
         _items.RemoveRange(0, unneeded);
         _before += (ulong)unneeded;
         Invariant.That(_before <= Stable && _before <= Delivered); // What is dropped, no member or program needs.
