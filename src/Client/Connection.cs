@@ -19,6 +19,9 @@ internal sealed class Connection : IDisposable
 
     private Connection(Socket socket) => _stream = new NetworkStream(socket, ownsSocket: true);
 
+    /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
+    public bool ReadsInPlace { get; set; }
+
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
     public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation)
     {
@@ -49,6 +52,9 @@ internal sealed class Connection : IDisposable
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }
     }
+
+    /// <summary>Asks the kernel to take so many bytes of requests, so that the node need not wait for them.</summary>
+    public void MakeRoom(int bytes) => _stream.Socket.SendBufferSize = bytes;
 
     /// <summary>Sends a request. If the connection has ended, the next read says so.</summary>
     /// <param name="request">Absent: the program wants no more answers to that call.</param>
@@ -106,6 +112,9 @@ internal sealed class Connection : IDisposable
         }
     }
 
+    /// <summary>Ends the connection as the death of the program would.</summary>
+    public void Break() => _stream.Socket.Shutdown(SocketShutdown.Both);
+
     public void Dispose() => _stream.Dispose();
 
     /// <summary>Takes all that has come at once, which saves system calls for the next frames.</summary>
@@ -117,6 +126,8 @@ internal sealed class Connection : IDisposable
             var target = length <= _bytes.Length ? _bytes : new byte[2 * length];
             _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
             (_bytes, _begin, _end) = (target, 0, _end - _begin);
+            while (ReadsInPlace && !_stream.Socket.Poll(Timeout.Infinite, SelectMode.SelectRead))
+                cancellation.ThrowIfCancellationRequested();
             _end += await _stream.ReadAtLeastAsync(_bytes.AsMemory(_end), 1, true, cancellation).ConfigureAwait(false);
         }
 

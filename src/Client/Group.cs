@@ -28,15 +28,26 @@ public sealed class Group : IAsyncDisposable
 
     private readonly CancellationTokenSource _ending = new();
     private readonly Func<ReadOnlyMemory<byte>>? _state;
+    private readonly Action<Group, GroupEvent>? _handler;
     private readonly Task _working;
     private volatile RequestRefusedException? _refusal;
 
     private Group(Connection connection, string name, GroupOptions? options)
     {
-        (_connection, _name, _state) = (connection, name, options?.State);
+        (_connection, _name, _state, _handler) = (connection, name, options?.State, options?.Handler);
         _reader = new GroupReader(options?.SkipsOwnMessages ?? false);
         _sender = new GroupSender(connection, name, Place);
-        _working = Task.WhenAll(HearAsync(), _sender.RunAsync(_ending.Token));
+        if (_handler is null)
+        {
+            _working = Task.WhenAll(HearAsync(), _sender.RunAsync(_ending.Token));
+            return;
+        }
+
+        // The thread begins last, because the handler may leave the group at once.
+        connection.ReadsInPlace = true;
+        var hearing = new Task<Task>(HearAsync, TaskCreationOptions.LongRunning);
+        _working = Task.WhenAll(hearing.Unwrap(), _sender.RunAsync(_ending.Token));
+        hearing.Start(TaskScheduler.Default);
     }
 
     /// <summary>This program as the others see it; null before its first event, and if it only listens.</summary>
@@ -98,11 +109,8 @@ public sealed class Group : IAsyncDisposable
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         await foreach (var happened in _events.Reader.ReadAllAsync(cancellation).ConfigureAwait(false))
-        {
-            if (happened is not StateAsked asked) yield return happened;
-            // Sent in parts, which are answered while this loop goes on.
-            else if (_state is not null) _ = GiveStateAsync(asked, _state());
-        }
+            if (!TryAnswer(happened))
+                yield return happened;
 
         if (_refusal is { } refusal) throw refusal;
         if (!_ending.IsCancellationRequested)
@@ -130,6 +138,7 @@ public sealed class Group : IAsyncDisposable
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
         var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+        connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
         // A program that only listens has no options, and accepts all rules.
         var rules = options is null
             ? default
@@ -151,6 +160,30 @@ public sealed class Group : IAsyncDisposable
 
     private Task AboutAsync(GroupMember member, GroupItemKind kind) =>
         _sender.SendAsync(ReadOnlySequence<byte>.Empty, kind, member.Call);
+
+    /// <summary>False if the event is for the program itself.</summary>
+    private bool TryAnswer(GroupEvent happened)
+    {
+        if (happened is not StateAsked asked) return false;
+        // Sent in parts, which are answered while the program goes on.
+        if (_state is not null) _ = GiveStateAsync(asked, _state());
+        return true;
+    }
+
+    private void Handle(Action<Group, GroupEvent> handler, GroupEvent happened)
+    {
+        try
+        {
+            if (!TryAnswer(happened)) handler(this, happened);
+        }
+        catch (Exception fault)
+        {
+            // To the others the program has died.
+            _events.Writer.TryComplete(fault);
+            _connection.Break();
+            throw new OperationCanceledException();
+        }
+    }
 
     private async Task GiveStateAsync(StateAsked asked, ReadOnlyMemory<byte> state)
     {
@@ -178,7 +211,8 @@ public sealed class Group : IAsyncDisposable
                 }
 
                 foreach (var happened in _reader.Read(told.Answer))
-                    await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
+                    if (_handler is not null) Handle(_handler, happened);
+                    else await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
             }
         }
         catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)

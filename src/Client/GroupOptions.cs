@@ -39,6 +39,13 @@ public sealed record GroupOptions
     /// </summary>
     public Func<ReadOnlyMemory<byte>>? State { get; init; }
 
+    /// <summary>
+    /// Is called with each event, on a thread that only reads this group. That saves several changes of thread for each
+    /// message. The handler may send, but must not wait for the group. <see cref="Group.ReadAsync"/> then gives no
+    /// events: it ends with the place in the group, or throws what the handler has thrown.
+    /// </summary>
+    public Action<Group, GroupEvent>? Handler { get; init; }
+
     /// <summary>The node checks the sets too, but cannot say what is wrong with them.</summary>
     internal string TextOfQuorumSets()
     {

@@ -23,7 +23,7 @@ internal sealed class GroupReader(bool skipsOwn)
     public IEnumerable<GroupEvent> Read(Message? answer) => answer switch
     {
         GroupChanged changed => [Change(changed)],
-        GroupSaid said => said.Messages.Select(Hear).OfType<GroupEvent>(),
+        GroupSaid said => Hear(said.Messages),
         MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
@@ -86,6 +86,15 @@ internal sealed class GroupReader(bool skipsOwn)
         var early = _early ?? [];
         _early = null;
         return early;
+    }
+
+    private List<GroupEvent> Hear(IReadOnlyList<MessageTold> messages)
+    {
+        var heard = new List<GroupEvent>(messages.Count);
+        for (var i = 0; i < messages.Count; i++)
+            if (Hear(messages[i]) is { } message)
+                heard.Add(message);
+        return heard;
     }
 
     /// <summary>Null if more of the message is to come, its beginning is not known, or it has to wait.</summary>

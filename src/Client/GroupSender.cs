@@ -13,7 +13,7 @@ namespace Ocf.Client;
 internal sealed class GroupSender(Connection connection, string group, ulong place)
 {
     /// <summary>Requests without an answer yet.</summary>
-    private const int MaxOpen = 32;
+    public const int MaxOpen = 32;
 
     private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(4096);
     private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
@@ -24,12 +24,22 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     private ulong _requests;
 
     /// <summary>Says something, or does something else that is about a member.</summary>
-    public async Task SendAsync(
+    public Task SendAsync(
         ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
         ulong about = 0)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var whole = new Item(content, done, kind, to, how, about);
+        // An asynchronous method would give the pool one more piece of work for each message.
+        if (content.Length > GroupItem.MaxContent || !_turn.Wait(0)) return SendInTurnAsync(whole);
+        var isTaken = _waiting.Writer.TryWrite(whole);
+        _turn.Release();
+        return isTaken ? done.Task : SendInTurnAsync(whole);
+    }
+
+    private async Task SendInTurnAsync(Item whole)
+    {
+        var content = whole.Content;
         // The parts of two long messages must not mix.
         await _turn.WaitAsync().ConfigureAwait(false);
         try
@@ -48,7 +58,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
             _turn.Release();
         }
 
-        await done.Task.ConfigureAwait(false);
+        await whole.Done.Task.ConfigureAwait(false);
     }
 
     /// <summary>Sends what waits, until the program leaves the group.</summary>

@@ -23,9 +23,10 @@ internal static class GroupBench
             "bench", "Measure how many messages a second the nodes can carry", [group],
             async (parsed, cluster, stop) =>
             {
-                await using var place = await cluster.JoinAsync(parsed.GetRequiredValue(group), "", stop);
-                var load = new GroupLoad(place, parsed.GetValue(size), parsed.GetValue(window), parsed.GetValue(rate));
-                var (heard, half, most) = await load.MeasureAsync(TimeSpan.FromSeconds(parsed.GetValue(seconds)), stop);
+                var load = new GroupLoad(
+                    parsed.GetValue(size), parsed.GetValue(window), parsed.GetValue(rate),
+                    TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+                var (heard, half, most) = await load.MeasureAsync(cluster, parsed.GetRequiredValue(group), stop);
                 terminal.Output.WriteLine(
                     parsed.GetValue(csv)
                         ? $"{heard},{half.TotalMicroseconds:0},{most.TotalMicroseconds:0}"

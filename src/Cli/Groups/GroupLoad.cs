@@ -6,7 +6,8 @@ namespace Ocf.Cli;
 /// <summary>Sends messages to a group, and measures how soon the sender hears them.</summary>
 /// <param name="window">The most messages that have been sent and not heard.</param>
 /// <param name="rate">Messages a second, sent each millisecond; zero to keep the window full.</param>
-internal sealed class GroupLoad(Group place, int size, int window, int rate)
+/// <param name="time">How long it measures.</param>
+internal sealed class GroupLoad(int size, int window, int rate, TimeSpan time)
 {
     /// <summary>Bytes that have been sent and not heard, whatever the window is.</summary>
     private const int MaxUnheard = 4 << 20;
@@ -19,49 +20,68 @@ internal sealed class GroupLoad(Group place, int size, int window, int rate)
     private static readonly TimeSpan CoolDown = TimeSpan.FromMilliseconds(250);
 
     private readonly byte[]?[] _buffers = new byte[Math.Clamp(MaxUnheard / size, 1, window)][];
+    private readonly List<TimeSpan> _delays = [];
+    private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _start;
+    private long _measured;
     private long _sent;
     private long _heard;
-    private volatile bool _isOver;
 
     /// <returns>Messages a second, and how soon half of them and 99 of 100 were heard.</returns>
-    public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(TimeSpan time, CancellationToken stop)
+    public async Task<(long Rate, TimeSpan Half, TimeSpan Most)> MeasureAsync(
+        Cluster cluster, string group, CancellationToken stop)
     {
-        var (delays, count, start) = (new List<TimeSpan>(), 0L, Stopwatch.GetTimestamp());
-        var pacing = rate == 0
-            ? Task.CompletedTask
-            : Task.Factory.StartNew(() => Pace(start), default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-        if (rate == 0) SendUpTo(long.MaxValue);
-        try
+        await using (var place = await cluster.JoinAsync(group, new GroupOptions { Handler = Hear }, stop))
         {
-            await foreach (var happened in place.ReadAsync(stop))
+            try
             {
-                if (happened is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) continue;
-                var now = Stopwatch.GetTimestamp();
-                var measured = Stopwatch.GetElapsedTime(start, now) - WarmUp;
-                if (measured > time + CoolDown) break;
-                if (measured >= TimeSpan.Zero && measured < time && count++ < MaxDelays)
-                    delays.Add(Stopwatch.GetElapsedTime(BitConverter.ToInt64(message.Content.Span), now));
-                Volatile.Write(ref _heard, _heard + 1);
-                if (rate == 0) SendUpTo(long.MaxValue);
+                await await Task.WhenAny(_over.Task, place.ReadAsync(stop).CountAsync(stop).AsTask());
+            }
+            finally
+            {
+                _over.TrySetResult();
             }
         }
-        finally
-        {
-            _isOver = true;
-            await pacing;
-        }
 
-        if (count == 0) throw new TimeoutException("no message was heard in that time: see 'ocf status'");
-        delays.Sort();
-        return ((long)(count / time.TotalSeconds), delays[delays.Count / 2], delays[delays.Count * 99 / 100]);
+        if (_measured == 0) throw new TimeoutException("no message was heard in that time: see 'ocf status'");
+        _delays.Sort();
+        return ((long)(_measured / time.TotalSeconds), _delays[_delays.Count / 2], _delays[_delays.Count * 99 / 100]);
     }
 
-    private void Pace(long start)
+    private void Hear(Group place, GroupEvent happened)
     {
-        for (; !_isOver; Thread.Sleep(1)) SendUpTo((long)(Stopwatch.GetElapsedTime(start).TotalSeconds * rate));
+        if (_start == 0 && place.Own is not null) Begin(place);
+        if (happened is not GroupMessage message || !ReferenceEquals(message.From, place.Own)) return;
+        var now = Stopwatch.GetTimestamp();
+        var measured = Stopwatch.GetElapsedTime(_start, now) - WarmUp;
+        if (measured > time + CoolDown) _over.TrySetResult();
+        if (measured >= TimeSpan.Zero && measured < time && _measured++ < MaxDelays)
+            _delays.Add(Stopwatch.GetElapsedTime(BitConverter.ToInt64(message.Content.Span), now));
+        Volatile.Write(ref _heard, _heard + 1);
+        if (rate == 0 && !_over.Task.IsCompleted) SendUpTo(place, long.MaxValue);
     }
 
-    private void SendUpTo(long count)
+    private void Begin(Group place)
+    {
+        _start = Stopwatch.GetTimestamp();
+        if (rate == 0) SendUpTo(place, long.MaxValue);
+        else new Task(() => Pace(place), TaskCreationOptions.LongRunning).Start(TaskScheduler.Default);
+    }
+
+    private void Pace(Group place)
+    {
+        try
+        {
+            for (; !_over.Task.IsCompleted; Thread.Sleep(1))
+                SendUpTo(place, (long)(Stopwatch.GetElapsedTime(_start).TotalSeconds * rate));
+        }
+        catch (ArgumentException fault)
+        {
+            _over.TrySetException(fault);
+        }
+    }
+
+    private void SendUpTo(Group place, long count)
     {
         for (; _sent < count && _sent - Volatile.Read(ref _heard) < _buffers.Length; _sent++)
         {

@@ -1,0 +1,62 @@
+using System.Collections.Concurrent;
+using Ocf.Client;
+
+namespace Ocf.Tests;
+
+/// <summary>A member that takes its events on a thread of its own.</summary>
+public sealed class GroupHandlerTests : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    private readonly LocalNode _local = new LocalNode().Start();
+
+    private Cluster Cluster => new(_local.Socket);
+
+    public void Dispose() => _local.Dispose();
+
+    [Fact]
+    public async Task A_handler_hears_in_order_on_one_thread_and_may_send()
+    {
+        var heard = new ConcurrentQueue<(int Number, Thread Thread)>();
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var group = await Cluster.JoinAsync("count", new GroupOptions { Handler = Count });
+        var reading = group.ReadAsync().CountAsync().AsTask();
+        await group.SendAsync("0");
+        await done.Task.WaitAsync(Patience);
+        await group.DisposeAsync().AsTask().WaitAsync(Patience);
+        Assert.Equal(0, await reading.WaitAsync(Patience));
+        Assert.Equal(Enumerable.Range(0, 100), heard.Select(each => each.Number));
+        Assert.Single(heard.Select(each => each.Thread).Distinct());
+
+        void Count(Group own, GroupEvent happened)
+        {
+            if (happened is not GroupMessage message) return;
+            heard.Enqueue((int.Parse(message.Text), Thread.CurrentThread));
+            if (heard.Count == 100) done.SetResult();
+            else _ = own.SendAsync($"{heard.Count}".PadRight(heard.Count * 1000));
+        }
+    }
+
+    [Fact]
+    public async Task A_member_with_a_handler_gives_its_state()
+    {
+        await using var first = await Cluster.JoinAsync(
+            "sum", new GroupOptions { Handler = (_, _) => { }, State = () => new byte[] { 7 } });
+        await first.SendAsync("here");
+        await using var second = await Cluster.JoinAsync("sum", new GroupOptions { State = () => default });
+        var state = await second.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Patience);
+        Assert.Equal([7], state.Content.ToArray());
+    }
+
+    [Fact]
+    public async Task A_handler_that_throws_ends_its_member()
+    {
+        await using var other = await Cluster.JoinAsync("chat");
+        await other.SendAsync("here");
+        await using var failing = await Cluster.JoinAsync(
+            "chat", new GroupOptions { Handler = (_, _) => throw new FormatException() });
+        await Assert.ThrowsAsync<FormatException>(() => failing.ReadAsync().CountAsync().AsTask().WaitAsync(Patience));
+        var gone = other.ReadAsync().OfType<GroupMembers>().SelectMany(members => members.Gone);
+        Assert.Equal(GoneBecause.Died, (await gone.FirstAsync().AsTask().WaitAsync(Patience)).Because);
+    }
+}
