@@ -11,12 +11,14 @@ namespace Ocf.Real;
 /// </summary>
 /// <param name="post">Has the node's thread tell its components.</param>
 /// <param name="call">Runs on the node's thread.</param>
-internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec codec, Stack stack) : IClients
+internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller poller, Codec codec, Stack stack)
+    : IClients, IGathering
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     private readonly ConcurrentDictionary<ulong, IClientSession> _sessions = new();
     private readonly bool _isEndHeard = stack.Routes.HearersOf(typeof(CallEnded)).Length > 0;
+    private readonly List<ClientSession> _unflushed = [];
     private long _lastSession;
     private long _admitted;
     private volatile bool _isCongested;
@@ -38,7 +40,8 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
         var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote);
-        var session = new ClientSession(this, program, calls, onAsked);
+        using var watched = new WatchedSocket(poller, program, stopping);
+        var session = new ClientSession(this, program, watched, calls, onAsked);
         _sessions[id] = session;
         try
         {
@@ -49,6 +52,15 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Codec 
             _sessions.TryRemove(id, out _);
             await session.EndCallsAsync(stopping).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>Has the session write its answers after the input at hand. Called on the node's thread.</summary>
+    public void FlushSoon(ClientSession session) => _unflushed.Add(session);
+
+    public void Flush()
+    {
+        foreach (var session in _unflushed) session.Flush();
+        _unflushed.Clear();
     }
 
     /// <summary>Tells the components what a program wants, or that it wants no more.</summary>

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using System.Threading.Channels;
+using System.Runtime.InteropServices;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -7,32 +7,46 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// One program on the local socket, by the rules of <see cref="ProgramCalls"/>. The node's thread and those of the
-/// socket use them in turn.
+/// One program on the local socket, by the rules of <see cref="ProgramCalls"/>. The node's thread reads and
+/// writes the socket. After any other wait the session goes on in the pool, so both use the calls in turn.
 /// </summary>
-internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls calls, Action<ProgramCalls> onAsked)
+internal sealed class ClientSession(
+    ClientPort port, Socket socket, WatchedSocket watched, ProgramCalls calls, Action<ProgramCalls> onAsked)
     : IClientSession
 {
-    /// <summary>Says that something waits for the program. To say so twice is to say it once.</summary>
-    private readonly Channel<bool> _wake = System.Threading.Channels.Channel.CreateBounded<bool>(
-        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+    /// <summary>Answers of so many bytes are written at once.</summary>
+    private const int MaxGathered = 32 << 10;
 
-    // Nothing waits for the program, and nothing is being written to it.
+    /// <summary>
+    /// So many answers share a write. The kernel keeps about 280 small writes, whatever is in them, and must not keep
+    /// more answers than <see cref="ProgramCalls"/> does for a program that never reads.
+    /// </summary>
+    private const int MaxTogether = 3;
+
+    private const int LongAnswer = 8 << 10;
+
+    /// <summary>One long answer must not cost its memory for as long as the program stays.</summary>
+    private const int MaxKeptRoom = 256 << 10;
+
+    // Answers that come before all that wait in the calls. The kernel may have taken the beginning of the first.
+    private readonly List<byte> _gathered = [];
+
+    // The kernel has taken all that was written.
     private bool _isIdle = true;
+    private Task _writing = Task.CompletedTask;
+    private int _together;
+    private bool _hasLongAnswers;
+    private bool _isEnlarged;
     private string? _user;
-
-    // The end of a frame whose beginning the kernel has taken.
-    private ReadOnlyMemory<byte> _rest;
 
     public async Task ServeAsync(CancellationToken stopping)
     {
-        // A socket that blocked would stop the node's thread, which writes to it.
+        // A socket that blocked would stop the node's thread, which reads and writes it.
         socket.Blocking = false;
-        var writing = WriteAsync(stopping);
-        var frames = new FrameReader(socket);
+        var frames = new FrameReader(socket, watched);
         try
         {
-            for (var taken = 1; await frames.ReadAsync(stopping).ConfigureAwait(false) is { } frame; taken++)
+            for (var taken = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; taken++)
             {
                 onAsked(calls);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
@@ -48,9 +62,11 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
         }
         finally
         {
+            // To close the socket takes locks that the node's thread must not wait for.
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             // What it was told last, such as why it is sent away, still reaches it.
-            _wake.Writer.TryComplete();
-            await writing.ConfigureAwait(false);
+            Flush();
+            await _writing.ConfigureAwait(false);
         }
     }
 
@@ -58,8 +74,19 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     public void Tell(Answered answered, Standing standing)
     {
         lock (calls)
-            if (calls.Answer(answered, standing) is { } told && !TrySend(told))
-                Pass(calls.Keep(told));
+        {
+            if (calls.Answer(answered, standing) is not { } told) return;
+            if (_isIdle) Gather(told);
+            else Pass(calls.Keep(told));
+        }
+    }
+
+    /// <summary>Writes what waits for the program: at once, as far as the kernel takes it.</summary>
+    public void Flush()
+    {
+        lock (calls)
+            if (_isIdle)
+                _writing = WriteAsync();
     }
 
     public void Lose(ulong call)
@@ -84,24 +111,23 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
     private ChangeState Signed(ChangeState change) =>
         change with { Author = new(_user ??= PeerAccess.Describe(socket), DateTimeOffset.UtcNow.ToUnixTimeSeconds()) };
 
-    /// <summary>Writes it at once where nothing waits before it: one thread less until the program has it.</summary>
-    private bool TrySend(ClientTold told)
+    private void Gather(ClientTold told)
     {
-        if (!_isIdle) return false;
+        if (_gathered.Count == 0)
+        {
+            _together = 0;
+            port.FlushSoon(this);
+        }
+
+        Add(told);
+        if (++_together == MaxTogether || _gathered.Count >= MaxGathered) Flush();
+    }
+
+    private void Add(ClientTold told)
+    {
         var frame = ClientFrames.EncodeForNow(told);
-        try
-        {
-            var sent = socket.Send(frame, SocketFlags.None, out _);
-            if (sent <= 0 || sent == frame.Length) return sent > 0;
-            (_rest, _isIdle) = (frame[sent..].ToArray(), false);
-            _wake.Writer.TryWrite(true);
-            return true;
-        }
-        catch (ObjectDisposedException)
-        {
-            // The program has gone, or was sent away; the session ends in a moment.
-            return false;
-        }
+        _hasLongAnswers |= frame.Length >= LongAnswer;
+        _gathered.AddRange(frame);
     }
 
     /// <summary>False if the program is to be sent away.</summary>
@@ -119,51 +145,49 @@ internal sealed class ClientSession(ClientPort port, Socket socket, ProgramCalls
         lock (calls) Pass(calls.Refuse(0, ClientStatus.Invalid, why));
     }
 
-    /// <summary>Tells the components what the program did, and the writer what waits for it.</summary>
+    /// <summary>Tells the components what the program did, and the program what waits for it.</summary>
     private void Pass(Event? heard)
     {
         if (heard is not null) port.Post(heard);
-        if (!calls.HasNews) return;
-        _isIdle = false;
-        _wake.Writer.TryWrite(true);
+        if (calls.HasNews) Flush();
     }
 
-    private async Task WriteAsync(CancellationToken ending)
+    private async Task WriteAsync()
     {
+        _isIdle = false;
         try
         {
-            while (await _wake.Reader.WaitToReadAsync(ending).ConfigureAwait(false))
-            {
-                _wake.Reader.TryRead(out _);
-                while (Next() is { IsEmpty: false } frame) await WriteAsync(frame, ending).ConfigureAwait(false);
-            }
+            while (!TryWriteAll())
+                await watched.WhenWritableAsync().WaitAsync(ProgramCalls.Patience).ConfigureAwait(false);
         }
-        catch (Exception end) when (end is SocketException or OperationCanceledException or ObjectDisposedException)
+        catch (Exception end) when (
+            end is SocketException or OperationCanceledException or ObjectDisposedException or TimeoutException)
         {
             // It reads nothing any more; the reader of its requests must notice too.
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            watched.Dispose();
             socket.Dispose();
         }
     }
 
-    private async Task WriteAsync(ReadOnlyMemory<byte> frame, CancellationToken ending)
+    /// <summary>False if the kernel takes no more.</summary>
+    private bool TryWriteAll()
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(ending);
-        patience.CancelAfter(ProgramCalls.Patience);
-        while (!frame.IsEmpty)
-            frame = frame[await socket.SendAsync(frame, patience.Token).ConfigureAwait(false)..];
-    }
-
-    private ReadOnlyMemory<byte> Next()
-    {
-        ClientTold? told;
         lock (calls)
         {
-            (var rest, _rest) = (_rest, default);
-            if (!rest.IsEmpty) return rest;
-            told = calls.Next();
-            _isIdle = told is null;
+            while (true)
+            {
+                while (_gathered.Count < MaxGathered && calls.Next() is { } told) Add(told);
+                if (_gathered.Count == 0) return _isIdle = true;
+                // One turn of a busy node brings more than the usual buffer holds, so the program could never catch up.
+                if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);
+                _isEnlarged = _hasLongAnswers;
+                var sent = socket.Send(CollectionsMarshal.AsSpan(_gathered), SocketFlags.None, out var error);
+                if (error is not (SocketError.Success or SocketError.WouldBlock)) throw new SocketException((int)error);
+                _gathered.RemoveRange(0, Math.Max(0, sent));
+                if (_gathered.Count > 0) return false;
+                if (_gathered.Capacity > MaxKeptRoom) _gathered.TrimExcess();
+            }
         }
-
-        return told is null ? default : ClientFrames.Encode(told);
     }
 }

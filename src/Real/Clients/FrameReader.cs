@@ -4,7 +4,7 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>The frames that a program sends. All that has come is taken from the socket at once.</summary>
-internal sealed class FrameReader(Socket socket)
+internal sealed class FrameReader(Socket socket, WatchedSocket watched)
 {
     private const int FirstLength = 512;
 
@@ -18,26 +18,29 @@ internal sealed class FrameReader(Socket socket)
     /// <summary>
     /// The content of the next frame, until the next call; null when the program has gone, or is not listened to.
     /// </summary>
-    public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync(CancellationToken ending)
+    public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync()
     {
-        if (!await TryFillAsync(ClientFrames.HeaderLength, ending).ConfigureAwait(false)) return null;
+        if (!await TryFillAsync(ClientFrames.HeaderLength).ConfigureAwait(false)) return null;
         var length = ClientFrames.LengthOf(_bytes.AsSpan(_begin), ClientFrames.MaxAsk);
         IsOverrun = length is null;
         if (length is not { } content) return null;
-        if (!await TryFillAsync(ClientFrames.HeaderLength + content, ending).ConfigureAwait(false)) return null;
+        if (!await TryFillAsync(ClientFrames.HeaderLength + content).ConfigureAwait(false)) return null;
         var frame = _bytes.AsMemory(_begin + ClientFrames.HeaderLength, content);
         _begin += ClientFrames.HeaderLength + content;
         return frame;
     }
 
     /// <summary>False if the program goes before it has said so much.</summary>
-    private async ValueTask<bool> TryFillAsync(int needed, CancellationToken ending)
+    private async ValueTask<bool> TryFillAsync(int needed)
     {
         while (_end - _begin < needed)
         {
             MakeRoom(needed);
-            var count = await socket.ReceiveAsync(_bytes.AsMemory(_end), ending).ConfigureAwait(false);
-            if (count == 0) return false;
+            // Also if more has come: each program has one read in a turn of the node.
+            await watched.WhenReadableAsync().ConfigureAwait(false);
+            var count = socket.Receive(_bytes.AsSpan(_end), SocketFlags.None, out var error);
+            if (error == SocketError.WouldBlock) continue;
+            if (count <= 0) return false;
             _end += count;
         }
 

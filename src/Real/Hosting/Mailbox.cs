@@ -1,9 +1,9 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Where threads of sockets, disks and child processes leave work for the one thread of a node. Only datagrams may be
-/// refused when it is full: losing one is what networks do. Replies and commands are bounded by what was asked, so they
-/// are always taken; of "durable up to here" only the last one counts.
+/// Where sockets and the threads of disks and child processes leave work for the one thread of a node. Only datagrams
+/// may be refused when it is full: losing one is what networks do. Replies and commands are bounded by what was asked,
+/// so they are always taken; of "durable up to here" only the last one counts.
 /// </summary>
 internal sealed class Mailbox(IGate gate)
 {
@@ -47,13 +47,18 @@ internal sealed class Mailbox(IGate gate)
         gate.Pulse();
     }
 
-    /// <summary>Waits for something to do and takes it. False when there is to be no more.</summary>
-    /// <param name="patience">Milliseconds until an alarm is due: -1 for none, 0 for now.</param>
-    public bool Take(Work[] batch, Func<int> patience, out int count, out long? durable)
+    /// <summary>Waits unless there is something to do. The wait may end without work.</summary>
+    /// <param name="milliseconds">How long at most; -1 for ever.</param>
+    public void Wait(int milliseconds)
     {
         using var hold = new GateHold(gate);
-        while (!_stopping && _durable is null && _work.Count == 0 && patience() is var wait && wait != 0)
-            gate.Wait(wait);
+        if (!_stopping && _durable is null && _work.Count == 0 && milliseconds != 0) gate.Wait(milliseconds);
+    }
+
+    /// <summary>Takes what there is to do. False when there is to be no more.</summary>
+    public bool Take(Work[] batch, out int count, out long? durable)
+    {
+        using var hold = new GateHold(gate);
         durable = _durable;
         _durable = null;
         for (count = 0; count < batch.Length && !_stopping && _work.TryDequeue(out var work); count++)

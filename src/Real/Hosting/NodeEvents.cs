@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -63,6 +64,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     {
         switch (raised)
         {
+            case ItemDelivered:
+                return; // Comes for each message of a group.
             case ConnectivityChanged { Connectivity: var seen }:
                 OnContactsChanged(seen.Reachable - seen.Self);
                 break;
@@ -136,7 +139,6 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         log.Notice("resource", $"{text} ({took.TotalMilliseconds:F0} ms)", fact);
     }
 
-    /// <summary>Called on the network's thread.</summary>
     public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _strangers.Of(refusal));
 
     private static string Word<T>(T value)

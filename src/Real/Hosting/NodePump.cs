@@ -4,10 +4,10 @@ using Ocf.Kernel;
 namespace Ocf.Real;
 
 /// <summary>
-/// The one thread of a node. Sockets, disks and child processes have threads of their own, but nothing enters the
-/// <see cref="NodeHost"/> except here, so the code that was simulated on one thread runs on one thread.
+/// The one thread of a node. It reads the sockets itself. Disks and child processes have threads of their own, but
+/// nothing enters the <see cref="NodeHost"/> except here, so the code that was simulated on one thread runs on one.
 /// </summary>
-public sealed class NodePump : IDisposable
+internal sealed class NodePump : IDisposable
 {
     /// <summary>Datagrams that may wait; more are dropped and counted.</summary>
     public const int MaxWaiting = 8192;
@@ -15,15 +15,17 @@ public sealed class NodePump : IDisposable
     /// <summary>Steps between two looks at the timers, so that a flood of packets cannot starve an alarm.</summary>
     private const int BatchSize = 64;
 
-    private readonly Mailbox _mailbox = new(new SystemGate());
+    private readonly Mailbox _mailbox;
     private readonly Work[] _batch = new Work[BatchSize];
     private readonly RealClock _clock;
     private readonly Thread _thread;
     private NodeHost? _host;
+    private IGathering[] _ports = [];
 
     public NodePump(RealClock clock, string name)
     {
         _clock = clock;
+        _mailbox = new Mailbox(new SystemGate(Poller));
         _thread = new Thread(Loop) { Name = $"node {name}", IsBackground = true };
     }
 
@@ -31,6 +33,9 @@ public sealed class NodePump : IDisposable
     /// Called once on the node's thread when it ends by itself: the node gave up, or met a bug of ours.
     /// </summary>
     public event Action? Ended;
+
+    /// <summary>The sockets that this thread serves.</summary>
+    public Poller Poller { get; } = new();
 
     /// <summary>The bug that ended this node, if one did.</summary>
     public Exception? Fault { get; private set; }
@@ -42,9 +47,9 @@ public sealed class NodePump : IDisposable
     public long Refused => _mailbox.Refused;
 
     /// <param name="start">Runs first on the node's thread; it starts the host.</param>
-    public void Start(NodeHost host, Action start)
+    public void Start(NodeHost host, IGathering[] ports, Action start)
     {
-        _host = host;
+        (_host, _ports) = (host, ports);
         Enqueue(new Work(WorkKind.Call, 0, default, null, start));
         _thread.Start();
     }
@@ -68,6 +73,7 @@ public sealed class NodePump : IDisposable
     {
         _mailbox.Stop();
         if (_thread.IsAlive && Thread.CurrentThread != _thread) _thread.Join();
+        Poller.Dispose();
     }
 
     private bool Enqueue(in Work work) => _mailbox.Post(work);
@@ -94,12 +100,30 @@ public sealed class NodePump : IDisposable
     /// <summary>Waits for something to do and does it. False when the pump is to stop.</summary>
     private bool Turn(NodeHost host)
     {
-        if (!_mailbox.Take(_batch, _clock.UntilNext, out var count, out var durable)) return false;
+        // As an unsigned number "for ever" is the longest wait.
+        var patience = _clock.UntilNext();
+        foreach (var port in _ports) patience = unchecked((int)Math.Min((uint)patience, (uint)port.UntilDue));
+        _mailbox.Wait(patience);
+        // Also if an alarm is due: a node that was held up must hear its peers before it judges their silence.
+        Poller.Serve();
+        if (!_mailbox.Take(_batch, out var count, out var durable)) return false;
         if (durable is { } sequence) host.OnDurable(sequence);
-        for (var i = 0; i < count && !host.IsHalted; i++) Deliver(host, _batch[i]);
+        for (var i = 0; i < count && !host.IsHalted; i++)
+        {
+            Flush();
+            Deliver(host, _batch[i]);
+        }
+
         Array.Clear(_batch, 0, count);
+        Flush();
         _clock.Fire(host);
+        Flush();
         return true;
+    }
+
+    private void Flush()
+    {
+        foreach (var port in _ports) port.Flush();
     }
 
     private static void Deliver(NodeHost host, in Work work)

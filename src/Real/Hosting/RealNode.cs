@@ -89,7 +89,7 @@ internal sealed class RealNode : IDisposable
             SawRole = (resource, isPromoted) => _voice?.TellRole(resource, isPromoted),
         };
         Stack = Composition.Build(configuration, self);
-        Clients = new ClientPort(Pump.PostCommand, Pump.PostCall, Codec, Stack);
+        Clients = new ClientPort(Pump.PostCommand, Pump.PostCall, Pump.Poller, Codec, Stack);
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients);
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, events);
         _host = new NodeHost(self, Stack, ports, _voice);
@@ -139,11 +139,11 @@ internal sealed class RealNode : IDisposable
         var life = Math.Max(1, (DateTimeOffset.UtcNow - FirstLife) / LifeUnit);
         // No life may begin in the unit that its number names, or the next one could have the same number.
         if (_disk.Recovered.Count == 0) Thread.Sleep(LifeUnit);
-        Pump.Start(_host, () => _host.Start(
+        Pump.Start(_host, [Clients, Network], () => _host.Start(
             _disk.Recovered, (ulong)life, _commands.Boot, DateTimeOffset.UtcNow.ToUnixTimeSeconds()));
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
-        Network.Start();
+        Network.Start(Pump.Poller);
         _carrier?.Start();
     }
 

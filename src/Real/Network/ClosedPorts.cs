@@ -10,7 +10,8 @@ namespace Ocf.Real;
 /// </summary>
 internal static unsafe partial class ClosedPorts
 {
-    private const int ConnectionRefused = 111;
+    public const int ConnectionRefused = 111;
+
     private const int ErrorQueue = 0x2000;
     private const int DoNotWait = 0x40;
     private const int MaxControl = 512;

@@ -18,5 +18,8 @@ public sealed class NetworkCounters
 
     public long this[FrameFault fault] => _faults[(int)fault];
 
+    /// <summary>The system has refused packets that counted as sent.</summary>
+    internal void TakeBack(int packets) => (Sent, Unsent) = (Sent - packets, Unsent + packets);
+
     internal void Count(FrameFault fault) => _faults[(int)fault]++;
 }

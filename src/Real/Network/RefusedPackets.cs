@@ -18,7 +18,7 @@ internal sealed class RefusedPackets
     private readonly object _gate = new();
     private readonly SortedDictionary<(FrameFault Fault, int Sender), Entry> _entries = [];
 
-    /// <summary>Called on the network's thread.</summary>
+    /// <summary>Called on the node's thread.</summary>
     public event Action<PacketRefusal>? Told;
 
     /// <summary>Those of the last minute.</summary>

@@ -40,11 +40,8 @@ internal sealed class SecureChannel : IDisposable
                 _peers[i] = new Peer(key, self, new NodeId((byte)i), _own, endPoint);
     }
 
-    /// <summary>
-    /// Puts packets on the wire, each but the last of <see cref="FrameHeader.MaxFrame"/> bytes; false where the system
-    /// refused them.
-    /// </summary>
-    public delegate bool Transmit(SocketAddress to, ReadOnlySpan<byte> frames);
+    /// <summary>Puts packets on their way, each but the last of <see cref="FrameHeader.MaxFrame"/> bytes.</summary>
+    public delegate void Transmit(SocketAddress to, ReadOnlySpan<byte> frames);
 
     public NetworkCounters Counters { get; } = new();
 
@@ -220,7 +217,7 @@ internal sealed class SecureChannel : IDisposable
 
     private void Put(Peer peer, ReadOnlySpan<byte> frames, int count = 1)
     {
-        if (_transmit(peer.Address, frames)) Counters.Sent += count;
-        else Counters.Unsent += count;
+        Counters.Sent += count;
+        _transmit(peer.Address, frames);
     }
 }

@@ -1,7 +1,9 @@
+using System.Diagnostics;
 using System.Net.Sockets;
 using System.Net;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Real;
 
@@ -9,24 +11,31 @@ namespace Ocf.Real;
 /// Datagrams between nodes over UDP on IPv4 or IPv6 (paper 4.2.2), each encrypted and authenticated. There is no
 /// unencrypted mode: a switch for one is a switch that an attacker, or a hurried operator, turns.
 /// </summary>
-public sealed class UdpNetwork : INetwork, IDisposable
+internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 {
-    private const int BufferSize = 4 << 20;
+    private const int MaxDatagram = 64 << 10;
+
+    /// <summary>Datagrams that one system call takes.</summary>
+    private const int BatchSize = 8;
+
+    /// <summary>About as many as the node acts on in one turn, so that a flood cannot starve an alarm.</summary>
+    private const int MaxInTurn = 64;
 
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
     private readonly Socket _socket;
-    private readonly Thread _thread;
+    private readonly DatagramBatch _received;
+    private readonly PacketSender _sender;
+    private readonly HeldAcknowledgements _acknowledgements;
     private readonly WireWriter _writer = new();
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
     private readonly SocketAddress?[] _addresses;
-    private bool _hasTrains;
-    private volatile bool _closed;
+    private bool _closed;
 
     /// <param name="endPoints">By node; the node's own is bound.</param>
     /// <param name="codec">Reads what the components of the cluster say.</param>
-    /// <param name="deliver">Called on the network's thread.</param>
+    /// <param name="deliver">Called on the thread of the poller.</param>
     public UdpNetwork(
         NodeId self,
         IReadOnlyList<IPEndPoint?> endPoints,
@@ -41,15 +50,16 @@ public sealed class UdpNetwork : INetwork, IDisposable
         _codec = codec;
         _deliver = deliver;
         _addresses = [.. endPoints.Select(endPoint => endPoint?.Serialize())];
-        _channel = new SecureChannel(self, endPoints, key, Transmit);
         _socket = Bind(own);
-        _hasTrains = PacketTrain.TryEnable(_socket, FrameHeader.MaxFrame);
-        _thread = new Thread(ReceiveLoop) { Name = "udp", IsBackground = true };
+        _received = new DatagramBatch(_socket, BatchSize, BatchSize * MaxDatagram);
+        _sender = new PacketSender(_socket, packets => Counters.TakeBack(packets));
+        _channel = new SecureChannel(self, endPoints, key, _sender.Add);
+        _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
 
     /// <summary>
-    /// The machine of a node answers that no program listens there. Called on any thread, and only a hint: the answer
-    /// is not authenticated.
+    /// The machine of a node answers that no program listens there. This is only a hint: the answer is not
+    /// authenticated.
     /// </summary>
     public event Action<NodeId>? FoundClosed;
 
@@ -64,23 +74,40 @@ public sealed class UdpNetwork : INetwork, IDisposable
         }
     }
 
+    public int UntilDue => _acknowledgements.UntilDue(Now);
+
     internal RefusedPackets Refused => _channel.Refused;
 
-    public void Start()
+    private static long Now => Stopwatch.GetTimestamp() / (Stopwatch.Frequency / 1000);
+
+    /// <param name="poller">Its thread reads the socket.</param>
+    public void Start(Poller poller)
     {
-        _thread.Start();
+        poller.WatchFirst(_socket.SafeHandle, Receive);
         lock (_gate) _channel.GreetAll();
+        Flush();
     }
 
+    /// <summary>What the link sends leaves at the next <see cref="Flush"/>. A heartbeat waits for no step.</summary>
     public void Send(NodeSet to, Message message)
     {
         lock (_gate)
         {
             if (_closed) return;
-            _writer.Clear();
-            Codec.Encode(message, _writer);
-            Invariant.That(_writer.Length <= WireWriter.MaxLength);
-            foreach (var node in to) _channel.Send(node, _writer.Written);
+            if (message is Acknowledge acknowledge)
+                foreach (var peer in to) _acknowledgements.Hold(peer, acknowledge, Now);
+            else Seal(to, message);
+            if (message is not (Data or Acknowledge)) _sender.Flush();
+        }
+    }
+
+    public void Flush()
+    {
+        lock (_gate)
+        {
+            if (_closed) return;
+            _acknowledgements.ReleaseDue(Now);
+            _sender.Flush();
         }
     }
 
@@ -90,12 +117,18 @@ public sealed class UdpNetwork : INetwork, IDisposable
         for (var tries = 30; ; tries--)
         {
             NodeSet lacking;
-            lock (_gate) lacking = _channel.AskForKey(isFormer);
+            lock (_gate)
+            {
+                lacking = _channel.AskForKey(isFormer);
+                if (!_closed) _sender.Flush();
+            }
+
             if (lacking.IsEmpty || tries == 0) return lacking;
             await Task.Delay(TimeSpan.FromMilliseconds(100)).ConfigureAwait(false);
         }
     }
 
+    /// <summary>The thread of the poller has ended before.</summary>
     public void Dispose()
     {
         lock (_gate)
@@ -105,7 +138,6 @@ public sealed class UdpNetwork : INetwork, IDisposable
         }
 
         _socket.Dispose();
-        if (_thread.IsAlive && Thread.CurrentThread != _thread) _thread.Join();
         _channel.Dispose();
     }
 
@@ -115,7 +147,7 @@ public sealed class UdpNetwork : INetwork, IDisposable
         try
         {
             if (own.AddressFamily == AddressFamily.InterNetworkV6) socket.DualMode = false;
-            SetBuffers(socket);
+            SocketBuffers.Enlarge(socket);
             socket.Bind(own);
             ClosedPorts.Enable(socket);
             return socket;
@@ -127,121 +159,48 @@ public sealed class UdpNetwork : INetwork, IDisposable
         }
     }
 
-    /// <summary>
-    /// Makes room for what comes while this thread does not run. The system's limit is a fraction of it, and only root
-    /// may exceed that.
-    /// </summary>
-    private static void SetBuffers(Socket socket)
+    private void Seal(NodeSet to, Message message)
     {
-        const int level = 1;
-        const int forcedSend = 32;
-        const int forcedReceive = 33;
-        socket.ReceiveBufferSize = socket.SendBufferSize = BufferSize;
-        try
-        {
-            socket.SetRawSocketOption(level, forcedReceive, BitConverter.GetBytes(BufferSize));
-            socket.SetRawSocketOption(level, forcedSend, BitConverter.GetBytes(BufferSize));
-        }
-        catch (SocketException)
-        {
-            // Not root: more is lost under load, and sent again.
-        }
-    }
-
-    private bool Transmit(SocketAddress to, ReadOnlySpan<byte> frames)
-    {
-        var isSent = true;
-        while (!frames.IsEmpty)
-        {
-            var length = Math.Min(frames.Length, (_hasTrains ? PacketTrain.MaxPackets : 1) * FrameHeader.MaxFrame);
-            isSent &= TransmitTrain(to, frames[..length]);
-            frames = frames[length..];
-        }
-
-        return isSent;
-    }
-
-    private bool TransmitTrain(SocketAddress to, ReadOnlySpan<byte> frames)
-    {
-        try
-        {
-            _socket.SendTo(frames, SocketFlags.None, to);
-            return true;
-        }
-        catch (SocketException fault) when (fault.SocketErrorCode == SocketError.ConnectionRefused)
-        {
-            // That was about an earlier packet, perhaps to another node; these were not sent.
-            TellClosed();
-            return TransmitAgain(to, frames);
-        }
-        catch (SocketException fault) when (_hasTrains && PacketTrain.IsRefused(fault))
-        {
-            _hasTrains = false;
-            PacketTrain.Disable(_socket);
-            return Transmit(to, frames);
-        }
-        catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
-        {
-            // No route, a firewall, a full buffer: to the protocols it is one more lost datagram.
-            return false;
-        }
-    }
-
-    private bool TransmitAgain(SocketAddress to, ReadOnlySpan<byte> frames)
-    {
-        try
-        {
-            _socket.SendTo(frames, SocketFlags.None, to);
-            return true;
-        }
-        catch (Exception fault) when (fault is SocketException or ObjectDisposedException)
-        {
-            return false;
-        }
+        _writer.Clear();
+        Codec.Encode(message, _writer);
+        Invariant.That(_writer.Length <= WireWriter.MaxLength);
+        foreach (var node in to) _channel.Send(node, _writer.Written);
     }
 
     private void TellClosed()
     {
         var to = new SocketAddress(_socket.AddressFamily);
-        while (!_closed && ClosedPorts.TryTake(_socket, to))
+        while (ClosedPorts.TryTake(_socket, to))
         {
             var node = Array.IndexOf(_addresses, to);
             if (node >= 0) FoundClosed?.Invoke(new NodeId((byte)node));
         }
     }
 
-    private void ReceiveLoop()
+    private void Receive()
     {
-        Scheduling.TryRaise();
-        var buffer = new byte[64 << 10];
-        while (!_closed)
+        lock (_gate)
         {
-            try
+            for (var (taken, count) = (0, BatchSize); count == BatchSize && taken < MaxInTurn; taken += count)
             {
-                var received = PacketTrain.Receive(_socket, buffer, out var length);
+                count = _received.Receive();
                 // An error that an earlier packet of ours caused on its way; the socket goes on.
-                if (received < 0) TellClosed();
-                for (var at = 0; at < received; at += length)
-                    Accept(buffer.AsSpan(at, Math.Min(length, received - at)));
-            }
-            catch (ObjectDisposedException)
-            {
-                return;
+                if (count < 0) TellClosed();
+                for (var i = 0; i < count; i++)
+                {
+                    var train = _received.Received(i, out var control);
+                    var length = PacketTrain.PacketLength(control) ?? train.Length;
+                    for (var at = 0; at < train.Length; at += length)
+                        Accept(train.Slice(at, Math.Min(length, train.Length - at)));
+                }
             }
         }
     }
 
     private void Accept(ReadOnlySpan<byte> frame)
     {
-        Message? message;
-        NodeId sender;
-        lock (_gate)
-        {
-            if (_closed || _channel.Accept(frame, out sender) is not { } bytes) return;
-            message = _codec.DecodeMessage(bytes.Span);
-            if (message is null) _channel.Refuse(FrameFault.Undecodable, sender);
-        }
-
-        if (message is not null) _deliver(sender, message);
+        if (_channel.Accept(frame, out var sender) is not { } bytes) return;
+        if (_codec.DecodeMessage(bytes.Span) is { } message) _deliver(sender, message);
+        else _channel.Refuse(FrameFault.Undecodable, sender);
     }
 }

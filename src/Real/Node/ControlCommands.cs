@@ -53,6 +53,9 @@ internal sealed class ControlCommands
     /// <inheritdoc cref="NodeProcessOptions.WriteCib"/>
     public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
 
+    /// <summary>Waits for a socket as that of a program is waited for.</summary>
+    public WatchedSocket Watch(Socket client, CancellationToken ending) => new(_node.Pump.Poller, client, ending);
+
     /// <summary>Takes over a connection on which a program talks in frames, not in lines.</summary>
     public Task ServeProgramAsync(
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>

@@ -22,6 +22,7 @@ internal sealed class ControlSession(
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
+    private readonly CancellationTokenSource _ending = new();
     private ProgramCalls? _calls;
 
     public ClientAccess? Access => access;
@@ -40,10 +41,11 @@ internal sealed class ControlSession(
     {
         try
         {
+            await using var stops = stopping.Register(_ending.Cancel);
             await using var stream = new NetworkStream(client, ownsSocket: true);
             if (await TalksInFramesAsync().ConfigureAwait(false))
             {
-                await commands.ServeProgramAsync(client, access, OnAsked, stopping).ConfigureAwait(false);
+                await commands.ServeProgramAsync(client, access, OnAsked, _ending.Token).ConfigureAwait(false);
                 return;
             }
 
@@ -52,22 +54,29 @@ internal sealed class ControlSession(
                 await HandleAsync(stream, Parse(line)).ConfigureAwait(false);
         }
         catch (Exception end) when (
-            end is IOException or SocketException or OperationCanceledException or ObjectDisposedException)
+            end is IOException or SocketException or OperationCanceledException or ObjectDisposedException
+                or TimeoutException)
         {
             // The client went away, was sent away, said nothing for too long, or wrote an endless line.
         }
     }
 
-    public void SendAway() => client.Dispose();
+    public void SendAway()
+    {
+        client.Dispose();
+        _ = _ending.CancelAsync();
+    }
 
     /// <summary>The length of a frame begins with a zero, and no line of text does.</summary>
     private async Task<bool> TalksInFramesAsync()
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        patience.CancelAfter(Patience);
+        using var watched = commands.Watch(client, _ending.Token);
+        var readable = watched.WhenReadableAsync().WaitAsync(Patience);
+        // Lines are no work for the node's thread.
+        await readable.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await readable.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var first = new byte[1];
-        return await client.ReceiveAsync(first, SocketFlags.Peek, patience.Token).ConfigureAwait(false) == 1
-            && first[0] == 0;
+        return client.Receive(first, SocketFlags.Peek) == 1 && first[0] == 0;
     }
 
     private void OnAsked(ProgramCalls? calls) => (_calls, LastAsked) = (calls, Environment.TickCount64);

@@ -19,11 +19,14 @@ internal sealed partial class SystemGate : IGate
     // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes.
     private readonly long[] _mutex = GC.AllocateArray<long>(8, pinned: true);
     private readonly long[] _semaphore = GC.AllocateArray<long>(8, pinned: true);
+    private readonly Poller? _poller;
     private bool _isWaitedAt;
     private bool _isPulsed;
 
-    public SystemGate()
+    /// <param name="poller">Takes the place of the semaphore: its sockets end a wait too.</param>
+    public SystemGate(Poller? poller = null)
     {
+        _poller = poller;
         Invariant.That(InitAttributes(out var attributes) == 0 && SetProtocol(ref attributes, InheritPriority) == 0);
         // Some kernels and sandboxes know no priority inheritance.
         if (InitMutex(_mutex, [attributes]) != 0) Invariant.That(InitMutex(_mutex, null) == 0);
@@ -39,7 +42,9 @@ internal sealed partial class SystemGate : IGate
         if (wakes) _isWaitedAt = false;
         _isPulsed = false;
         Invariant.That(Unlock(_mutex) == 0);
-        if (wakes) Invariant.That(Post(_semaphore) == 0);
+        if (!wakes) return;
+        if (_poller is not null) _poller.Wake();
+        else Invariant.That(Post(_semaphore) == 0);
     }
 
     /// <summary>A signal may end the wait early.</summary>
@@ -47,7 +52,8 @@ internal sealed partial class SystemGate : IGate
     {
         _isWaitedAt = true;
         Invariant.That(Unlock(_mutex) == 0);
-        _ = milliseconds < 0 ? Take(_semaphore) : Take(_semaphore, MonotonicClock, After(milliseconds));
+        if (_poller is not null) _poller.Wait(milliseconds);
+        else _ = milliseconds < 0 ? Take(_semaphore) : Take(_semaphore, MonotonicClock, After(milliseconds));
         Enter();
         _isWaitedAt = false;
     }

@@ -14,7 +14,7 @@ public sealed class ClientPortTests
         using var local = new LocalNode().Start();
         var busy = new Busy();
         var stack = Composition.Build(local.Node.Configuration, default, (_, _) => busy);
-        var port = new ClientPort(_ => { }, call => call(), Composition.Codec, stack);
+        var port = new ClientPort(_ => { }, call => call(), local.Node.Pump.Poller, Composition.Codec, stack);
         for (var i = 1; i < ProgramCalls.MaxOpen; i++) await port.AdmitAsync(default);
         var waiting = port.AdmitAsync(default).AsTask();
         await Task.Delay(50);

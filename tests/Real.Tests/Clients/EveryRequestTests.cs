@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Nodes;
@@ -29,6 +30,15 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
         // An address of the loopback that no other test binds.
         _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1"));
         _three.Start(0);
+        // Liveness begins when the first write of the node is durable, and loses the calls that come before.
+        using (var early = await _local.ConnectWithAsync(ClientAccess.Administer, _three[0]))
+            for (var call = 1UL; ; call++)
+            {
+                await early.AskAsync(call, new GetLiveness());
+                if (await early.HearAsync() is not { Status: ClientStatus.Lost }) break;
+                await PauseAsync();
+            }
+
         return await _local.ConnectWithAsync(ClientAccess.Administer, _three[0]);
     }
 

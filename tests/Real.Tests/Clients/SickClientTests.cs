@@ -17,6 +17,9 @@ public sealed class SickClientTests : ChangingCluster
 
     private static readonly bool IsMeasured = Environment.GetEnvironmentVariable("OCF_FIGURES") == "1";
 
+    /// <summary>Of a message. The socket of a member holds up to 8 MiB.</summary>
+    private static readonly int Length = IsMeasured ? 1024 : 20 << 10;
+
     private readonly List<(string Name, TimeSpan Half, TimeSpan Most)> _phases = [];
 
     [Fact]
@@ -61,7 +64,7 @@ public sealed class SickClientTests : ChangingCluster
         for (var sent = 0; sent < count; sent++)
         {
             while (sent > Stopwatch.GetElapsedTime(start).TotalSeconds * Rate) Thread.Sleep(1);
-            _ = sender.SendAsync($"{sent} {Stopwatch.GetTimestamp()} ".PadRight(1024, '.'));
+            _ = sender.SendAsync($"{sent} {Stopwatch.GetTimestamp()} ".PadRight(Length, '.'));
         }
     }
 

@@ -36,7 +36,7 @@ public sealed class MailboxTests
         mailbox.Post(Item(WorkKind.Reply, 1));
         Assert.Equal(3, mailbox.Refused);
         var batch = new Work[NodePump.MaxWaiting + 10];
-        Assert.True(mailbox.Take(batch, () => Timeout.Infinite, out var count, out _));
+        Assert.True(mailbox.Take(batch, out var count, out _));
         Assert.Equal(NodePump.MaxWaiting + 1, count);
     }
 
@@ -67,7 +67,8 @@ public sealed class MailboxTests
         var batch = new Work[2];
         while (!(taken.Contains("m2") && taken.Contains("d2")))
         {
-            mailbox.Take(batch, () => Timeout.Infinite, out var count, out var durable);
+            mailbox.Wait(Timeout.Infinite);
+            mailbox.Take(batch, out var count, out var durable);
             if (durable is { } sequence) taken.Add($"d{sequence}");
             for (var i = 0; i < count; i++) taken.Add($"m{batch[i].Component}");
         }

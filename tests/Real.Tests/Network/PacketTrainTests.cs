@@ -21,7 +21,8 @@ public sealed class PacketTrainTests
             new NodeId(0), [new(IPAddress.Loopback, 0), peer.Client.LocalEndPoint as IPEndPoint],
             ClusterKey.FromSecret(new byte[32], "c"), Composition.Codec, (_, _) => { });
         SocketOf(network).SetRawSocketOption(socketLevel, noChecksums, BitConverter.GetBytes(1));
-        network.Start();
+        using var poller = new Poller();
+        network.Start(poller);
         Assert.NotEmpty((await peer.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(20))).Buffer);
     }
 

@@ -35,7 +35,6 @@ internal sealed class Wire
         {
             foreach (var frame in frames.ToArray().Chunk(FrameHeader.MaxFrame))
                 InFlight.Add((PortOf(to) - 9000, frame));
-            return true;
         });
 
     public void Send(int from, int to, string text) =>

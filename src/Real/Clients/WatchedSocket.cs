@@ -1,0 +1,87 @@
+using System.Net.Sockets;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The socket of a program, for one reader and one writer. Whichever has waited goes on on the thread of the
+/// <see cref="Poller"/>, and must not block there.
+/// </summary>
+/// <remarks>
+/// After a single asynchronous call of the socket itself, each of its events would wake two threads of the runtime.
+/// </remarks>
+internal sealed class WatchedSocket : IDisposable
+{
+    private readonly Lock _gate = new();
+    private readonly Poller _poller;
+    private readonly Socket _socket;
+    private readonly long _id;
+    private readonly CancellationTokenRegistration _ending;
+    private TaskCompletionSource? _reader;
+    private TaskCompletionSource? _writer;
+    private bool _isOver;
+
+    /// <param name="ending">Cancels all waits. To close the socket does not.</param>
+    public WatchedSocket(Poller poller, Socket socket, CancellationToken ending)
+    {
+        (_poller, _socket) = (poller, socket);
+        _id = poller.Watch(socket.SafeHandle, OnReady);
+        _ending = ending.Register(Cancel);
+    }
+
+    /// <summary>Ends also when the program has gone.</summary>
+    public Task WhenReadableAsync() => WaitAsync(ref _reader);
+
+    public Task WhenWritableAsync() => WaitAsync(ref _writer);
+
+    /// <summary>Cancels all waits, and leaves the socket open.</summary>
+    public void Dispose()
+    {
+        _ending.Unregister();
+        Cancel();
+        _poller.Forget(_socket.SafeHandle, _id);
+    }
+
+    private Task WaitAsync(ref TaskCompletionSource? waiter)
+    {
+        lock (_gate)
+        {
+            if (_isOver) throw new OperationCanceledException();
+            waiter = new TaskCompletionSource();
+            Arm();
+            return waiter.Task;
+        }
+    }
+
+    private void Arm() => _poller.Arm(
+        _socket.SafeHandle, _id, (_reader is null ? 0 : Libc.Readable) | (_writer is null ? 0 : Libc.Writable));
+
+    private void OnReady(int events)
+    {
+        TaskCompletionSource? reader = null, writer = null;
+        try
+        {
+            lock (_gate)
+            {
+                // An error or a hang-up is for both.
+                if (events != Libc.Writable) (reader, _reader) = (_reader, null);
+                if (events != Libc.Readable) (writer, _writer) = (_writer, null);
+                if ((_reader ?? _writer) is not null) Arm();
+            }
+        }
+        catch (ObjectDisposedException)
+        {
+            Cancel();
+        }
+
+        writer?.SetResult();
+        reader?.SetResult();
+    }
+
+    private void Cancel()
+    {
+        TaskCompletionSource? reader, writer;
+        lock (_gate) (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
+        reader?.SetCanceled();
+        writer?.SetCanceled();
+    }
+}

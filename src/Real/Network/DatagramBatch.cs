@@ -1,0 +1,116 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Datagrams that one system call sends or receives (<c>sendmmsg</c>, <c>recvmmsg</c>). Each may be a
+/// <see cref="PacketTrain"/>. A batch serves one direction.
+/// </summary>
+internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, int maxBytes)
+{
+    private const int DoNotWait = 0x40;
+
+    // Pinned, because the headers point into both.
+    private readonly byte[] _bytes = GC.AllocateUninitializedArray<byte>(maxBytes, pinned: true);
+    private readonly Details[] _details = GC.AllocateArray<Details>(maxCount, pinned: true);
+    private readonly Header[] _headers = new Header[maxCount];
+    private int _used;
+
+    /// <summary>The datagrams that were added.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>False if there is no room.</summary>
+    public bool TryAdd(SocketAddress to, ReadOnlySpan<byte> bytes)
+    {
+        if (Count == maxCount || bytes.Length > maxBytes - _used) return false;
+        bytes.CopyTo(_bytes.AsSpan(_used));
+        var details = Prepare(Count, _used, bytes.Length);
+        to.Buffer.Span[..to.Size].CopyTo(new Span<byte>(details->Extra, Details.MaxExtra));
+        _headers[Count++] = new Header(details) { Name = details->Extra, NameLength = to.Size };
+        _used += bytes.Length;
+        return true;
+    }
+
+    /// <summary>Sends datagrams from that one on, up to one that the kernel refuses.</summary>
+    /// <returns>How many have left. If none has, the number of the error, negated.</returns>
+    public int Send(int first)
+    {
+        var sent = Send(socket.SafeHandle, _headers.AsSpan(first), Count - first, 0);
+        return sent < 0 ? -Marshal.GetLastPInvokeError() : sent;
+    }
+
+    /// <summary>Sends a part of a datagram as one of its own. False if the kernel refuses it.</summary>
+    public bool TrySendPart(int index, int start, int length)
+    {
+        Invariant.That(start + length <= LengthOf(index));
+        var part = new Details { Bytes = _details[index].Bytes + start, Length = length };
+        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], 1, 0) == 1;
+    }
+
+    public int LengthOf(int index) => (int)_details[index].Length;
+
+    public void Clear() => (Count, _used) = (0, 0);
+
+    /// <summary>Takes what has come, without waiting. Each datagram has an equal share of the room.</summary>
+    /// <returns>How many have come; -1 for none, or after an error that an earlier packet caused on its way.</returns>
+    public int Receive()
+    {
+        var room = maxBytes / maxCount;
+        for (var i = 0; i < maxCount; i++)
+        {
+            var details = Prepare(i, i * room, room);
+            _headers[i] = new Header(details) { Control = details->Extra, ControlLength = Details.MaxExtra };
+        }
+
+        return Receive(socket.SafeHandle, _headers, maxCount, DoNotWait, 0);
+    }
+
+    /// <summary>A datagram that has come, until the next are taken.</summary>
+    /// <param name="control">What the kernel says about it.</param>
+    public ReadOnlySpan<byte> Received(int index, out ReadOnlySpan<byte> control)
+    {
+        control = new ReadOnlySpan<byte>(_headers[index].Control, (int)_headers[index].ControlLength);
+        return new ReadOnlySpan<byte>(_details[index].Bytes, _headers[index].Received);
+    }
+
+    private Details* Prepare(int index, int start, int length)
+    {
+        var details = (Details*)Unsafe.AsPointer(ref _details[index]);
+        details->Bytes = (byte*)Unsafe.AsPointer(ref _bytes[start]);
+        details->Length = length;
+        return details;
+    }
+
+    [LibraryImport("libc", EntryPoint = "sendmmsg", SetLastError = true)]
+    private static partial int Send(SafeSocketHandle socket, Span<Header> headers, int count, int flags);
+
+    [LibraryImport("libc", EntryPoint = "recvmmsg")]
+    private static partial int Receive(SafeSocketHandle socket, Span<Header> headers, int count, int flags, nint time);
+
+    /// <summary><c>struct iovec</c>, and behind it room for an address or a control message.</summary>
+    private struct Details
+    {
+        public const int MaxExtra = 64;
+
+        public byte* Bytes;
+        public nint Length;
+        public fixed byte Extra[MaxExtra];
+    }
+
+    /// <summary><c>struct mmsghdr</c> of a 64-bit Linux.</summary>
+    [StructLayout(LayoutKind.Explicit, Size = 64)]
+    private struct Header(Details* parts)
+    {
+        [FieldOffset(0)] public byte* Name;
+        [FieldOffset(8)] public int NameLength;
+        [FieldOffset(16)] public Details* Parts = parts;
+        [FieldOffset(24)] private readonly nint _count = 1;
+        [FieldOffset(32)] public byte* Control;
+        [FieldOffset(40)] public nint ControlLength;
+        [FieldOffset(56)] public int Received;
+    }
+}

@@ -1,0 +1,47 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Keeps acknowledgements of the <see cref="Link"/> back for a moment, because the next one to the same peer says all
+/// that the last one did. Else every second datagram would be one, and would wake its receiver. To the link this is a
+/// network that delays some datagrams and loses others.
+/// </summary>
+internal sealed class HeldAcknowledgements(Action<NodeId, Acknowledge> send)
+{
+    /// <summary>A quarter of the window of a link, so that the sender need not stop.</summary>
+    public const int MaxJoined = 8;
+
+    /// <summary>In milliseconds; far below the time after which a link sends again.</summary>
+    public const int MaxDelay = 5;
+
+    private readonly (Acknowledge Last, int Count)[] _held = new (Acknowledge, int)[NodeSet.Capacity];
+    private NodeSet _peers;
+    private long _due;
+
+    /// <param name="now">In milliseconds, as all times here.</param>
+    public void Hold(NodeId peer, Acknowledge acknowledge, long now)
+    {
+        if (_peers.IsEmpty) _due = now + MaxDelay;
+        _peers += peer;
+        _held[peer.Index] = (acknowledge, _held[peer.Index].Count + 1);
+        if (_held[peer.Index].Count == MaxJoined) Release(peer);
+    }
+
+    /// <summary>-1 if nothing is held.</summary>
+    public int UntilDue(long now) => _peers.IsEmpty ? Timeout.Infinite : (int)Math.Max(0, _due - now);
+
+    public void ReleaseDue(long now)
+    {
+        if (UntilDue(now) != 0) return;
+        foreach (var peer in _peers) Release(peer);
+    }
+
+    private void Release(NodeId peer)
+    {
+        send(peer, _held[peer.Index].Last);
+        _held[peer.Index] = default;
+        _peers -= peer;
+    }
+}

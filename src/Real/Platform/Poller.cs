@@ -1,0 +1,139 @@
+using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Lets one thread wait for sockets and for other threads at once (epoll), and serve the sockets itself. To hand what
+/// has come to another thread costs more than to act on it.
+/// </summary>
+internal sealed partial class Poller : IDisposable
+{
+    /// <summary>The most sockets that are served in one turn. The kernel names the others first in the next.</summary>
+    public const int MaxReady = 64;
+
+    private const int Add = 1;
+    private const int Remove = 2;
+    private const int Change = 3;
+    private const int Once = 1 << 30;
+    private const int OnEdge = 1 << 31;
+    private const long WakeId = -1;
+    private const long FirstId = 0;
+
+    /// <summary>Of <c>struct epoll_event</c>: four bytes of events, and an id in the last eight.</summary>
+    private static readonly int EventLength = RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 12 : 16;
+
+    private readonly SafeFileHandle _poll = Own(Create(Libc.CloseOnExec));
+    private readonly SafeFileHandle _wake = Own(CreateCounter(0, Libc.CloseOnExec | Libc.NonBlocking));
+    private readonly ConcurrentDictionary<long, Action<int>> _watchers = new();
+    private readonly byte[] _events = new byte[MaxReady * EventLength];
+    private Action? _first;
+    private long _lastId;
+
+    // How many events the last wait has found; negative if there was no wait since the sockets were served.
+    private int _ready = -1;
+
+    // Each write to the counter is an edge, so it is never read.
+    public Poller() => Control(Add, _wake, Libc.Readable | OnEdge, WakeId);
+
+    /// <summary>Names the one socket that is served in each turn in which it is readable, before all others.</summary>
+    public void WatchFirst(SafeHandle socket, Action read)
+    {
+        Invariant.That(Interlocked.Exchange(ref _first, read) is null);
+        Control(Add, socket, Libc.Readable, FirstId);
+    }
+
+    /// <param name="serve">Is given the events of the socket, once after each <see cref="Arm"/>.</param>
+    /// <returns>The id of the socket here.</returns>
+    public long Watch(SafeHandle socket, Action<int> serve)
+    {
+        var id = Interlocked.Increment(ref _lastId);
+        Control(Add, socket, Once, id);
+        _watchers[id] = serve;
+        return id;
+    }
+
+    public void Arm(SafeHandle socket, long id, int events) => Control(Change, socket, events | Once, id);
+
+    public void Forget(SafeHandle socket, long id)
+    {
+        if (!_watchers.TryRemove(id, out _)) return;
+        try
+        {
+            Control(Remove, socket, 0, id);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The kernel has forgotten what was closed.
+        }
+    }
+
+    /// <summary>Ends the present wait, or the next one. Called on any thread.</summary>
+    public void Wake()
+    {
+        try
+        {
+            Invariant.That(Write(_wake, 1, sizeof(long)) == sizeof(long));
+        }
+        catch (ObjectDisposedException)
+        {
+            // The thread that waited has ended.
+        }
+    }
+
+    /// <summary>A signal may end the wait early.</summary>
+    /// <param name="milliseconds">How long at most; -1 for ever.</param>
+    public void Wait(int milliseconds) => _ready = Wait(_poll, _events, MaxReady, milliseconds);
+
+    /// <summary>Serves the sockets that the last wait has found ready, or else those that are ready now.</summary>
+    public void Serve()
+    {
+        if (_ready < 0) Wait(0);
+        (var ready, _ready) = (_ready, -1);
+        // A full list may lack the first socket.
+        var isFirstDue = ready == MaxReady;
+        for (var i = 0; i < ready; i++) isFirstDue |= IdAt(i) == FirstId;
+        if (isFirstDue) _first?.Invoke();
+        for (var i = 0; i < ready; i++)
+            if (_watchers.TryGetValue(IdAt(i), out var serve))
+                serve(BitConverter.ToInt32(_events, i * EventLength));
+    }
+
+    public void Dispose()
+    {
+        _poll.Dispose();
+        _wake.Dispose();
+    }
+
+    private static SafeFileHandle Own(int descriptor) => descriptor >= 0
+        ? new SafeFileHandle(descriptor, ownsHandle: true)
+        : throw new IOException($"cannot wait for sockets: {Marshal.GetLastPInvokeErrorMessage()}");
+
+    private long IdAt(int index) => BitConverter.ToInt64(_events, (index + 1) * EventLength - sizeof(long));
+
+    private void Control(int what, SafeHandle socket, int events, long id)
+    {
+        Span<byte> wanted = stackalloc byte[EventLength];
+        BitConverter.TryWriteBytes(wanted, events);
+        BitConverter.TryWriteBytes(wanted[^sizeof(long)..], id);
+        if (Control(_poll, what, socket, wanted) != 0)
+            throw new IOException($"cannot wait for a socket: {Marshal.GetLastPInvokeErrorMessage()}");
+    }
+
+    [LibraryImport("libc", EntryPoint = "epoll_create1", SetLastError = true)]
+    private static partial int Create(int flags);
+
+    [LibraryImport("libc", EntryPoint = "eventfd", SetLastError = true)]
+    private static partial int CreateCounter(uint value, int flags);
+
+    [LibraryImport("libc", EntryPoint = "epoll_ctl", SetLastError = true)]
+    private static partial int Control(SafeHandle poll, int what, SafeHandle socket, ReadOnlySpan<byte> wanted);
+
+    [LibraryImport("libc", EntryPoint = "epoll_wait")]
+    private static partial int Wait(SafeHandle poll, Span<byte> events, int most, int milliseconds);
+
+    [LibraryImport("libc", EntryPoint = "write")]
+    private static partial nint Write(SafeHandle counter, in long value, nint length);
+}

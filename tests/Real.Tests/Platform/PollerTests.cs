@@ -1,0 +1,82 @@
+using System.Net.Sockets;
+using Ocf.Real;
+
+namespace Ocf.Tests;
+
+/// <summary>The thread of the test is that of the poller.</summary>
+public sealed class PollerTests : IDisposable
+{
+    private readonly Poller _poller = new();
+    private readonly List<IDisposable> _owned = [];
+
+    public void Dispose()
+    {
+        foreach (var each in _owned.Append(_poller)) each.Dispose();
+    }
+
+    /// <summary>LV7: programs cannot keep a node from hearing its peers.</summary>
+    [Fact]
+    public void The_first_socket_is_served_however_many_others_are_ready()
+    {
+        var programs = Enumerable.Range(0, Poller.MaxReady + 5).Select(_ =>
+        {
+            var (near, far) = Pair();
+            far.Send([1]);
+            return new WatchedSocket(_poller, near, default).WhenReadableAsync();
+        }).ToArray();
+        var (network, peer) = Pair();
+        var reads = 0;
+        _poller.WatchFirst(network.SafeHandle, () => reads += network.Receive(new byte[1]));
+        peer.Send([1]);
+        _poller.Serve();
+        Assert.Equal((1, Poller.MaxReady), (reads, programs.Count(each => each.IsCompleted)));
+        _poller.Serve();
+        Assert.All(programs, each => Assert.True(each.IsCompleted));
+    }
+
+    [Fact]
+    public async Task No_wake_up_is_lost_that_comes_before_the_wait() => await Task.Run(() =>
+    {
+        for (var turn = 0; turn < 3; turn++)
+        {
+            _poller.Wake();
+            _poller.Wait(Timeout.Infinite);
+        }
+    }).WaitAsync(TimeSpan.FromSeconds(60));
+
+    [Fact]
+    public void The_writer_of_a_socket_waits_on_when_its_reader_is_served()
+    {
+        var (near, far) = Pair();
+        near.Blocking = false;
+        while (near.Send(new byte[4096], SocketFlags.None, out _) > 0)
+        {
+        }
+
+        using var ending = new CancellationTokenSource();
+        using var watched = new WatchedSocket(_poller, near, ending.Token);
+        var (readable, writable) = (watched.WhenReadableAsync(), watched.WhenWritableAsync());
+        far.Send([1]);
+        _poller.Serve();
+        Assert.Equal((true, false), (readable.IsCompleted, writable.IsCompleted));
+        while (far.Available > 0) far.Receive(new byte[4096]);
+        _poller.Serve();
+        Assert.True(writable.IsCompletedSuccessfully);
+        readable = watched.WhenReadableAsync();
+        ending.Cancel();
+        Assert.True(readable.IsCanceled);
+    }
+
+    private (Socket Near, Socket Far) Pair()
+    {
+        using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        var address = new UnixDomainSocketEndPoint($"\0{Guid.NewGuid()}");
+        listener.Bind(address);
+        listener.Listen();
+        var far = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        far.Connect(address);
+        var near = listener.Accept();
+        _owned.AddRange([near, far]);
+        return (near, far);
+    }
+}
