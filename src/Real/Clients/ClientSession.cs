@@ -39,6 +39,9 @@ internal sealed class ClientSession(
     private bool _isEnlarged;
     private string? _user;
 
+    /// <summary>A program that may at most read gets little of the node's thread and of memory.</summary>
+    public bool MayUse { get; init; }
+
     public async Task ServeAsync(CancellationToken stopping)
     {
         // A socket that blocked would stop the node's thread, which reads and writes it.
@@ -49,6 +52,7 @@ internal sealed class ClientSession(
             for (var taken = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; taken++)
             {
                 onAsked(calls);
+                if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
@@ -126,7 +130,7 @@ internal sealed class ClientSession(
     private void Add(ClientTold told)
     {
         var frame = ClientFrames.EncodeForNow(told);
-        _hasLongAnswers |= frame.Length >= LongAnswer;
+        _hasLongAnswers |= MayUse && frame.Length >= LongAnswer;
         _gathered.AddRange(frame);
     }
 

@@ -11,7 +11,8 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed class WatchedSocket : IDisposable
 {
-    private readonly Lock _gate = new();
+    // To arm the socket wakes the node's thread, which then needs the gate that the waking thread holds.
+    private readonly SystemGate _gate = new();
     private readonly Poller _poller;
     private readonly Socket _socket;
     private readonly long _id;
@@ -43,13 +44,11 @@ internal sealed class WatchedSocket : IDisposable
 
     private Task WaitAsync(ref TaskCompletionSource? waiter)
     {
-        lock (_gate)
-        {
-            if (_isOver) throw new OperationCanceledException();
-            waiter = new TaskCompletionSource();
-            Arm();
-            return waiter.Task;
-        }
+        using var held = _gate.Hold();
+        if (_isOver) throw new OperationCanceledException();
+        waiter = new TaskCompletionSource();
+        Arm();
+        return waiter.Task;
     }
 
     private void Arm() => _poller.Arm(
@@ -60,7 +59,7 @@ internal sealed class WatchedSocket : IDisposable
         TaskCompletionSource? reader = null, writer = null;
         try
         {
-            lock (_gate)
+            using (_gate.Hold())
             {
                 // An error or a hang-up is for both.
                 if (events != Libc.Writable) (reader, _reader) = (_reader, null);
@@ -80,7 +79,8 @@ internal sealed class WatchedSocket : IDisposable
     private void Cancel()
     {
         TaskCompletionSource? reader, writer;
-        lock (_gate) (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
+        using (_gate.Hold())
+            (reader, writer, _reader, _writer, _isOver) = (_reader, _writer, null, null, true);
         reader?.SetCanceled();
         writer?.SetCanceled();
     }

@@ -21,6 +21,9 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     /// <summary>About as many as the node acts on in one turn, so that a flood cannot starve an alarm.</summary>
     private const int MaxInTurn = 64;
 
+    /// <summary>Packets without the key cost little, and must not fill the socket while the node is busy.</summary>
+    private const int MaxWithRefused = 4096;
+
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
     private readonly Socket _socket;
@@ -184,18 +187,20 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private void TellClosed()
     {
         var to = new SocketAddress(_socket.AddressFamily);
-        while (ClosedPorts.TryTake(_socket, to))
-        {
-            var node = Array.IndexOf(_addresses, to);
-            if (node >= 0) FoundClosed?.Invoke(new NodeId((byte)node));
-        }
+        var closed = NodeSet.Empty;
+        // Anyone can forge such answers. The poller names the socket again for the rest.
+        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(_socket, to); taken++)
+            if (Array.IndexOf(_addresses, to) is >= 0 and var node)
+                closed += new NodeId((byte)node);
+        foreach (var node in closed) FoundClosed?.Invoke(node);
     }
 
     private void Receive()
     {
         lock (_gate)
         {
-            for (var (taken, count) = (0, BatchSize); count == BatchSize && taken < MaxInTurn; taken += count)
+            var (delivered, count) = (0, BatchSize);
+            for (var taken = 0; count == BatchSize && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
             {
                 count = _received.Receive();
                 // An error that an earlier packet of ours caused on its way; the socket goes on.
@@ -204,17 +209,21 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
                 {
                     var train = _received.Received(i, out var control);
                     var length = PacketTrain.PacketLength(control) ?? train.Length;
+                    var hasMessage = false;
                     for (var at = 0; at < train.Length; at += length)
-                        Accept(train.Slice(at, Math.Min(length, train.Length - at)));
+                        hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
+                    if (hasMessage) delivered++;
                 }
             }
         }
     }
 
-    private void Accept(ReadOnlySpan<byte> frame)
+    /// <returns>False unless the packet completes what a peer has sent.</returns>
+    private bool TryDeliver(ReadOnlySpan<byte> frame)
     {
-        if (_channel.Accept(frame, out var sender) is not { } bytes) return;
+        if (_channel.Accept(frame, out var sender) is not { } bytes) return false;
         if (_codec.DecodeMessage(bytes.Span) is { } message) _deliver(sender, message);
         else _channel.Refuse(FrameFault.Undecodable, sender);
+        return true;
     }
 }

@@ -75,6 +75,8 @@ internal sealed class ControlSession(
         // Lines are no work for the node's thread.
         await readable.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await readable.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        // A byte that is sent out of band makes the socket readable, and a blocking read would wait for ever.
+        client.Blocking = false;
         var first = new byte[1];
         return client.Receive(first, SocketFlags.Peek) == 1 && first[0] == 0;
     }

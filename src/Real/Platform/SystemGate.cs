@@ -35,6 +35,13 @@ internal sealed partial class SystemGate : IGate
 
     public void Enter() => Invariant.That(Lock(_mutex) == 0);
 
+    /// <summary>Enters the gate until the result is disposed. A thread must not enter twice.</summary>
+    public Held Hold()
+    {
+        Enter();
+        return new Held(this);
+    }
+
     /// <summary>Wakes the waiting thread only once the gate is free, which saves two changes of thread.</summary>
     public void Exit()
     {
@@ -96,6 +103,11 @@ internal sealed partial class SystemGate : IGate
 
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     private static partial int ReadClock(int clock, out Time now);
+
+    public readonly struct Held(SystemGate gate) : IDisposable
+    {
+        public void Dispose() => gate.Exit();
+    }
 
     private readonly record struct Time(nint Seconds, nint Nanoseconds);
 }
