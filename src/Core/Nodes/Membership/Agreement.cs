@@ -80,8 +80,11 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             if (elapsed >= state.Deadline(proposal.Propose.Members)) return proposal.Missing - state.Self;
             var members = state.View?.Nodes ?? NodeSet.Empty;
             var newcomers = proposal.Missing - members - state.Self;
-            // A slow disk has more time, unless another newcomer has accepted and would be fenced while it waits.
-            if (members.Contains(proposal.Propose.Members - proposal.Missing)) newcomers -= state.Contacts.SlowDisks;
+            // A slow disk has more time, unless another newcomer has accepted, or has come since, and would be fenced
+            // while it waits (a-newcomer-does-not-wait-for-another-with-a-stalled-disk).
+            if (newcomers.Overlaps(state.Contacts.SlowDisks)
+                && members.Contains((proposal.Propose.Members | state.Contacts.OwnGroup(out _)) - proposal.Missing))
+                newcomers -= state.Contacts.SlowDisks;
             return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
         }
 
