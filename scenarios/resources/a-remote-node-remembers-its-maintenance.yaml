@@ -3,11 +3,11 @@ ocf: 1
 name: a-remote-node-remembers-its-maintenance
 summary: The process of a remote node under maintenance starts again while no member answers. The node has no log, and still stops nothing.
 tags: [operator, remote, durable]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, edge: {remote: true}}
-  properties: {fencing-enabled: false}
+  fencing: [{id: pdu, agent: "sim:power-switch"}]
   resources: [{id: web, agent: "ocf:heartbeat:Dummy", prefer: {edge: 100}}]
 
 steps:

@@ -3,7 +3,7 @@ ocf: 1
 name: a-survivor-that-is-behind-obeys-its-own-log
 summary: Of two nodes n1 is lost before n2 has caught up, so the log gets no leader. n2 takes web over, and leaves the disabled app stopped.
 tags: [operator, durable]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2]

@@ -20,6 +20,8 @@ steps:
   - {at: 2m, id: last, config: {enable: app}} # Orders through two nodes may overtake each other in the swarm.
 
 expect:
+  always:
+    - {id: once, that: "active(app) <= 1 and active(web) <= 1"}
   eventually:
     - {id: runs, that: "running(app) and running(web)", after: last, within: 5m, hold: 5s}
   sometimes:

@@ -169,7 +169,7 @@ public sealed class ClusterFileReaderTests
         "'target-role' concerns a whole group; write it in the meta of the group")]
     [InlineData("target-role: Stopped", "target-role: Promoted", "'Promoted' as 'target-role' is not supported yet")]
     [InlineData(
-        "target-role: Stopped", "maintenance: true", "'maintenance' in 'meta' of resource 'solo' is not supported yet")]
+        "target-role: Stopped", "critical: true", "'critical' in 'meta' of resource 'solo' is not supported yet")]
     [InlineData(
         "\"ocf:heartbeat:Dummy\"",
         "\"ocf:../..:Dummy\"",
