@@ -93,12 +93,11 @@ public sealed record ClusterConfiguration(
     /// <param name="likely">Where to look first: other nodes mostly list resources in the same order.</param>
     public int FindResource(string id, int likely = 0)
     {
-        for (var i = 0; i < Resources.Count; i++)
-        {
-            var index = (likely + i) % Resources.Count;
-            if (Resources[index].Id == id) return index;
-        }
-
+        var (resources, count) = (Resources, Resources.Count);
+        if (likely < count && resources[likely].Id == id) return likely;
+        for (var i = 0; i < count; i++)
+            if (resources[i].Id == id)
+                return i;
         return -1;
     }
 

@@ -9,6 +9,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public interface ITruth : IFacts
 {
+    /// <summary>At least the resources that have begun to start, or have come to a node, since the last look.</summary>
+    IReadOnlyList<int> ChangedResources => [.. Enumerable.Range(0, ResourceCount)];
+
     ClusterConfiguration Cluster { get; }
 
     long Now { get; }

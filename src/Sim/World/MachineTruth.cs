@@ -1,3 +1,4 @@
+using Ocf.Kernel;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -38,4 +39,22 @@ internal sealed class MachineTruth
 
     /// <summary>The last life in which a stop failed here, or 0.</summary>
     public int StopFailedIn { get; set; }
+
+    public void RefreshTroubles(World world, NodeId node)
+    {
+        var now = world.Simulation.Now;
+        if (IsSound != world.Nodes[node.Index].IsWell)
+        {
+            IsSound = !IsSound;
+            SoundChangedAt = now;
+        }
+
+        var isGood = world.Network.HasGoodLinks(node);
+        if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
+        HasGoodLinks = isGood;
+        var isUntroubled = world.IsUntroubled(node);
+        if (isUntroubled == TroubledSince < 0) return;
+        TroubledSince = isUntroubled ? -1 : now;
+        ChangedAt = now;
+    }
 }

@@ -127,13 +127,16 @@ internal sealed class PhysicalTruth
         Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
     }
 
+    /// <inheritdoc cref="ITruth.ChangedResources"/>
+    public List<int> Touched { get; } = [];
+
     public void ActionBegins(AgentCall call, NodeId node)
     {
         if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
         if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote)) return;
-        Changed |= Aspect.Resources;
+        Touch(call.Resource);
         if (stops) _resources[call.Resource].StopBegins(node);
         else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
     }
@@ -147,7 +150,7 @@ internal sealed class PhysicalTruth
     {
         if (IsActive(resource, node)) return;
         Reloaded(resource, node);
-        Changed |= Aspect.Resources;
+        Touch(resource);
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
         if (owner is not null)
@@ -159,14 +162,14 @@ internal sealed class PhysicalTruth
 
     public void MoveBegins(int resource, NodeId source, NodeId target)
     {
-        Changed |= Aspect.Resources;
+        Touch(resource);
         _resources[resource].MoveBegins(source, target);
     }
 
     /// <summary>It goes on where it has come to, and at no moment on both nodes or on none.</summary>
     public void Moved(int resource, NodeId source, NodeId target)
     {
-        Changed |= Aspect.Resources;
+        Touch(resource);
         var now = _world.Simulation.Now;
         _resources[resource].Stopped(source, now);
         _resources[resource].Started(target, now);
@@ -177,7 +180,7 @@ internal sealed class PhysicalTruth
     public void Promoted(int resource, NodeId node)
     {
         if (!IsActive(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
-        Changed |= Aspect.Resources;
+        Touch(resource);
         _promotions[resource].Started(node, _world.Simulation.Now);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Promote));
     }
@@ -187,7 +190,7 @@ internal sealed class PhysicalTruth
         var wasPromoted = _promotions[resource].ActiveOn.Contains(node);
         _promotions[resource].Stopped(node, _world.Simulation.Now);
         if (!wasPromoted) return;
-        Changed |= Aspect.Resources;
+        Touch(resource);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Demote));
     }
 
@@ -197,7 +200,7 @@ internal sealed class PhysicalTruth
         var wasActive = IsActive(resource, node);
         _resources[resource].Stopped(node, _world.Simulation.Now);
         if (!wasActive) return;
-        Changed |= Aspect.Resources;
+        Touch(resource);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Stop));
     }
 
@@ -214,7 +217,7 @@ internal sealed class PhysicalTruth
     public void Died(int resource, NodeId node)
     {
         if (!IsActive(resource, node)) return;
-        Changed |= Aspect.Resources;
+        Touch(resource);
         _resources[resource].IsDisturbed = true;
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);
@@ -224,12 +227,11 @@ internal sealed class PhysicalTruth
     /// <summary>A fence device has taken the shared storage from a node, or has given it back.</summary>
     public void StorageChanged(NodeId node, int device, bool has)
     {
-        Changed |= Aspect.Resources;
         foreach (var resource in _world.Configuration.Resources)
         {
             var isCut = PowerSupplies.IsPathCut(
                 _world.Configuration, node, resource, each => _world.Power[each.Index].HasCut(node));
-            var index = resource.Index;
+            var index = Touch(resource.Index);
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
                 if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
                 else truth.LostStorage(node, _world.Simulation.Now);
@@ -255,7 +257,7 @@ internal sealed class PhysicalTruth
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
     public void Failed(int resource, NodeId node, int exitCode = 0)
     {
-        Changed |= Aspect.Resources;
+        Touch(resource);
         var machine = _world.Nodes[node.Index];
         _resources[resource].Failed(node, machine.Life, machine.Boots, exitCode);
         Machines[node.Index].HasFailedAction = true;
@@ -272,29 +274,20 @@ internal sealed class PhysicalTruth
     public void Observed()
     {
         Beliefs.Observed();
+        Touched.Clear();
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }
 
+    private int Touch(int resource)
+    {
+        Changed |= Aspect.Resources;
+        Touched.Add(resource);
+        return resource;
+    }
+
     private void RefreshTroubles()
     {
-        var now = _world.Simulation.Now;
-        foreach (var node in _world.Configuration.AllNodes)
-        {
-            var machine = Machines[node.Index];
-            if (machine.IsSound != _world.Nodes[node.Index].IsWell)
-            {
-                machine.IsSound = !machine.IsSound;
-                machine.SoundChangedAt = now;
-            }
-
-            var isGood = _world.Network.HasGoodLinks(node);
-            if (!isGood || !machine.HasGoodLinks) machine.LinksFaultyAt = now;
-            machine.HasGoodLinks = isGood;
-            var isUntroubled = _world.IsUntroubled(node);
-            if (isUntroubled == machine.TroubledSince < 0) continue;
-            machine.TroubledSince = isUntroubled ? -1 : now;
-            machine.ChangedAt = now;
-        }
+        foreach (var node in _world.Configuration.AllNodes) Machines[node.Index].RefreshTroubles(_world, node);
     }
 }

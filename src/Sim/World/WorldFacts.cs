@@ -159,6 +159,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public int LossesOn(NodeId node) => world.Nodes[node.Index].Programs.Connections.Sum(each => each.Losses);
 
+    public IReadOnlyList<int> ChangedResources => world.Truth.Touched;
+
     public int LifeOf(NodeId node) => world.Nodes[node.Index].Life;
 
     public bool IsLetGo(NodeId node) => world.Nodes[node.Index].LeftCleanly

@@ -21,6 +21,11 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
 
     // By resource: the nodes that were lost, or had another life, since the agents were last told of such.
     private readonly NodeSet[] _lost = new NodeSet[view.Configuration.Resources.Count];
+
+    // The resources whose agents are told of their peers. No other one has a round.
+    private readonly int[] _notifying = view.Configuration.Resources
+        .Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index).ToArray();
+
     private View? _last;
 
     public void Begin(View begun)
@@ -74,9 +79,9 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     public void GoOn(Plan plan, Effects effects)
     {
         var planned = plan.Actions;
-        for (var i = 0; i < _rounds.Length; i++)
+        foreach (var i in _notifying)
         {
-            if (_rounds[i] is null && view.Configuration.Resources[i].CloneOptions is { Notifies: true })
+            if (_rounds[i] is null)
             {
                 TellOfLost(i, plan.NotKnownOff, effects);
                 _rounds[i] ??= FindBegun(i);

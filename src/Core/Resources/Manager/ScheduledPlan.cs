@@ -26,6 +26,9 @@ internal sealed class ScheduledPlan
     // The same: nothing is known yet of one of them.
     private readonly bool[] _isUnclear;
 
+    // The same: their groups.
+    private ILookup<int, ResourceGroup>? _relatedGroups;
+
     public ScheduledPlan(in Situation situation, Plan plan)
     {
         // Of a member that has not reported nothing can be planned, and without quorum nothing may be.
@@ -73,10 +76,8 @@ internal sealed class ScheduledPlan
         if (_model.GroupOf(resource).Instance is not null) return false;
         if (MayFreeSteps(resource, before.State, now.State)) AddNext();
         else _plan.Actions.RemoveAll(step => _situation.UnderWay(step.Resource, step.Node) is not null);
-        var related = _model.Related[resource];
-        foreach (var group in _situation.Configuration.Groups)
-            if (_model.Related[group.Members[0].Index] == related)
-                Explain(group);
+        _relatedGroups ??= _situation.Configuration.Groups.ToLookup(group => _model.Related[group.Members[0].Index]);
+        foreach (var group in _relatedGroups[_model.Related[resource]]) Explain(group);
         Invariant.That(_situation.Members.Contains(node));
         return true;
     }

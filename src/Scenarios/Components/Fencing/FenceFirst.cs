@@ -13,8 +13,9 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
 
     public string? Look()
     {
-        foreach (var resource in truth.Cluster.Resources)
+        foreach (var index in truth.ChangedResources)
         {
+            var resource = truth.Cluster.Resources[index];
             var mostPromoted = resource.MaxPromoted;
             var offence = Find(resource, truth.Resource(resource.Index), resource.MaxActive, "starts", "run")
                 ?? Find(resource, truth.Promotion(resource.Index), mostPromoted, "promotes", "have promoted")

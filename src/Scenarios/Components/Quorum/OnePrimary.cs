@@ -47,7 +47,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             _quorate = truth.Quorate(node) ? _quorate + node : _quorate - node;
         }
 
-        for (var i = 0; i < truth.ResourceCount; i++)
+        foreach (var i in truth.ChangedResources)
         {
             var start = FindStartWithoutQuorum(truth.Resource(i));
             if ((start ?? FindStartWithoutQuorum(truth.Promotion(i))) is not { } node) continue;

@@ -13,18 +13,17 @@ internal sealed class Exclusive(ITruth truth) : IChecker
 
     public string? Look()
     {
-        foreach (var resource in truth.Cluster.Resources)
+        foreach (var index in truth.ChangedResources)
         {
+            var resource = truth.Cluster.Resources[index];
             var active = truth.ActiveOn(resource.Index);
             if (active.Count > resource.MaxActive) return Say(resource.Id, "active", active);
             var promoted = truth.PromotedOn(resource.Index);
             if (promoted.Count > resource.MaxPromoted) return Say(resource.Id, "promoted", promoted);
-        }
-
-        for (var i = 0; i < truth.Cluster.Groups.Count; i++)
-            if (truth.Cluster.Groups[i] is { Instance: { Number: 0, Owner: var clone } } first
-                && Look(clone, first) is { } offence)
+            if (resource.Instance is { Owner: var clone, Number: var number }
+                && Look(clone, truth.Cluster.Groups[truth.Cluster.FindGroupWith(resource.Id) - number]) is { } offence)
                 return offence;
+        }
 
         return null;
     }
