@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// </param>
 /// <param name="Subject">What filters look at.</param>
 /// <param name="Priority">From 0, the highest, to 3.</param>
-/// <param name="Publisher">The name that the program gave itself; empty for the cluster.</param>
+/// <param name="Publisher">The name that the program gave itself; empty or an id for the cluster.</param>
 /// <param name="Node">The node on which the event was published.</param>
 /// <param name="At">When, to the second, by the clock of that node; null if that is not known.</param>
 public sealed record TopicEvent(

@@ -1,6 +1,6 @@
 using System.Globalization;
+using Ocf.Events;
 using Ocf.Groups;
-using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 internal static class FenceHistoryLine
 {
     /// <summary>What the keys of the entries begin with.</summary>
-    public static string Prefix => StateTopic.PrefixOf(FenceNews.Topic);
+    public static string Prefix => StateTopic.PrefixOf(Topics.Fencing);
 
     private const string Time = "at=";
 

@@ -24,7 +24,8 @@ public sealed record ClusterTopic(
         new(
             Topics.Fencing, "each attempt to fence",
             @"at=(?<at>\d+) target=(?<target>\S+) outcome=(?<outcome>\S+) by=(?<by>\S+) device=(?<device>\S*) "
-            + @"attempt=(?<attempt>\d+) ms=(?<ms>\d+) text=""(?<text>[^""]*)"" why=""(?<why>[^""]*)""",
+            + @"attempt=(?<attempt>\d+) ms=(?<ms>\d+) coordinator=(?<coordinator>\S+) "
+            + @"text=""(?<text>[^""]*)"" why=""(?<why>[^""]*)""",
             IsSecret: true),
         new(Topics.Groups, "members that come or go", """group="(?<group>[^"]*)" members=(?<members>\d+)"""),
         new(Topics.Locks, "each deadlock that is ended", @"deadlock=""(?<deadlock>[^""]*)"""),
@@ -50,9 +51,8 @@ public sealed record ClusterTopic(
     }
 
     /// <summary>A text as a field: on one line, without quotes within, and cut between characters.</summary>
-    internal static string Quote(string text)
+    internal static string Quote(string text, int most = StateLimits.Key)
     {
-        const int most = StateLimits.Key;
         if (text.Length > most) text = text[..(char.IsLowSurrogate(text[most]) ? most - 1 : most)] + "...";
         return $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
     }

@@ -44,9 +44,10 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         Hears =
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(ConfigurationAgreed), typeof(LeaveBegun),
-            typeof(CallEnded), typeof(GroupSizeChanged), typeof(Announcement),
+            typeof(CallEnded), typeof(GroupSizeChanged), typeof(Announcement), typeof(LastingEvent),
+            typeof(ComponentCommandDone),
         ],
-        Raises = [typeof(ProgramCommand)],
+        Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept)],
         Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
     };
 
@@ -80,6 +81,13 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 Invariant.That(ClusterTopic.Find(news.Topic) is { Follows: null });
                 Announce(news, effects);
                 break;
+            case LastingEvent lasting:
+                Keep(lasting, effects);
+                break;
+            case ComponentCommandDone { Purpose: LastingEvent lasting } done:
+                if (done.Result.Outcome == StateOutcome.Unknown) Keep(lasting, effects);
+                else effects.Raise(new LastingEventKept());
+                break;
             case RetentionDue due when due.At == _due:
                 OnRetentionDue(effects);
                 break;
@@ -98,6 +106,9 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         Invariant.That(!_isLeaving || Programs == 0);
         if (_readers is not null && _led is not null) Coordinate(_led, effects);
     }
+
+    /// <summary>What this node's copy of a topic keeps, oldest first.</summary>
+    public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);
 
@@ -179,6 +190,13 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         if (_led is null) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
             effects.Raise(new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, "", null, _now))));
+    }
+
+    private void Keep(LastingEvent lasting, Effects effects)
+    {
+        Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
+        var header = new EventHeader(lasting.Subject, lasting.Id, 0, _now, IsLasting: true);
+        effects.Raise(new ComponentCommand(Publishing(lasting.Topic, lasting.Text, header, ""), lasting));
     }
 
     private bool IsOpen(string topic) => _readers?.IsOpen(topic) == true;

@@ -35,12 +35,15 @@ internal sealed class TopicLog
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
+        if (header.IsLasting && Events.FirstOrDefault(each => HeaderOf(each).Publisher == header.Publisher) is { } same)
+            return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
-        if (bytes > _state.Room && !isChronicle) return new StateResult(StateOutcome.Full, 0);
+        if (bytes > _state.Room && !isChronicle && !header.IsLasting) return new StateResult(StateOutcome.Full, 0);
         // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
         var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
         while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
         {
+            if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
             if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
             Drop(Events.First(entry => HeaderOf(entry).Priority == lowest));

@@ -27,6 +27,9 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
 
     public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
 
+    public IReadOnlyList<EventTold> EventsOf(string topic) =>
+        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.Events.Values.Select(each => each.Told) ?? []];
+
     public void Read(ReadEvents read, Effects effects)
     {
         var key = Topics.KeyOf(read.Topic);
@@ -82,7 +85,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             return;
         }
 
-        var (subject, publisher, priority, at, until, node, generation) = entry.Data.Unpack<EventHeader>();
+        var (subject, publisher, priority, at, until, node, generation, _) = entry.Data.Unpack<EventHeader>();
         var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
         {

@@ -14,6 +14,7 @@ public sealed partial record TopicHead(
 /// <summary>What the replicated state keeps of an event beside its text (<see cref="EventTold"/>).</summary>
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
 /// <param name="Generation">Absent only in a request, for the present one.</param>
+/// <param name="IsLasting">See <see cref="LastingEvent"/>.</param>
 [Wire]
 public sealed partial record EventHeader(
     [Max(Topics.MaxName)] string Subject,
@@ -22,7 +23,8 @@ public sealed partial record EventHeader(
     long At,
     long Until = 0,
     NodeId? Node = null,
-    ulong? Generation = null);
+    ulong? Generation = null,
+    bool IsLasting = false);
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
 /// <param name="Now">If above zero, the events are cleared whose retention is over by that time.</param>

@@ -32,7 +32,7 @@ internal sealed class StatusWriter(RealNode node)
             manager.IsStable,
             knowsAll,
             Names(manager.Standby),
-            Fencing(stack.Of<IFencing>()) with { Devices = [.. stack.Of<IFenceDevices>().Health.Select(Device)] },
+            Fencing(stack) with { Devices = [.. stack.Of<IFenceDevices>().Health.Select(Device)] },
             Resources(stack, knowsAll ? view?.WithRemotes() : null),
             [.. _configuration.Groups.Select(group => Group(manager, group, knowsAll))],
             node.Missing,
@@ -100,18 +100,16 @@ internal sealed class StatusWriter(RealNode node)
         Remotes = Names(view.Remotes),
     };
 
-    private FencingStatus Fencing(IFencing fencer) => new(
-        Names(fencer.KnownOff),
-        Names(fencer.Pending),
-        fencer.Pending.IsEmpty ? "" : fencer.Reason,
-        [.. fencer.History.Select(entry => new FencingEntryStatus(
-            _configuration.NameOf(entry.Target),
-            _configuration.NameOf(entry.Coordinator),
-            _configuration.NameOf(entry.Executor),
-            entry.Device,
-            entry.Attempt,
-            Word(entry.Outcome),
-            entry.Text))]);
+    private FencingStatus Fencing(Stack stack)
+    {
+        var fencer = stack.Of<IFencing>();
+        return new(
+            Names(fencer.KnownOff),
+            Names(fencer.Pending),
+            fencer.Pending.IsEmpty ? "" : fencer.Reason,
+            [.. FenceHistory.Of(stack).Select(line => new FencingEntryStatus(
+                line.Target, line.Coordinator, line.Executor, line.Device, line.Attempt, line.Outcome, line.Text))]);
+    }
 
     private FenceDeviceStatus Device(DeviceHealth health) => new(
         health.Device.Id,

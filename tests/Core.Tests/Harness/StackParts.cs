@@ -17,6 +17,8 @@ public static class StackParts
 
         public Fencer Fencer => stack.Of<Fencer>();
 
+        public IReadOnlyList<FenceLine> Fencings => FenceHistory.Of(stack);
+
         public Executor Executor => stack.Of<Executor>();
 
         public ResourceManager Manager => stack.Of<ResourceManager>();

@@ -133,7 +133,7 @@ public sealed class Section4_8_3_Events
         _cluster.Nodes[1].Set(ConfigurationChanges.KeyOf(7), "file");
         _cluster.Run(TimeSpan.FromMilliseconds(100));
         Assert.Equal([3, 2], TextsOf(Topics.Membership).Select(text => text.Split(',').Length));
-        Assert.Contains("confirmed", TextsOf(FenceNews.Topic).Single());
+        Assert.Contains("confirmed", TextsOf(Topics.Fencing).Single());
         Assert.Equal(["change=7"], TextsOf(Topics.Configuration));
     }
 

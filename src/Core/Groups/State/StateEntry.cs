@@ -54,10 +54,10 @@ public static class StateLimits
     public const int Data = 1024;
 
     /// <summary>
-    /// So many bytes beyond <see cref="Total"/> are for sessions, and one MiB of them for the decisions of operators: a
-    /// vote or barrier must end also in a full state, and a node must be emptied.
+    /// So many bytes beyond <see cref="Total"/> are for sessions, one MiB of them for the decisions of operators, and
+    /// half of one for the last fencings: a vote or barrier must end also in a full state, and a node must be emptied.
     /// </summary>
-    internal const int Reserve = 13 << 20;
+    internal const int Reserve = (13 << 20) + (512 << 10);
 
     /// <summary>The most conditions, and the most writes, of one change.</summary>
     public const int Parts = 64;

@@ -250,8 +250,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var level = attempt.LevelAmong(configuration.LevelsOf(attempt.Target))?.Id ?? "";
         var entry = new FenceEntry(
             attempt.Target, off.Self, attempt.Executor, level, attempt.Number, outcome, now - attempt.Since, text,
-            ReasonFor(attempt.Target), at);
-        FenceNews.Tell(entry, off.View.Nodes + off.Self, configuration, effects);
+            ReasonFor(attempt.Target), at, attempt.Id);
+        FenceNews.Tell(entry, off.View, off.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {
             _attempts[attempt.Target.Index] = null;

@@ -1,32 +1,41 @@
+using System.Globalization;
+using Ocf.Events;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>The last attempts to fence, durable: an operator still sees them after a crash.</summary>
-internal sealed class FenceHistory
+/// <summary>The last attempts to fence, as the status of a node shows them (paper 4.4.3).</summary>
+public static class FenceHistory
 {
-    public const int Kept = 64;
+    public const int Shown = LastingEvent.Kept;
 
-    // In the order of their numbers, as a store gives them back.
-    private readonly List<FenceHistoryRecord> _records = [];
-
-    public IReadOnlyList<FenceEntry> Entries => [.. _records.Select(record => record.Entry)];
-
-    public void Add(FenceEntry entry, Effects effects)
+    /// <summary>Those in the replicated state, and then those that this node has yet to enter; oldest first.</summary>
+    public static IReadOnlyList<FenceLine> Of(Stack stack)
     {
-        var record = new FenceHistoryRecord(_records.Count == 0 ? 1 : _records[^1].Sequence + 1, entry);
-        _records.Add(record);
-        effects.Write(record);
-        // Without gaps: what goes here is then what is deleted from the store.
-        Invariant.That(record.Sequence - _records[0].Sequence == (ulong)_records.Count - 1);
-        if (_records.Count <= Kept) return;
-        _records.RemoveRange(0, _records.Count - Kept);
-        effects.Delete(RecordRange.Before(FenceHistoryRecord.Wire.Tag, _records[0].Sequence));
+        var entered = stack.Of<EventService>().EventsOf(Topics.Fencing);
+        var waiting =
+            from entry in stack.Of<IFencing>().Backlog
+            select FenceNews.Of(entry, stack.Context.Configuration) into news
+            where !entered.Any(each => each.Publisher == news.Id)
+            select news.Text;
+        Invariant.That(entered.Count <= Topics.MaxEvents);
+        return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).Select(Read)];
     }
 
-    public void Restore(FenceHistoryRecord record)
+    private static FenceLine Read(string line)
     {
-        Invariant.That(_records.Count == 0 || _records[^1].Sequence < record.Sequence);
-        _records.Add(record);
+        // No name has a space, and no text a quote.
+        var parts = line.Split('"');
+        Invariant.That(parts.Length == 5);
+        string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];
+        Invariant.That(values.Length == 9);
+        return new FenceLine(
+            values[1], values[7], values[3], values[4], int.Parse(values[5], CultureInfo.InvariantCulture), values[2],
+            parts[1]);
     }
 }
+
+/// <summary>A <see cref="FenceEntry"/> with names, which stay true when its nodes are removed.</summary>
+public sealed record FenceLine(
+    string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text);

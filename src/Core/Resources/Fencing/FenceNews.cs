@@ -1,38 +1,47 @@
 using System.Globalization;
 using Ocf.Configuration;
-using Ocf.Groups;
+using Ocf.Events;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
-/// <summary>
-/// Tells what became of an attempt to fence: the members of the view at once, and the replicated state, which keeps it
-/// for those that were away (paper 4.4.3).
-/// </summary>
-public static class FenceNews
+/// <summary>How the end of an attempt to fence gets into the history, which is a topic (paper 4.4.3).</summary>
+internal static class FenceNews
 {
-    /// <summary>The topic of the replicated state. Only administrators can write there.</summary>
-    public const string Topic = ClusterEntry.Prefix + "fencing";
+    /// <summary>The first protocol level with a replicated state.</summary>
+    private const int LogLevel = 2;
 
-    internal static void Tell(FenceEntry entry, NodeSet to, ClusterConfiguration configuration, Effects effects)
+    /// <summary>Gives the entry to the <see cref="FenceBacklog"/> of the node that is to enter it.</summary>
+    public static void Tell(FenceEntry entry, View view, NodeId self, Effects effects)
     {
-        Invariant.That(!to.IsEmpty);
-        effects.Send(to, new FenceReport(entry));
-        var line = new StateAction(StateActionKind.Publish, Topic, TextOf(entry, configuration));
-        effects.Raise(new ComponentCommand(StateCommand.Of(line)));
+        Invariant.That(view.Contains(self) && entry.Id > 0);
+        // Level 1 cannot carry the id, and all members must later enter the same.
+        if (view.Level < LogLevel) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
+        else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
     }
 
-    private static string TextOf(FenceEntry entry, ClusterConfiguration configuration)
+    public static LastingEvent Of(FenceEntry entry, ClusterConfiguration configuration)
     {
-        Invariant.That(entry.Took >= TimeSpan.Zero);
-        var outcome = entry.Outcome.ToString().ToLowerInvariant();
-        var took = ((long)entry.Took.TotalMilliseconds).ToString(CultureInfo.InvariantCulture);
-        return string.Create(
+        Invariant.That(entry.Attempt >= 0);
+        var target = NameOf(entry.Target, configuration);
+        // At level 1 only the time that they took tells two attempts with the same number apart.
+        var id = string.Create(
             CultureInfo.InvariantCulture,
-            $"at={entry.At} target={configuration.NameOf(entry.Target)} outcome={outcome} "
-            + $"by={configuration.NameOf(entry.Executor)} device={entry.Device} attempt={entry.Attempt} ms={took} "
-            + $"text={Quote(entry.Text)} why={Quote(entry.Why)}");
+            $"{entry.Coordinator.Index}.{entry.Target.Index}.{entry.Attempt}."
+            + $"{(entry.Id > 0 ? entry.Id : (ulong)entry.Took.Ticks)}");
+        var text = string.Create(
+            CultureInfo.InvariantCulture,
+            $"at={entry.At} target={target} outcome={entry.Outcome.ToString().ToLowerInvariant()} "
+            + $"by={NameOf(entry.Executor, configuration)} device={entry.Device} attempt={entry.Attempt} "
+            + $"ms={(long)entry.Took.TotalMilliseconds} coordinator={NameOf(entry.Coordinator, configuration)} "
+            + $"text={ClusterTopic.Quote(entry.Text, FenceEntry.MaxText)} "
+            + $"why={ClusterTopic.Quote(entry.Why, FenceEntry.MaxText)}");
+        Invariant.That(id.Length <= Topics.MaxName);
+        return new LastingEvent(Topics.Fencing, "attempt", id, text);
     }
 
-    private static string Quote(string text) => $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
+    /// <summary>An entry can wait on a disk while its node is removed from the configuration.</summary>
+    private static string NameOf(NodeId node, ClusterConfiguration configuration) =>
+        configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "?";
 }

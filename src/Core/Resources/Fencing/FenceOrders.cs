@@ -41,7 +41,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, ""));
             return new FenceEntry(
                 target, off.Self, off.Self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero,
-                $"{request.Operator} says that it is off");
+                $"{request.Operator} says that it is off", Id: life + 1);
         }
 
         _waiting.Add(new Order(++_last, request, target, life));

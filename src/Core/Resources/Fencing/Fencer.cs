@@ -1,5 +1,5 @@
 using Ocf.Configuration;
-using Ocf.Groups;
+using Ocf.Events;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -30,11 +30,11 @@ public sealed class Fencer : IFencing, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
-            typeof(DeviceDoubted), typeof(NodesKeptOut),
+            typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept),
         ],
         Raises =
         [
-            typeof(FencingChanged), typeof(NodesKnownOff), typeof(ComponentCommand), typeof(DeclaredOff),
+            typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
             typeof(NodesBarred),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded)],
@@ -48,7 +48,7 @@ public sealed class Fencer : IFencing, IDescribed
     private readonly FenceRate _rate;
     private readonly FenceExecution _execution;
     private readonly FenceOrders _orders;
-    private readonly FenceHistory _history = new();
+    private readonly FenceBacklog _backlog = new();
     private ulong _life;
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
@@ -65,7 +65,7 @@ public sealed class Fencer : IFencing, IDescribed
 
     public NodeSet Pending => _attempts.Told.Pending;
 
-    public IReadOnlyList<FenceEntry> History => _history.Entries;
+    public IReadOnlyList<FenceEntry> Backlog => _backlog.Entries;
 
     public string Reason => _attempts.Reason;
 
@@ -89,13 +89,16 @@ public sealed class Fencer : IFencing, IDescribed
                 _off.OnPeerLeft(left, effects);
                 break;
             case PowerReply reply:
-                Report(_execution.OnReply(input.Now, reply, _off.View, effects), effects);
+                Report(input.Now, _execution.OnReply(input.Now, reply, _off.View, effects), effects);
                 break;
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
                 break;
             case NodesKeptOut keptOut:
                 _attempts.Take(keptOut);
+                break;
+            case LastingEventKept:
+                _backlog.OnEntered(effects);
                 break;
             case NodeLeaving:
                 _off.IsLeaving = true;
@@ -113,6 +116,7 @@ public sealed class Fencer : IFencing, IDescribed
 
         _orders.Settle(effects);
         _attempts.TellBarred(effects);
+        _backlog.Offer(_configuration, effects);
         Invariant.That(!KnownOff.Contains(_self));
         // The manager recovers nothing before it was told about its own view.
         Invariant.That(_off.View is null || _attempts.Told.View == _off.View.Id);
@@ -143,10 +147,11 @@ public sealed class Fencer : IFencing, IDescribed
                 break;
             case OffNotice notice:
                 if (notice.Facts.Any(IsAboutThisLife)) effects.Raise(new DeclaredOff());
+                NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
                 break;
             case FenceReport report:
-                _history.Add(report.Entry, effects);
+                _backlog.Add(report.Entry, effects);
                 NoteRate(input.Now, report.Entry.Target, effects);
                 effects.Raise(new FenceEnded(report.Entry));
                 break;
@@ -171,7 +176,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _attempts.OnOverdue(input.Now, due, effects);
                 break;
             case ResetDue due:
-                Report(_execution.OnResetDue(input.Now, due, _off, effects), effects);
+                Report(input.Now, _execution.OnResetDue(input.Now, due, _off, effects), effects);
                 break;
             case SteadyDue due when _rate.HasPassed(input.Now, due.Node):
                 _rate.Forgive(due.Node);
@@ -190,7 +195,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _attempts.OnOrderHeld(order, effects);
                 break;
             case HeldTooLong { Held: PowerCall call }:
-                Report(_execution.OnHeld(input.Now, call), effects);
+                Report(input.Now, _execution.OnHeld(input.Now, call), effects);
                 break;
         }
     }
@@ -203,7 +208,7 @@ public sealed class Fencer : IFencing, IDescribed
         _off.Restore(started.Records);
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord past)
-                _history.Restore(past);
+                _backlog.Restore(past);
     }
 
     private void NoteRate(Instant now, NodeId node, Effects effects)
@@ -212,6 +217,17 @@ public sealed class Fencer : IFencing, IDescribed
         Invariant.That(_rate.Unsteady.Contains(node));
         effects.After(FenceRate.Window, new SteadyDue(node));
         _attempts.Tell(effects);
+    }
+
+    /// <summary>Every member counts the fencings, because it may be the next coordinator.</summary>
+    private void NoteRates(Instant now, OffNotice notice, Effects effects)
+    {
+        if (_off.View is not { } view) return;
+        Invariant.That(view.Contains(_self));
+        for (var i = 0; i < notice.Facts.Count; i++)
+            if (notice.Facts[i] is (var node, var life, OffReason.Fenced) && _configuration.AllNodes.Contains(node)
+                && life >= view.LastLifeOf(node) && !_off.IsOver(node))
+                NoteRate(now, node, effects);
     }
 
     private bool IsAboutThisLife(OffFact fact) =>
@@ -228,30 +244,37 @@ public sealed class Fencer : IFencing, IDescribed
         }
 
         Invariant.That(view.Contains(_self));
-        Report(_execution.Begin(input.Now, execute, from, effects), effects);
+        Report(input.Now, _execution.Begin(input.Now, execute, from, effects), effects);
     }
 
     /// <summary>
     /// The executing node keeps the proof itself and tells all members: the coordinator may not live to do it, least of
     /// all where it was the target.
     /// </summary>
-    private void Report(FenceResult? result, Effects effects)
+    private void Report(Instant now, FenceResult? result, Effects effects)
     {
         if (result is not { Order: var order }) return;
         Invariant.That(order.Target != _self && _life > 0);
         if (result.Outcome == FenceOutcome.Confirmed)
+        {
             _off.Learn(new OffFact(order.Target, order.Life, OffReason.Fenced), effects);
+            NoteRate(now, order.Target, effects);
+        }
+
         effects.Send(
             result.Coordinator, new FenceExecuted(order.Id, result.Outcome, order.Life, result.Text, result.At));
         if (order.Target == result.Coordinator)
             Announce(
                 new FenceEntry(
                     order.Target, order.Target, _self, order.Device, order.Attempt, result.Outcome, result.Took,
-                    result.Text, order.Why, result.At),
+                    result.Text, order.Why, result.At, order.Id),
                 effects);
         _attempts.Tell(effects);
     }
 
-    private void Announce(FenceEntry entry, Effects effects) => FenceNews.Tell(
-        entry, (_off.View?.Nodes ?? NodeSet.Empty) - entry.Target + _self, _configuration, effects);
+    private void Announce(FenceEntry entry, Effects effects)
+    {
+        Invariant.That(_off.View is not null);
+        FenceNews.Tell(entry, _off.View, _self, effects);
+    }
 }

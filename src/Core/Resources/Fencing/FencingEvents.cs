@@ -71,6 +71,7 @@ public readonly partial record struct OffFact(NodeId Node, ulong Life, OffReason
 /// <param name="Took">From the order to the answer, on the coordinator's clock.</param>
 /// <param name="Why">The reason for which the target was to go; empty if the coordinator did not say it.</param>
 /// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
+/// <param name="Id">Tells it from other attempts with the same number, coordinator and target; zero at level 1.</param>
 [Wire]
 public sealed partial record FenceEntry(
     NodeId Target,
@@ -82,7 +83,8 @@ public sealed partial record FenceEntry(
     TimeSpan Took,
     [Max(FenceEntry.MaxText)] string Text,
     [Since(2), Max(FenceEntry.MaxText)] string Why = "",
-    [Since(2)] long At = 0)
+    [Since(2)] long At = 0,
+    [Since(2)] ulong Id = 0)
 {
     /// <summary>In bytes; a longer text is cut.</summary>
     public const int MaxText = 1000;
@@ -94,7 +96,7 @@ public sealed partial record FenceEntry(
 /// <summary>Raised on the coordinator when the attempt begins.</summary>
 public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, int Attempt) : Event;
 
-/// <summary>Raised on every member when an attempt has ended.</summary>
+/// <summary>Raised on the node that enters the attempt into the history; at level 1 on every member.</summary>
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
 /// <summary>Told by the watch over the fence devices: the members whose last check of that device failed.</summary>

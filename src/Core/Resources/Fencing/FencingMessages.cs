@@ -37,7 +37,10 @@ public sealed partial record OffNotice(ViewId View, [Max(NodeSet.Capacity)] IRea
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>An attempt has ended: every member keeps it in its history.</summary>
+/// <summary>
+/// An attempt has ended, and the receiver is to enter it into the history. A member tells only itself, and a remote
+/// node its coordinator. At level 1, which has no replicated state, every member is told.
+/// </summary>
 [Wire(5, 3)]
 public sealed partial record FenceReport(FenceEntry Entry) : Message
 {
@@ -51,7 +54,7 @@ public sealed partial record OffRecord(OffFact Fact) : Record
     public override ulong Key => Fact.Node.Index;
 }
 
-/// <summary>One line of the fencing history, a log.</summary>
+/// <summary>An attempt that this node has yet to enter into the replicated state.</summary>
 [Wire(5, 33)]
 public sealed partial record FenceHistoryRecord(ulong Sequence, FenceEntry Entry) : Record
 {

@@ -14,6 +14,6 @@ public interface IFencing : IComponent
     /// <summary>Why the nodes in <see cref="Pending"/> are to go, in words.</summary>
     string Reason { get; }
 
-    /// <summary>The last attempts that this node knows of, oldest first.</summary>
-    IReadOnlyList<FenceEntry> History { get; }
+    /// <summary>The attempts that this node has yet to enter into the history, oldest first.</summary>
+    IReadOnlyList<FenceEntry> Backlog { get; }
 }

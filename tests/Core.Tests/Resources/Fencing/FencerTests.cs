@@ -35,8 +35,9 @@ public sealed class FencerTests
         var fencer = cluster.Nodes[0].Stack?.Fencer;
         Assert.NotNull(fencer);
         Assert.True(fencer.KnownOff.IsEmpty);
-        Assert.InRange(fencer.History.Count, 3, 12);
-        Assert.Contains(fencer.History, entry => entry.Executor.Index == 1); // Another member had its turn.
+        var history = cluster.Nodes[0].Stack?.Fencings ?? [];
+        Assert.InRange(history.Count, 3, 12);
+        Assert.Contains(history, entry => entry.Executor == "n1"); // Another member had its turn.
         foreach (var node in cluster.Nodes) node.Switch = null;
         cluster.RunSeconds(31);
         Assert.Equal(NodeSet.Of(Lost), fencer.KnownOff);
@@ -65,7 +66,7 @@ public sealed class FencerTests
         cluster.Nodes[1].Boot();
         cluster.RunSeconds(3);
         Assert.Equal(NodeSet.Of(Lost), cluster.Nodes[0].Stack?.Fencer.KnownOff);
-        Assert.NotEmpty(cluster.Nodes[1].Stack?.Fencer.History ?? []);
+        Assert.NotEmpty(cluster.Nodes[1].Stack?.Fencings ?? []);
     }
 
     [Fact]
@@ -104,7 +105,7 @@ public sealed class FencerTests
         cluster.RunSeconds(3);
         Assert.False(cluster.Nodes[0].IsOn);
         Assert.All(cluster.Nodes[1..], node => Assert.Equal(NodeSet.Of(new NodeId(0)), node.Stack?.Fencer.KnownOff));
-        Assert.Contains(cluster.Nodes[2].Stack?.Fencer.History ?? [], entry => entry.Executor == new NodeId(1));
+        Assert.Contains(cluster.Nodes[2].Stack?.Fencings ?? [], entry => entry.Executor == "n1");
     }
 
     [Fact]
@@ -114,7 +115,7 @@ public sealed class FencerTests
         cluster.RunSeconds(3);
         Want(cluster, NodeSet.Of(Lost));
         cluster.RunSeconds(3);
-        Assert.Single(cluster.Nodes[0].Stack?.Fencer.History ?? []);
+        Assert.Single(cluster.Nodes[0].Stack?.Fencings ?? []);
     }
 
     [Fact]
@@ -200,8 +201,9 @@ public sealed class FencerTests
         var fencer = cluster.Nodes[0].Stack?.Fencer;
         Assert.NotNull(fencer);
         Assert.True(fencer.KnownOff.IsEmpty);
-        Assert.All(fencer.History, entry => Assert.Equal("switch+second", entry.Device));
-        Assert.Contains(fencer.History, entry => entry.Text.StartsWith("second: "));
+        var history = cluster.Nodes[0].Stack?.Fencings ?? [];
+        Assert.All(history, entry => Assert.Equal("switch+second", entry.Device));
+        Assert.Contains(history, entry => entry.Text.StartsWith("second: "));
     }
 
     [Theory]

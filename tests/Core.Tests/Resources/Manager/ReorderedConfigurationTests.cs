@@ -22,7 +22,7 @@ public sealed class ReorderedConfigurationTests
         cluster[0].PowerOff();
         cluster.Run(20);
         Assert.True(ResourceCluster.Manager(cluster[1]).IsCoordinator);
-        Assert.Equal("switch", Assert.Single(cluster[2].Raised.OfType<FenceEnded>()).Entry.Device);
+        Assert.Equal("switch", Assert.Single(cluster[2].Stack?.Fencings ?? []).Device);
         Assert.Equal(cluster.Where(0), cluster.Where(1));
         cluster[1].Raise(new OperatorCommand(OperatorAction.Disable, default, Reversed(Usual).FindGroup("g2")));
         cluster.Run(3);

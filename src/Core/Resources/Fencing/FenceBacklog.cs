@@ -1,0 +1,61 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The attempts to fence that this node has yet to bring into the history (paper 4.4.3). Fencing never waits for the
+/// log, which may get a leader only through that fencing. So each entry is durable here until the log has it.
+/// </summary>
+internal sealed class FenceBacklog
+{
+    /// <summary>Beyond so many entries the oldest is lost.</summary>
+    private const int Kept = FenceHistory.Shown;
+
+    // In the order of their numbers, as a store gives them back.
+    private readonly List<FenceHistoryRecord> _records = [];
+    private ulong _last;
+
+    // The number of the entry that the log has been given; zero for none. One at a time bounds what waits for a leader.
+    private ulong _given;
+
+    public IReadOnlyList<FenceEntry> Entries => [.. _records.Select(record => record.Entry)];
+
+    public void Add(FenceEntry entry, Effects effects)
+    {
+        var record = new FenceHistoryRecord(++_last, entry);
+        _records.Add(record);
+        effects.Write(record);
+        if (_records.Count > Kept) DropUpTo(_records[^(Kept + 1)].Sequence, effects);
+        Invariant.That(_records.Count <= Kept && _records[^1].Sequence == _last);
+    }
+
+    public void Restore(FenceHistoryRecord record)
+    {
+        Invariant.That(_last < record.Sequence);
+        _records.Add(record);
+        _last = record.Sequence;
+    }
+
+    public void Offer(ClusterConfiguration configuration, Effects effects)
+    {
+        if (_given > 0 || _records is not [var next, ..]) return;
+        Invariant.That(next.Sequence > 0);
+        _given = next.Sequence;
+        effects.Raise(FenceNews.Of(next.Entry, configuration));
+    }
+
+    public void OnEntered(Effects effects)
+    {
+        Invariant.That(_given > 0 && _given <= _last);
+        DropUpTo(_given, effects);
+        _given = 0;
+    }
+
+    private void DropUpTo(ulong sequence, Effects effects)
+    {
+        Invariant.That(sequence <= _last);
+        _records.RemoveAll(record => record.Sequence <= sequence);
+        effects.Delete(RecordRange.Before(FenceHistoryRecord.Wire.Tag, sequence + 1));
+    }
+}
