@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: votes-survive-random-faults
-summary: The seed draws a cluster of 2 to 5 nodes and the faults of 40 seconds. Programs propose, vote and die, and all are told the same results.
+summary: The seed draws a cluster of 2 to 5 nodes and the faults of 40 seconds. Programs apply, propose, vote and die, and all are told the same results.
 tags: [chaos, workload, drawn-cluster]
 seeds: 1..50
 limit: 20m
@@ -12,7 +12,7 @@ network:
   default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
 
 workload:
-  - {id: programs, kind: voters, clients: 8, keys: 2, think: exp(300ms), from: 5s, until: 55s}
+  - {id: programs, kind: voters, clients: 14, keys: 4, think: exp(300ms), from: 5s, until: 55s}
 
 steps:
   - {at: 10s, id: swarm, for: 40s, chaos: {mean-gap: 4s, then: heal-core}}

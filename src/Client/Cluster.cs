@@ -104,17 +104,18 @@ public sealed class Cluster(string? socket = null)
     /// <param name="text">What the others are told about this program, at most 256 bytes.</param>
     /// <param name="weight">What its vote counts. With zero the program only proposes, and hears the results.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
-    /// <exception cref="RequestRefusedException">A value is out of bounds, or the group is full.</exception>
+    /// <exception cref="RequestRefusedException">A value is wrong, or the group is full or does not admit it.</exception>
     public Task<VotingGroup> JoinVotingAsync(
         string group, string text = "", int weight = 1, CancellationToken cancellation = default) =>
         VotingGroup.JoinAsync(this, new JoinVoting(group, text, weight), cancellation);
 
-    /// <summary>The same for a group with a quorum rule of its own. Of the options, text and quorum count.</summary>
+    /// <summary>The same for a group with rules. Of the options, text, quorum and admission count.</summary>
     public Task<VotingGroup> JoinVotingAsync(
         string group, GroupOptions options, int weight = 1, CancellationToken cancellation = default)
     {
         var (voters, sets) = (string.Join(',', options.Voters), options.TextOfQuorumSets());
-        var join = new JoinVoting(group, options.Text, weight, (GroupQuorumRule)options.Quorum, voters, sets);
+        var quorum = (GroupQuorumRule)options.Quorum;
+        var join = new JoinVoting(group, options.Text, weight, quorum, voters, sets, options.Admission);
         return VotingGroup.JoinAsync(this, join, cancellation);
     }
 

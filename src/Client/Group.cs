@@ -134,6 +134,8 @@ public sealed class Group : IAsyncDisposable
         Cluster cluster, string name, GroupOptions? options, CancellationToken cancellation)
     {
         if (name == "") throw new ArgumentException("a group needs a name", nameof(name));
+        if (options?.Admission is not null)
+            throw new ArgumentException("only a voting group has an Admission; here use AsksMembers", nameof(options));
         TextLimit.Check(name, GroupName.MaxText, "the name of a group");
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";

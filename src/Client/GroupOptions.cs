@@ -14,6 +14,9 @@ public sealed record GroupOptions
     /// <summary>A program joins this group only when a member lets it in (<see cref="GroupApplication"/>).</summary>
     public bool AsksMembers { get; init; }
 
+    /// <summary>Only for a <see cref="VotingGroup"/>: its voters decide on each new one, in several phases.</summary>
+    public Admission? Admission { get; init; }
+
     /// <summary>When the members in one partition of the network may act for the group.</summary>
     public GroupQuorum Quorum { get; init; }
 

@@ -36,19 +36,29 @@ internal static class VoteCommand
         var program = HeldProgram.Argument(
             $"What to run in each phase, after '--': 0 approves, {Continue} wants another phase, all else rejects");
         var weight = Number("--weight", "What the vote counts (default: 1)");
+        var admit = new Option<int?>("--admit")
+        {
+            Description = "The voters decide on each new one, whose node is OCF_APPLICANT; so long may a phase take",
+            HelpName = "SECONDS",
+        };
         var command = ClientCommand.CreateEndless(
             "join", "Vote by a command, which gets OCF_PROPOSAL, OCF_STATE, OCF_PHASE and OCF_TOKEN", [group, program],
             async (parsed, cluster, stop) =>
             {
                 var words = parsed.GetRequiredValue(program);
+                var options = new GroupOptions
+                {
+                    Text = Path.GetFileName(words[0]),
+                    Admission = parsed.GetValue(admit) is { } seconds ? new(TimeSpan.FromSeconds(seconds)) : null,
+                };
                 while (true)
                 {
                     await using var place = await cluster.JoinVotingAsync(
-                        parsed.GetRequiredValue(group), Path.GetFileName(words[0]), parsed.GetValue(weight) ?? 1, stop);
+                        parsed.GetRequiredValue(group), options, parsed.GetValue(weight) ?? 1, stop);
                     await VoteUntilLostAsync(place, words, terminal, stop);
                 }
             });
-        return command.With(weight);
+        return command.With(weight, admit);
     }
 
     private static Command Propose(Terminal terminal)
@@ -109,13 +119,15 @@ internal static class VoteCommand
         using var limited = ClientCommand.Limited(asked.Proposal.Limit ?? default, stop);
         var exitCode = await HeldProgram.RunAsync(
             command, asked.Number, limited.Token, ("OCF_PROPOSAL", asked.Proposal.Text),
-            ("OCF_STATE", asked.Proposal.State ?? ""), ("OCF_PHASE", $"{asked.Phase}"));
+            ("OCF_STATE", asked.Proposal.State ?? ""), ("OCF_PHASE", $"{asked.Phase}"),
+            ("OCF_APPLICANT", asked.Applicant?.Node ?? ""));
         return exitCode == 0 ? Vote.Approve : exitCode == Continue ? Vote.Continue : Vote.Reject;
     }
 
     private static void Print(VoteDecided decided, Terminal terminal)
     {
-        terminal.Output.WriteLine($"{(decided.IsApproved ? "approved" : "rejected")}: {decided.Proposal.Text}");
+        var what = (decided.Proposal.Admit > 0 ? "admission of " : "") + decided.Proposal.Text;
+        terminal.Output.WriteLine($"{(decided.IsApproved ? "approved" : "rejected")}: {what}");
         if (decided.LacksQuorum) terminal.Output.WriteLine("  the group has lost its quorum");
         foreach (var (voter, vote, source, message) in decided.Votes)
         {

@@ -4,7 +4,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
-/// <summary>Programs in voting groups that propose by all rules, and vote in time, late, twice or never.</summary>
+/// <summary>
+/// Programs in voting groups that propose by all rules, and vote in time, late, twice or never. From the third group on
+/// the voters decide on each new one.
+/// </summary>
 internal sealed class VoterWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
@@ -14,13 +17,21 @@ internal sealed class VoterWorkload(World world, Workload workload) : ProgramWor
         var member = new Member(this, node, dice);
         var group = dice.Below(Keys);
         var quorum = group % 2 == 0 ? GroupQuorumRule.None : GroupQuorumRule.Majority;
-        member.Begin(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum));
+        var admission = group < 2 ? null : new Admission(Limit, group % 2 == 0, group % 2 == 1);
+        member.Join(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum, Admission: admission));
     }
 
     private sealed class Member(VoterWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
     {
         private IReadOnlyList<Voter> _voters = [];
         private VoteAsked? _asked;
+        private bool _isIn;
+
+        public void Join(JoinVoting join)
+        {
+            IsWaiting = true;
+            Begin(join);
+        }
 
         protected override void TakeTurn()
         {
@@ -45,11 +56,12 @@ internal sealed class VoterWorkload(World world, Workload workload) : ProgramWor
 
         protected override void Hear(ClientAnswer answer)
         {
-            if (answer is VotersTold told) _voters = told.Voters;
+            if (answer is VotersTold told) (_voters, IsWaiting, _isIn) = (told.Voters, IsWaiting && _isIn, true);
             else if (answer is VoteAsked asked) (_asked, IsWaiting) = (asked, true);
             else if (answer is VoteDecided) IsWaiting = false;
             else if (answer is ProgramRefused { Reason: RefusalReason.Lost or RefusalReason.TryAgain }) Ended();
-            else if (answer is ProgramRefused { Reason: RefusalReason.Expelled }) Ended();
+            else if (answer is ProgramRefused { Reason: RefusalReason.Expelled or RefusalReason.NotAdmitted })
+                Ended();
         }
     }
 }

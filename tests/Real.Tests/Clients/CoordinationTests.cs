@@ -73,6 +73,22 @@ public sealed class CoordinationTests : IDisposable
         Assert.StartsWith("approved: up\n", ended.Output);
     }
 
+    /// <summary>GM6.</summary>
+    [Fact]
+    public async Task A_program_admits_a_script_which_then_rejects_the_next_program()
+    {
+        var options = new GroupOptions { Admission = new(TimeSpan.FromMinutes(2)) };
+        await using var group = await Cluster.JoinVotingAsync("g", options);
+        using var script = new OcfProgram(
+            "vote", "join", "g", "--admit", "120", "--socket", _local.Socket, "--", "/bin/sh", "-c",
+            "test -z \"$OCF_APPLICANT\"");
+        await foreach (var asked in group.ReadAsync().OfType<VoteAsked>().Take(2))
+            await group.VoteAsync(asked, asked.Phase == 1 ? Vote.Continue : Vote.Approve);
+        var next = Cluster.JoinVotingAsync("g");
+        await group.VoteAsync(await group.ReadAsync().OfType<VoteAsked>().FirstAsync(), Vote.Approve);
+        Assert.Equal(RefusalReason.NotAdmitted, (await Assert.ThrowsAsync<RequestRefusedException>(() => next)).Reason);
+    }
+
     /// <summary>GS12.</summary>
     [Fact]
     public async Task A_script_gets_the_message_that_a_program_has_not_finished()

@@ -65,6 +65,9 @@ public enum RefusalReason
 
     /// <summary>The group has voted to expel the program.</summary>
     Expelled,
+
+    /// <summary>The group has voted not to admit the program.</summary>
+    NotAdmitted,
 }
 
 /// <summary>What a procedure wants from the node of a program.</summary>

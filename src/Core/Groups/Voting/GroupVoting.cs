@@ -12,6 +12,8 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
 {
     internal const string Prefix = "votes/";
 
+    private const string WrongLimit = "the limit of a phase is above zero, and at most one day";
+
     public static StateProcedure Procedure { get; } =
         new SessionProcedure<VotingHead, VoterEntry>(Prefix, (state, key) => new VotingProtocol(state, key));
 
@@ -57,17 +59,22 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             return;
         }
 
-        var voter = new VoterEntry(join.Text, join.Weight, Quorum: VotingQuorum.Of(rules, configuration)).Pack();
+        var voter = new VoterEntry(
+            join.Text, join.Weight, Quorum: VotingQuorum.Of(rules, configuration),
+            Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter));
     }
 
+    private static bool IsLimit(TimeSpan limit) => limit > TimeSpan.Zero && limit <= SessionLimits.Timeout;
+
     private static string? Objection(ClientRequest request) => request switch
     {
         JoinVoting { Weight: < 0 or > JoinVoting.MaxWeight } => "a weight is from zero to a million",
+        JoinVoting { Admission.Limit: var limit } when !IsLimit(limit) => WrongLimit,
         JoinVoting join => SessionLimits.ObjectionToName(join.Group),
-        ProposeVote { Proposal.Limit: { } limit } when limit <= TimeSpan.Zero || limit > SessionLimits.Timeout =>
-            "the limit of a phase is above zero, and at most one day",
+        ProposeVote { Proposal.Limit: { } limit } when !IsLimit(limit) => WrongLimit,
+        ProposeVote { Proposal.Admit: > 0 } => "only the group proposes to admit a program, when that joins",
         ProposeVote { Proposal: { Needed: < 0 } or { Quorum: < 0 } } => "a weight is not negative",
         ProposeVote { Proposal: { Needed: > 0, NeedsMajority: true } } =>
             "a proposal needs a weight or a majority, not both",

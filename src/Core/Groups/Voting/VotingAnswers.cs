@@ -24,12 +24,14 @@ public readonly partial record struct Voter(
 /// <param name="Phase">Counts from one.</param>
 /// <param name="Proposal">As the votes have amended it so far.</param>
 /// <param name="Votes">Those of the phase before.</param>
+/// <param name="Applicant">The program that the proposal is to admit, unless that has ended meanwhile.</param>
 [Wire(24, 20), Since(2)]
 public sealed partial record VoteAsked(
     ulong Number,
     int Phase,
     Proposal Proposal,
-    [Max(SessionLimits.Programs)] IReadOnlyList<CountedVote> Votes) : ClientAnswer;
+    [Max(SessionLimits.Programs)] IReadOnlyList<CountedVote> Votes,
+    Voter? Applicant = null) : ClientAnswer;
 
 /// <summary>The vote of a <see cref="CastVote"/> counts.</summary>
 [Wire(24, 21), Since(2)]

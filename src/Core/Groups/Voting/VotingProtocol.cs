@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// <summary>
 /// The rules of one voting group (paper 4.3.4), after the n-phase protocols of IBM's RSCT Group Services. One proposal
 /// is under way at a time. Its voters are fixed when it is made, and a phase ends when each of them has voted, is tardy
-/// or is lost.
+/// or is lost. Applicants wait in their order, and come before any other proposal.
 /// </summary>
 internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<VotingHead, VoterEntry>(state, key)
 {
@@ -18,7 +18,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     /// <summary>Null if the quorum of the cluster is enough. The rule goes with the last program.</summary>
     private VotingQuorum? Quorum => State.Find(_ruleKey)?.Data.Unpack<VotingQuorum>();
 
-    private IEnumerable<VoterSession> Voters => Members.Where(member => member.Data.Weight > 0);
+    private IEnumerable<VoterSession> Admitted => Members.Where(member => !member.Data.IsApplicant);
+
+    private IEnumerable<VoterSession> Voters => Admitted.Where(member => member.Data.Weight > 0);
 
     /// <summary>The voters of the proposal under way. A lost one keeps its weight until the result.</summary>
     private IEnumerable<VoterSession> Electorate =>
@@ -35,16 +37,25 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
             return;
         }
 
-        var member = Add(voter with { Quorum = null });
+        var first = voter.Weight > 0 ? Voters.FirstOrDefault()?.Data : null;
+        if (voter.Admission is not null && first is not null && voter.Admission != first.Admission)
+        {
+            Refuse(RefusalReason.OtherRules, "the group has another rule for admission");
+            return;
+        }
+
+        var (admission, applies) = ((first ?? voter).Admission, first?.Admission is not null);
+        var member = Add(voter with { Quorum = null, Admission = admission, IsApplicant = applies });
         Invariant.That(!Electorate.Contains(member));
-        TellVoters(member.Data.Weight > 0 ? Members : new[] { member });
+        if (!applies) TellVoters(member.Data.Weight > 0 ? Admitted : new[] { member });
     }
 
     protected override void OnAct(VoterSession member, Payload data)
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
         var (proposal, ballot) = data.Unpack<VoterAct>();
-        if (proposal is not null) OnProposal(proposal);
+        if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this program yet");
+        else if (proposal is not null) OnProposal(proposal);
         else if (ballot is not null) OnBallot(member, ballot);
     }
 
@@ -59,7 +70,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         while (Head.Proposal is { } proposal && !Electorate.Any(IsAwaited)) Tally(proposal);
         var gone = Members.FindAll(member => !member.IsOpen && !Electorate.Contains(member));
         foreach (var member in gone) Remove(member);
-        if (gone.Exists(member => member.Data.Weight > 0)) TellVoters(Members);
+        if (gone.Exists(member => member.Data is { Weight: > 0, IsApplicant: false })) TellVoters(Admitted);
+        while (Head.Proposal is null && Members.Find(member => member.Data.IsApplicant) is { } next) Consider(next);
         Invariant.That((Head.Proposal is null) == (Head.Phase == 0));
         // Voters that join during a vote do not count in it, so they must not raise its quorum either.
         if (Members.Count == 0) State.Remove(_ruleKey);
@@ -71,6 +83,33 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         voters.Aggregate(NodeSet.Empty, (nodes, voter) => nodes + voter.Call.Node);
 
     private static bool IsAwaited(VoterSession voter) => voter.IsOpen && voter.Data is { Vote: null, IsTardy: false };
+
+    private void Consider(VoterSession applicant)
+    {
+        Invariant.That(applicant is { IsOpen: true, Data.Admission: not null } && Voters.All(voter => voter.IsOpen));
+        if (!Voters.Any())
+        {
+            Admit(applicant);
+            return;
+        }
+
+        Invariant.That(State.Revision > Head.Last && Voters.All(voter => voter.Id < State.Revision));
+        var (limit, approvesByDefault, needsMajority) = applicant.Data.Admission;
+        var proposal = new Proposal(
+            applicant.Data.Text, limit, null, approvesByDefault, needsMajority, Admit: applicant.Id);
+        Head = Head with { Proposal = proposal, Number = State.Revision };
+        BeginPhase(proposal, []);
+    }
+
+    private void Admit(VoterSession applicant)
+    {
+        Invariant.That(applicant.Data.IsApplicant && Head.Proposal is null);
+        applicant.Data = applicant.Data with { IsApplicant = false };
+        TellVoters(Admitted);
+    }
+
+    private VoterSession? ApplicantOf(Proposal proposal) =>
+        Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
     private void OnProposal(Proposal proposal)
     {
@@ -124,10 +163,11 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     {
         Invariant.That(proposal.Limit is not null && (Head.Phase == 0) == (before.Length == 0));
         Head = Head with { Phase = Head.Phase + 1 };
-        var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before);
+        Voter? applicant = ApplicantOf(proposal) is { } known ? Told(known) : null;
+        var asked = new VoteAsked(Head.Number, Head.Phase, proposal, before, applicant);
         foreach (var voter in Electorate)
         {
-            voter.Data = new VoterEntry(voter.Data.Text, voter.Data.Weight);
+            voter.Data = voter.Data with { Vote = null, Message = "", IsTardy = false };
             if (!voter.IsOpen) continue;
             Tell(voter.Call, asked);
             SetTimer(voter, proposal.Limit);
@@ -151,7 +191,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(needed > 0 && needed <= all);
         var isEnough = votes.Where(vote => vote.Vote != Vote.Reject).Sum(vote => vote.Voter.Weight) >= needed;
         var counted = Electorate.Where((_, index) => votes[index].Source != VoteSource.Lost);
-        if (Quorum?.IsMetBy(NodesOf(counted)) == false) Decide(proposal, votes, isApproved: false, lacksQuorum: true);
+        // A group gains its quorum only by new voters, so their admission cannot need it.
+        var lacksQuorum = proposal.Admit == 0 && Quorum?.IsMetBy(NodesOf(counted)) == false;
+        if (lacksQuorum) Decide(proposal, votes, isApproved: false, lacksQuorum);
         else if (isEnough && votes.Any(vote => vote.Vote == Vote.Continue)) BeginPhase(proposal, votes);
         else Decide(proposal, votes, isEnough);
     }
@@ -162,12 +204,30 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(!lacksQuorum || (!isApproved && Quorum is not null));
         var value = isApproved ? proposal.State ?? Head.State : Head.State;
         var decided = new VoteDecided(Head.Number, Head.Phase, proposal, votes, isApproved, value, lacksQuorum);
-        foreach (var member in Members) Tell(member.Call, decided);
-        Tell(Head.Proposer, decided, isLast: true);
+        foreach (var member in Admitted) Tell(member.Call, decided);
+        if (proposal.Admit == 0) Tell(Head.Proposer, decided, isLast: true);
         Head = new VotingHead(value, Head.Number);
+        if (ApplicantOf(proposal) is { } applicant)
+        {
+            if (isApproved) Admit(applicant);
+            else Remove(applicant, new ProgramRefused(RefusalReason.NotAdmitted, WhyNot(votes)));
+        }
+
         if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
         Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this program"));
-        TellVoters(Members);
+        TellVoters(Admitted);
+    }
+
+    private static string WhyNot(CountedVote[] votes)
+    {
+        var (voter, _, source, message) = votes.First(vote => vote.Vote == Vote.Reject);
+        Invariant.That(source == VoteSource.Cast || message == "");
+        return $"the group has not admitted this program: a voter on {voter.Node} " + source switch
+        {
+            VoteSource.Tardy => "has not voted in time",
+            VoteSource.Lost => "was lost",
+            _ => message == "" ? "rejects it" : $"rejects it: {message}",
+        };
     }
 
     private void TellVoters(IEnumerable<VoterSession> members)

@@ -20,6 +20,8 @@ public sealed partial record VotingHead(
 /// <param name="Vote">Its vote in this phase; absent if it has cast none.</param>
 /// <param name="IsTardy">Its time in this phase is over.</param>
 /// <param name="Quorum">Only while it joins: the rule that it names.</param>
+/// <param name="Admission">The rule of the group, which so goes with its last voter.</param>
+/// <param name="IsApplicant">The voters have yet to let it in.</param>
 [Wire]
 public sealed partial record VoterEntry(
     [Max(SessionLimits.Text)] string Text,
@@ -27,7 +29,9 @@ public sealed partial record VoterEntry(
     Vote? Vote = null,
     [Max(SessionLimits.Text)] string Message = "",
     bool IsTardy = false,
-    VotingQuorum? Quorum = null);
+    VotingQuorum? Quorum = null,
+    Admission? Admission = null,
+    bool IsApplicant = false);
 
 /// <summary>What a member does, as the log has it: one of the two.</summary>
 [Wire]

@@ -13,6 +13,10 @@ namespace Ocf.Groups;
 /// </param>
 /// <param name="Voters">See <see cref="JoinGroup"/>.</param>
 /// <param name="Sets">See <see cref="JoinGroup"/>.</param>
+/// <param name="Admission">
+/// The first voter decides it. A later one names the same, or none, and is answered when the voters have decided on it.
+/// It does not concern subscribers.
+/// </param>
 [Wire(24, 16), Since(2)]
 public sealed partial record JoinVoting(
     [Max(SessionLimits.Name)] string Group,
@@ -20,7 +24,8 @@ public sealed partial record JoinVoting(
     int Weight,
     GroupQuorumRule Quorum = GroupQuorumRule.None,
     [Max(JoinGroup.MaxNames)] string Voters = "",
-    [Max(JoinGroup.MaxNames)] string Sets = "") : ClientRequest
+    [Max(JoinGroup.MaxNames)] string Sets = "",
+    Admission? Admission = null) : ClientRequest
 {
     public const int MaxWeight = 1_000_000;
 
@@ -46,6 +51,7 @@ public sealed partial record ProposeVote(ulong Member, Proposal Proposal) : Clie
 /// <param name="Needed">So much weight is needed and enough; zero for all or the majority.</param>
 /// <param name="Quorum">The proposal is refused if the voters of the group have less weight.</param>
 /// <param name="Expel">The id of a voter that is out of the group if the others approve; zero for none.</param>
+/// <param name="Admit">The id of an applicant that is a voter if they approve. Only the group proposes that.</param>
 [Wire]
 public sealed partial record Proposal(
     [Max(SessionLimits.Text)] string Text,
@@ -55,7 +61,8 @@ public sealed partial record Proposal(
     bool NeedsMajority = false,
     int Needed = 0,
     int Quorum = 0,
-    ulong Expel = 0);
+    ulong Expel = 0,
+    ulong Admit = 0);
 
 /// <summary>A voter answers a <see cref="VoteAsked"/>.</summary>
 /// <param name="Member">The number of the call by which the program has joined.</param>

@@ -5,19 +5,20 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S10: all programs of a group are told the same results in the same order, without a gap, and each result follows
-/// from the votes that were cast. A group with the rule of the majority approves nothing without it.
+/// from the votes that were cast. A group with the rule of the majority approves nothing without it. In a group with
+/// admission a program becomes a voter only by a vote, or where it is the only one.
 /// </summary>
 internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
 {
-    private readonly Dictionary<ulong, (VoteDecided Result, ulong Before)> _results = [];
-    private readonly Dictionary<(ulong Number, int Phase), VoteAsked> _phases = [];
+    // The loss of a node can begin an admission in several groups, and these have the same number.
+    private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];
+    private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
 
-    protected override Member? Begin(Message first) =>
-        first is JoinVoting join ? new Member { NeedsMajority = join.Quorum == GroupQuorumRule.Majority } : null;
+    protected override Member? Begin(Message first) => first is JoinVoting join ? new Member(join) : null;
 
     protected override string? Awaited(Member program) =>
-        program.Open > 0 ? $"the result of proposal {program.Open}" : null;
+        program.Id == 0 ? "the answer to its join" : program.Open > 0 ? $"the result of proposal {program.Open}" : null;
 
     protected override string? Judge(Member program, Message what)
     {
@@ -25,7 +26,10 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
         {
             case VotersTold told when program.Id == 0:
                 (program.Id, program.Last, program.State) = (told.Own, told.Last, told.State);
+                program.Voters = [.. told.Voters.Select(voter => voter.Id)];
                 return null;
+            case VotersTold told when program.Admits:
+                return Judge(program, told);
             case CastVote { Ballot: var ballot }:
                 _cast.Add((program.Id, ballot.Number, ballot.Phase, ballot.Vote));
                 return null;
@@ -52,27 +56,40 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
         return votes.Any(each => each.Vote == Vote.Continue) ? Vote.Continue : Vote.Approve;
     }
 
+    private static string? Judge(Member program, VotersTold told)
+    {
+        var known = program.Voters;
+        program.Voters = [.. told.Voters.Select(voter => voter.Id)];
+        var stranger = program.Voters.Except(known).FirstOrDefault(voter => voter != program.Admitted);
+        return stranger == 0 || (known.Length == 0 && program.Voters.Length == 1)
+            ? null
+            : $"is told of voter {stranger}, which the group has not admitted";
+    }
+
     private string? Judge(Member program, VoteAsked asked)
     {
-        var (number, phase, proposal, votes) = asked;
+        var (number, phase, proposal, votes, _) = asked;
         if (program.Open != (phase == 1 ? 0 : number)) return $"is asked about {number} during proposal {program.Open}";
         program.Open = number;
-        if (!Agrees(_phases, (number, phase), asked)) return $"is asked something else about {number} than others are";
+        if (!Agrees(_phases, (program.Group, number, phase), asked))
+            return $"is asked something else about {number} than others are";
         return phase == 1 ? null : Judge(program, new VoteTaken(number, phase - 1), proposal, votes, Vote.Continue);
     }
 
     private string? Judge(Member program, VoteDecided decided)
     {
         var (number, phase, proposal, votes, isApproved, state, lacksQuorum) = decided;
-        if (!Agrees(_results, number, (decided, program.Last)))
+        if (!Agrees(_results, (program.Group, number), (decided, program.Last)))
             return $"is told another result of proposal {number} than others are, or after another one";
         if (state != (isApproved ? proposal.State ?? program.State : program.State))
             return $"is told the state value '{state}', which proposal {number} has not made";
         if (program.Open > 0 && votes.All(each => each.Voter.Id != program.Id))
             return $"was asked about proposal {program.Open}, and is not counted";
         (program.Last, program.State, program.Open) = (number, state, 0);
+        program.Admitted = isApproved ? proposal.Admit : 0;
         if (proposal.Limit is null) return null;
-        if (lacksQuorum != (program.NeedsMajority && !HasMajority(votes)) || (lacksQuorum && isApproved))
+        var needsMajority = program.NeedsMajority && proposal.Admit == 0;
+        if (lacksQuorum != (needsMajority && !HasMajority(votes)) || (lacksQuorum && isApproved))
             return $"is told a result of proposal {number} against the quorum rule of its group";
         var outcome = lacksQuorum ? Count(proposal, votes) : isApproved ? Vote.Approve : Vote.Reject;
         return Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
@@ -97,11 +114,20 @@ internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgre
         return Count(proposal, votes) == outcome ? null : $"is told '{outcome}' against the votes on {phase.Number}";
     }
 
-    internal sealed class Member
+    internal sealed class Member(JoinVoting join)
     {
         public ulong Id { get; set; }
 
-        public bool NeedsMajority { get; init; }
+        public bool NeedsMajority => join.Quorum == GroupQuorumRule.Majority;
+
+        public bool Admits => join.Admission is not null;
+
+        public string Group => join.Group;
+
+        public ulong[] Voters { get; set; } = [];
+
+        /// <summary>The applicant that the last result has let in; zero for none.</summary>
+        public ulong Admitted { get; set; }
 
         /// <summary>The last proposal whose result it knows.</summary>
         public ulong Last { get; set; }

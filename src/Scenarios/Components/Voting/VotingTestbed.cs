@@ -27,6 +27,11 @@ public static class VotingTestbed
         Probes =
         [
             ProgramTalked.Probe<VoteDecided>(
+                "voting: admitted in several phases",
+                told => told is { IsApproved: true, Phase: > 1, Proposal.Admit: > 0 }),
+            ProgramTalked.Probe<ProgramRefused>(
+                "voting: an applicant was rejected", told => told.Reason == RefusalReason.NotAdmitted),
+            ProgramTalked.Probe<VoteDecided>(
                 "voting: approved after several phases", told => told is { IsApproved: true, Phase: > 1 }),
             ProgramTalked.Probe<VoteDecided>(
                 "voting: a voter was tardy", told => told.Votes.Any(vote => vote.Source == VoteSource.Tardy)),
