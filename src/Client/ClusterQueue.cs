@@ -16,7 +16,7 @@ public sealed class ClusterQueue
         (_cluster, _name) = (cluster, name);
     }
 
-    /// <summary>Adds a message, once. The errors are those of <see cref="ClusterState.SetAsync"/>.</summary>
+    /// <summary>Adds a message, once. The errors are those of a change of the <see cref="ClusterState"/>.</summary>
     /// <param name="text">At most 32 KiB.</param>
     /// <param name="priority">From 0, the highest, to 3.</param>
     /// <param name="cancellation">Ends the wait, not the change.</param>

@@ -5,9 +5,9 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// The replicated state (paper 4.7): texts by key that every node has, and that outlive each of them. What a method was
+/// The replicated state (paper 4.7): values by key that every node has and that outlive each of them. What a method was
 /// told to be done is on the disks of most nodes. A method that gets no answer asks again until its time is over, and
-/// the cluster does the change once.
+/// the cluster does the change once. Entries whose keys begin with <c>local/</c> are on this node only.
 /// </summary>
 public sealed class ClusterState
 {
@@ -26,13 +26,17 @@ public sealed class ClusterState
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<Entry?> GetAsync(string key, CancellationToken cancellation = default) =>
-        (await ReadAsync(key, isPrefix: false, cancellation).ConfigureAwait(false)).FirstOrDefault();
+        (await ReadAsync(key, false, isNewest: true, cancellation).ConfigureAwait(false)).FirstOrDefault();
 
     /// <summary>All entries whose keys begin with a text, in the order of their keys.</summary>
     /// <param name="prefix">Empty for all entries.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public Task<IReadOnlyList<Entry>> ListAsync(string prefix = "", CancellationToken cancellation = default) =>
-        ReadAsync(prefix, isPrefix: true, cancellation);
+        ReadAsync(prefix, true, isNewest: true, cancellation);
+
+    /// <summary>The same as this node knows them. They may be old, and come at once, also without quorum.</summary>
+    public Task<IReadOnlyList<Entry>> ListKnownAsync(string prefix = "", CancellationToken cancellation = default) =>
+        ReadAsync(prefix, true, isNewest: false, cancellation);
 
     /// <summary>Sets an entry, whatever it was.</summary>
     /// <returns>Its revision.</returns>
@@ -41,6 +45,21 @@ public sealed class ClusterState
     /// <exception cref="NodeUnavailableException">No node answers here, or has quorum. Nothing was changed.</exception>
     public async Task<ulong> SetAsync(string key, string value, CancellationToken cancellation = default) =>
         (await ChangeAsync([], [new StateWrite(key, value)], cancellation).ConfigureAwait(false)).Revision;
+
+    /// <summary>The same for up to 24 KiB of bytes (<see cref="Entry.Bytes"/>).</summary>
+    public async Task<ulong> SetAsync(
+        string key, ReadOnlyMemory<byte> value, CancellationToken cancellation = default) =>
+        (await ChangeAsync([], [new(key, null, new Payload(value))], cancellation).ConfigureAwait(false)).Revision;
+
+    /// <summary>The same for an integer (<see cref="Entry.Integer"/>).</summary>
+    public async Task<ulong> SetAsync(string key, long value, CancellationToken cancellation = default) =>
+        (await ChangeAsync([], [new(key, null, Integer: value)], cancellation).ConfigureAwait(false)).Revision;
+
+    /// <summary>Adds to an integer, or to zero if there is no entry, in one step of the cluster.</summary>
+    /// <returns>The sum.</returns>
+    /// <exception cref="RequestRefusedException">The entry is no integer, or the sum does not fit.</exception>
+    public async Task<long> AddAsync(string key, long amount = 1, CancellationToken cancellation = default) =>
+        (await ChangeAsync([], [new(key, null, null, amount, IsAdded: true)], cancellation).ConfigureAwait(false)).Sum;
 
     /// <summary>Sets an entry if nobody has changed it since.</summary>
     /// <param name="key">The whole key.</param>
@@ -63,8 +82,14 @@ public sealed class ClusterState
     /// <exception cref="RequestRefusedException">Nothing was changed. The message says why.</exception>
     /// <exception cref="OutcomeUnknownException">All may have been changed, or may yet be.</exception>
     /// <exception cref="NodeUnavailableException">No node answers here, or has quorum. Nothing was changed.</exception>
-    public async Task<ulong?> TryChangeAsync(
+    public Task<ulong?> TryChangeAsync(
         IReadOnlyDictionary<string, ulong> expected, IReadOnlyDictionary<string, string?> writes,
+        CancellationToken cancellation = default) =>
+        TryChangeAsync(expected, [.. writes.Select(each => new StateWrite(each.Key, each.Value))], cancellation);
+
+    /// <summary>The same with writes of any type, and with additions.</summary>
+    public async Task<ulong?> TryChangeAsync(
+        IReadOnlyDictionary<string, ulong> expected, IReadOnlyList<StateWrite> writes,
         CancellationToken cancellation = default)
     {
         if (writes.Count is 0 or > StateLimits.Parts || expected.Count > StateLimits.Parts)
@@ -72,8 +97,8 @@ public sealed class ClusterState
                 $"a change writes 1 to {StateLimits.Parts} entries and expects at most as many; this one writes "
                 + $"{writes.Count} and expects {expected.Count}");
         var result = await ChangeAsync(
-            [.. expected.Select(each => new StateCondition(each.Key, each.Value))],
-            [.. writes.Select(each => new StateWrite(each.Key, each.Value))], cancellation).ConfigureAwait(false);
+            [.. expected.Select(each => new StateCondition(each.Key, each.Value))], writes, cancellation)
+            .ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done ? result.Revision : null;
     }
 
@@ -112,13 +137,15 @@ public sealed class ClusterState
         }
     }
 
-    private async Task<IReadOnlyList<Entry>> ReadAsync(string key, bool isPrefix, CancellationToken cancellation)
+    private async Task<IReadOnlyList<Entry>> ReadAsync(
+        string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
     {
         TextLimit.Check(key, StateLimits.Key, "a key");
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ReadState(key, isPrefix, true, false, 0), cancellation).ConfigureAwait(false);
+            await connection.AskAsync(new ReadState(key, isPrefix, isNewest, false, 0), cancellation)
+                .ConfigureAwait(false);
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
             {
@@ -134,15 +161,19 @@ public sealed class ClusterState
         IReadOnlyList<StateCondition> conditions, IReadOnlyList<StateWrite> writes, CancellationToken cancellation)
     {
         foreach (var (key, _) in conditions) TextLimit.Check(key, StateLimits.Key, "a key");
-        foreach (var (key, value) in writes)
+        foreach (var (key, value, binary, _, _) in writes)
         {
             TextLimit.Check(key, StateLimits.Key, "a key");
             TextLimit.Check(value, StateLimits.Value, "a value");
+            if (binary?.Bytes.Length is > StateLimits.Bytes and var length)
+                throw new RequestRefusedException($"a value has {length} bytes, and may have {StateLimits.Bytes}");
         }
 
         // The node ends a connection whose frame is too long, and the outcome would seem unknown.
-        var actions = writes.Select(write => new StateAction(StateActionKind.Set, write.Key, write.Value ?? ""));
-        if (new StateCommand(conditions, [.. actions]).CountBytes() is > StateLimits.Command and var bytes)
+        var command = new ChangeState(conditions, writes, "", default).ToCommand();
+        if (command.Actions.Count == 0)
+            throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
+        if (command.CountBytes() is > StateLimits.Command and var bytes)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
         return ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
     }
@@ -181,11 +212,14 @@ public sealed class ClusterState
                 case StateOutcome.Full:
                     throw new RequestRefusedException(
                         "the replicated state is full: it has at most 16 MiB; queues stop at half of that, and at "
-                        + "10,000 messages each");
+                        + "10,000 messages each; local/ has 40,000 bytes");
+                case StateOutcome.NoSum:
+                    throw new RequestRefusedException("the entry is no integer, or the sum needs more than 64 bits");
                 case StateOutcome.Invalid:
                     throw new RequestRefusedException(
                         "a change needs a key of 1 to 255 bytes, and has at most 40,000 bytes in all; " +
-                        "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read");
+                        "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; " +
+                        "those of local/ cannot be changed together with others");
             }
 
             if (rest <= TimeSpan.Zero)
@@ -202,7 +236,8 @@ public sealed class ClusterState
         [
             .. from part in parts
                from entry in part.Entries
-               select new Entry(entry.Key, entry.Value, entry.Changed, entry.Created, entry.Node),
+               let text = entry.Type == StateType.Bytes ? Convert.ToBase64String(entry.Bytes.Bytes.Span) : entry.Value
+               select new Entry(entry.Key, text, entry.Changed, entry.Created, entry.Node, entry.Type),
         ],
         [.. parts.SelectMany(part => part.Gone).Select(gone => gone.Key)]);
 }

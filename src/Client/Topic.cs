@@ -6,7 +6,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// A topic (paper 4.8.3): programs publish events, which the cluster keeps, and others read them in the same order
-/// everywhere, also later. The errors of all changes are those of <see cref="ClusterState.SetAsync"/>.
+/// everywhere, also later. The errors of all changes are those of a change of the <see cref="ClusterState"/>.
 /// </summary>
 public sealed class Topic
 {
@@ -134,7 +134,7 @@ public sealed class Topic
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
         // The cluster remembers few keys of requests, and only a second removal could do harm.
         var isKeyed = act is TopicAct.Remove or TopicAct.Unlink;
-        var (outcome, last) = await _cluster.State.ChangeAsync(
+        var (outcome, last, _) = await _cluster.State.ChangeAsync(
             (once, rest) => new UseTopic(_name, act, cursor, number, isKeyed ? once : "", rest, _generation),
             cancellation).ConfigureAwait(false);
         return outcome == StateOutcome.Done

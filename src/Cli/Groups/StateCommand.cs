@@ -1,16 +1,19 @@
+using System.Buffers.Text;
 using System.CommandLine;
 using System.Globalization;
 using Ocf.Client;
+using Ocf.Groups;
 
 namespace Ocf.Cli;
 
-/// <summary><c>ocf state</c>: the texts that all nodes keep in common, as <c>corosync-cmapctl</c> shows them.</summary>
+/// <summary><c>ocf state</c>: what all nodes keep in common, as <c>corosync-cmapctl</c> shows it.</summary>
 internal static class StateCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var key = new Argument<string>("KEY") { Description = "The whole key" };
-        var value = new Argument<string>("VALUE") { Description = "What the entry is to say" };
+        var key = new Argument<string>("KEY") { Description = "The whole key; under local/ for this node only" };
+        var amount = new Argument<long>("AMOUNT") { Description = "A whole number", DefaultValueFactory = _ => 1 };
+        var known = new Option<bool>("--known") { Description = "As this node knows them: maybe old, but at once" };
         var prefix = new Argument<string>("PREFIX")
         {
             Description = "Only keys that begin with it",
@@ -26,15 +29,21 @@ internal static class StateCommand
                     ?? throw new CommandFailure(ExitCode.NoSuchObject, $"there is no entry '{wanted}'");
                 terminal.Output.WriteLine(entry.Value);
             }),
-            ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
-                cluster.State.SetAsync(parsed.GetRequiredValue(key), parsed.GetRequiredValue(value), stop)),
+            Set(key),
+            ClientCommand.Create("add", "Add to an integer, and print the sum", [key, amount],
+                async (parsed, cluster, stop) =>
+                {
+                    var sum = await cluster.State.AddAsync(parsed.GetRequiredValue(key), parsed.GetValue(amount), stop);
+                    terminal.Output.WriteLine(sum.ToString(CultureInfo.InvariantCulture));
+                }),
             ClientCommand.Create("remove", "Remove an entry, or take it from the program that holds it", [key],
                 (parsed, cluster, stop) => cluster.State.RemoveAsync(parsed.GetRequiredValue(key), stop)),
             ClientCommand.Create("list", "Print all entries", [prefix], async (parsed, cluster, stop) =>
             {
-                foreach (var entry in await cluster.State.ListAsync(parsed.GetRequiredValue(prefix), stop))
-                    terminal.Output.WriteLine(Text(entry));
-            }),
+                var (state, below) = (cluster.State, parsed.GetRequiredValue(prefix));
+                var entries = parsed.GetValue(known) ? state.ListKnownAsync(below, stop) : state.ListAsync(below, stop);
+                foreach (var entry in await entries) terminal.Output.WriteLine(Text(entry));
+            }).With(known),
             ClientCommand.CreateEndless("watch", "Print all entries, and then each change with its revision", [prefix],
                 async (parsed, cluster, stop) =>
                 {
@@ -43,6 +52,26 @@ internal static class StateCommand
                     return ExitCode.Success;
                 }),
         };
+    }
+
+    private static Command Set(Argument<string> key)
+    {
+        var value = new Argument<string>("VALUE") { Description = "What the entry is to say; bytes in base64" };
+        var type = new Option<string>("--type") { Description = "What the value is (default: text)" };
+        type.AcceptOnlyFromAmong("text", "integer", "bytes");
+        return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
+        {
+            var (name, text) = (parsed.GetRequiredValue(key), parsed.GetRequiredValue(value));
+            return parsed.GetValue(type) switch
+            {
+                "integer" when long.TryParse(text, CultureInfo.InvariantCulture, out var number) =>
+                    cluster.State.SetAsync(name, number, stop),
+                "integer" => throw new CommandFailure(ExitCode.Usage, $"'{text}' is no whole number of 64 bits"),
+                "bytes" when Base64.IsValid(text) => cluster.State.SetAsync(name, Convert.FromBase64String(text), stop),
+                "bytes" => throw new CommandFailure(ExitCode.Usage, "the value is not base64; 'base64 -w0' makes it"),
+                _ => cluster.State.SetAsync(name, text, stop),
+            };
+        }).With(type);
     }
 
     private static void Tell(StateUpdate update, Terminal terminal)
@@ -54,5 +83,6 @@ internal static class StateCommand
     }
 
     private static string Text(Entry entry) =>
-        $"{entry.Key} = {entry.Value}{(entry.Holder == "" ? "" : $" (held by a program on {entry.Holder})")}";
+        entry.Key + (entry.Type == StateType.Text ? "" : $" ({entry.Type})".ToLowerInvariant())
+        + $" = {entry.Value}{(entry.Holder == "" ? "" : $" (held by a program on {entry.Holder})")}";
 }

@@ -11,14 +11,15 @@ internal static class SchemaCommand
         var of = new Argument<string>("OF")
         {
             Description = "scenario for scenario files, for editors; reference for a page that explains every key of"
-                + " them; results for what '-o json' writes",
+                + " them; results for what '-o json' writes; cluster for cluster.yaml",
             DefaultValueFactory = _ => "scenario",
         };
-        of.AcceptOnlyFromAmong("scenario", "reference", "results");
+        of.AcceptOnlyFromAmong("scenario", "reference", "results", "cluster");
         var command = new Command("schema", "Print a JSON schema, or the page that explains every key") { of };
         command.SetAction(parsed => terminal.Output.Write(parsed.GetValue(of) switch
         {
             "results" => ResultsSchema.Text,
+            "cluster" => ClusterFileSchema.Text,
             "reference" => ScenarioReference.Markdown(),
             _ => ScenarioSchema.Text,
         }));

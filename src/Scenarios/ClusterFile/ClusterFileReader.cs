@@ -42,7 +42,7 @@ public static class ClusterFileReader
     private static ClusterFile? ReadFile(YamlNode root, ValueReader values)
     {
         if (values.Mapping(root, "the file") is not { } file) return null;
-        file.Take("ocf");
+        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
         var keyFile = values.Scalar(file.Require("key-file"), "'key-file'");
         var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
         file.Require("name");

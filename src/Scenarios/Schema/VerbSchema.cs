@@ -16,6 +16,11 @@ internal static class VerbSchema
         var definitions = root["definitions"] ?? throw new InvariantViolation("the schema has no definitions");
         WriteFaults(definitions["faultKind"], verbs.Faults);
         WriteVerbs(definitions["step"], verbs.Kinds);
+        return TextOf(root);
+    }
+
+    public static string TextOf(JsonNode root)
+    {
         using var bytes = new MemoryStream();
         var options = new JsonWriterOptions
         {

@@ -73,7 +73,8 @@ internal sealed class EventWorkload(World world, Workload workload) : ProgramWor
             {
                 EventsTold told when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = told.Last },
                 EventsTold told => new ReadEvents(open.Topic, told.Last, _subjects),
-                StateChanged { Result: (StateOutcome.Done, var after) } => new ReadEvents(open.Topic, after, _subjects),
+                StateChanged { Result: (StateOutcome.Done, var after, _) } =>
+                    new ReadEvents(open.Topic, after, _subjects),
                 _ => open,
             };
         }

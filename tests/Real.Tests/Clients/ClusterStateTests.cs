@@ -51,6 +51,32 @@ public sealed class ClusterStateTests : IDisposable
                 expected, Enumerable.Range(0, count).ToDictionary(i => $"{i}", string? (_) => new('v', length))));
     }
 
+    /// <summary>CF2, CF4.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData("local/")]
+    public async Task Programs_and_scripts_write_bytes_and_add_to_integers(string scope)
+    {
+        var state = Cluster.State;
+        await state.SetAsync(scope + "b", new byte[] { 0, 255 });
+        await state.SetAsync(scope + "n", 40);
+        Assert.Equal([41, 42], (await Task.WhenAll(state.AddAsync(scope + "n"), state.AddAsync(scope + "n"))).Order());
+        Assert.Equal([0, 255], (await state.GetAsync(scope + "b"))?.Bytes);
+        Assert.Equal(42, (await state.GetAsync(scope + "n"))?.Integer);
+        await Assert.ThrowsAsync<RequestRefusedException>(() => state.AddAsync(scope + "b"));
+        await Assert.ThrowsAsync<RequestRefusedException>(() => state.SetAsync(scope + "b", new byte[25_000]));
+        if (scope == "") return;
+        Assert.Equal("-8\n", await RunAsync("add", "local/n", "-50"));
+        await RunAsync("set", "local/b", "AAEC", "--type", "bytes");
+        Assert.Equal("local/b (bytes) = AAEC\nlocal/n (integer) = -8\n", await RunAsync("list", scope, "--known"));
+
+        async Task<string> RunAsync(params string[] words)
+        {
+            using var ended = await OcfProgram.RunAsync(90, ["state", .. words, "--socket", _local.Socket]);
+            return ended.Output;
+        }
+    }
+
     /// <summary>X12: the node dies again and again while programs write, and every write is done once.</summary>
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()

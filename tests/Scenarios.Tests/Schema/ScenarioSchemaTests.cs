@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using Ocf.Scenarios;
 
@@ -45,6 +46,25 @@ public sealed class ScenarioSchemaTests
     [InlineData("wrong-type-flag")]
     public void An_editor_notices_what_a_schema_can_notice(string name) => Assert.NotNull(Checker.Check(
         Parse(File.ReadAllText(Path.Combine(Repository.Root, "tests", "Scenarios.Tests", "Bad", name + ".yaml")))));
+
+    /// <summary>CF5.</summary>
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("ocf: 1\nformer-key-file: old.key\naccess: {read: a, use: b, administer: c}", true)]
+    [InlineData("ocf: 2", false)]
+    [InlineData("colour: red", false)]
+    [InlineData("access: {write: a}", false)]
+    public void The_schema_of_cluster_files_agrees_with_their_reader(string more, bool isGood)
+    {
+        var checker = new SchemaChecker(Assert.IsType<JsonObject>(JsonNode.Parse(ClusterFileSchema.Text)));
+        var samples = Directory.GetFiles(Path.Combine(Repository.Root, "samples", "clusters"), "*.yaml");
+        foreach (var file in samples.Select(File.ReadAllText).Append(ClusterFileReaderTests.Good))
+        {
+            var text = $"{file}\n{more}\n";
+            Assert.Equal(isGood, ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), "").Value is not null);
+            Assert.True(isGood == checker.Check(Parse(text)) is null, checker.Check(Parse(text)));
+        }
+    }
 
     /// <summary>What it says of verbs and of kinds of fault comes from them.</summary>
     [Fact]

@@ -29,6 +29,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly ProgramSessions _sessions;
     private readonly StateEditor _editor;
     private readonly DecisionEntries _decisions;
+    private readonly LocalState _local;
     private ViewId _followedIn;
     private NodeSet _fenced;
     // It has applied something of its own view, and so everything from before.
@@ -47,6 +48,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _readers = new StateReaders(configuration, _machine);
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
+        _local = new LocalState(self, configuration);
     }
 
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
@@ -57,9 +59,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         [
             LogReport.Wire, LogLed.Wire, EntriesGiven.Wire, EntriesKept.Wire, SnapshotOffered.Wire, PieceWanted.Wire,
             PieceGiven.Wire, CommandGiven.Wire, NewestWanted.Wire, NewestIs.Wire, ChangeState.Wire, StateChanged.Wire,
-            ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire,
+            ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire, LocalStateKept.Wire,
         ],
-        Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire],
+        Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire, LocalRecord.Wire],
         Hears =
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
@@ -75,7 +77,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     };
 
     /// <summary>How many programs on this node watch or hold something.</summary>
-    public int Programs => _readers.Watches + _holds.Count + _sessions.Count;
+    public int Programs => _readers.Watches + _holds.Count + _sessions.Count + _local.Watches;
 
     public IEnumerable<StatusValue> Status =>
     [
@@ -94,6 +96,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     public void Step(in Input input, Effects effects)
     {
+        if (_local.Take(input.Event, effects)) return;
         var from = input.From;
         _member.Now = input.Now;
         if (_member.Leading is { } leader) leader.Now = input.Now;
@@ -195,7 +198,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         switch (happened)
         {
             case ChangeState change:
-                _requests.Change(change, effects);
+                _requests.Change(new ProgramCommand(change.ToCommand(), change.Call, change.Patience), effects);
                 break;
             case ProgramCommand command:
                 _requests.Change(command, effects);

@@ -46,18 +46,6 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         AskNewest(effects);
     }
 
-    public void Change(ChangeState change, Effects effects)
-    {
-        StateAction[] actions =
-        [
-            .. change.Writes.Select(write => write.Value is { } value
-                ? new StateAction(StateActionKind.Set, write.Key, value)
-                : new StateAction(StateActionKind.Remove, write.Key)),
-        ];
-        var command = new StateCommand(change.Conditions, actions, change.Once, change.Author);
-        Change(new ProgramCommand(command, change.Call, change.Patience), effects);
-    }
-
     public void Change(ProgramCommand asked, Effects effects)
     {
         var (command, call, patience) = asked;
@@ -165,7 +153,7 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         if (command.Actions.Count == 0 || command.CountBytes() > StateLimits.Command) return StateOutcome.Invalid;
         foreach (var action in command.Actions)
             if (action.Key == "" || action.IsCall != machine.OwnerOf(action.Key) is not null
-                || ClusterEntry.IsDecision(action.Key))
+                || ClusterEntry.IsDecision(action.Key) || LocalState.IsMeant(action.Key))
                 return StateOutcome.Invalid;
         return _commands.Count >= MaxCommands ? StateOutcome.Busy : null;
     }

@@ -83,6 +83,9 @@ public enum StateActionKind
 
     /// <summary>Runs the <see cref="StateProcedure"/> that owns the key. A call is alone in its command.</summary>
     Call,
+
+    /// <summary>Adds to an integer, or to zero where there is no entry. No other action has the same key.</summary>
+    Add,
 }
 
 /// <summary>One action of a command.</summary>
@@ -99,10 +102,12 @@ public readonly partial record struct StateAction(
     ulong Number = 0,
     NodeId Node = default,
     ulong Life = 0,
-    [Max(StateLimits.Data)] Payload Data = default)
+    [Max(StateLimits.Data)] Payload Data = default,
+    StateType Type = StateType.Text)
 {
     /// <summary>The state may be larger after it.</summary>
-    internal bool Adds => Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Renew;
+    internal bool Adds =>
+        Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Renew or StateActionKind.Add;
 
     internal bool IsCall => Kind is StateActionKind.Call or StateActionKind.Publish;
 }
@@ -132,9 +137,13 @@ public enum StateOutcome
 
     /// <summary>It may have been done, or may yet be.</summary>
     Unknown,
+
+    /// <summary>Nothing was done: an entry to add to is no integer, or the sum needs more than 64 bits.</summary>
+    NoSum,
 }
 
 /// <summary>What became of a command, and when.</summary>
 /// <param name="Revision">The revision that it made, or that refused it. Of a topic: the number of an event.</param>
+/// <param name="Sum">If the last write of the change adds: what that entry is then.</param>
 [Wire]
-public readonly partial record struct StateResult(StateOutcome Outcome, ulong Revision);
+public readonly partial record struct StateResult(StateOutcome Outcome, ulong Revision, long Sum = 0);

@@ -12,7 +12,7 @@ internal static class StateDigest
         hash = Add(hash, entry.Holder ?? default);
         foreach (var (caller, value) in entry.Waiting) hash = Add(Add(hash, caller), value);
         foreach (var each in entry.Data.Bytes.Span) hash = Add(hash, each);
-        return hash;
+        return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
     }
 
     private static ulong Add(ulong hash, ProgramCall caller) =>

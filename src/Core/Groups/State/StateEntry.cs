@@ -21,7 +21,8 @@ public sealed partial record StateEntry(
     ProgramCall? Holder,
     bool IsExclusive,
     [Max(StateLimits.Waiting)] IReadOnlyList<StateWaiter> Waiting,
-    [Max(StateLimits.Data)] Payload Data = default)
+    [Max(StateLimits.Data)] Payload Data = default,
+    StateType Type = StateType.Text)
 {
     /// <summary>About how many bytes it takes in a message.</summary>
     public int CountBytes()
@@ -49,6 +50,15 @@ public static class StateLimits
 
     /// <summary>The longest value, in bytes.</summary>
     public const int Value = 32 << 10;
+
+    /// <summary>The longest value that is <see cref="StateType.Bytes"/>.</summary>
+    public const int Bytes = Value / 4 * 3;
+
+    /// <summary>What the keys begin with whose entries each node keeps for itself.</summary>
+    public const string LocalPrefix = "local/";
+
+    /// <summary>All those entries of one node together, in bytes.</summary>
+    public const int LocalTotal = 40_000;
 
     /// <summary>The most bytes that a procedure is given in a call, or keeps in one entry beside its text.</summary>
     public const int Data = 1024;

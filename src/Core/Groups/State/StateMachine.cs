@@ -96,12 +96,14 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entry.Caller is { } caller) NoteCaller(caller);
         var (command, once) = (entry.Command, entry.Command.Once);
         if (once != "" && _results.TryGetValue(once, out var known)) return known;
-        var result = new StateResult(Judge(command), At.Position);
+        var result = new StateResult(CommandJudge.Judge(this, command), At.Position);
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
             result = editor.Call(call, entry.Caller ?? default);
         else if (result.Outcome == StateOutcome.Done)
             foreach (var action in command.Actions)
                 CarryOut(action, entry.Caller ?? default);
+        if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
+            result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
         if (_changes.Count > 0) editor.TellChanged(procedures, entry);
         if (once != "") Keep(new KeptResult(once, result));
@@ -155,29 +157,6 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         Invariant.That(Digest == snapshot.Head.Digest);
     }
 
-    /// <summary>Whether a command can be carried out as a whole.</summary>
-    private StateOutcome Judge(StateCommand command)
-    {
-        Invariant.That(_changes.Count == 0);
-        foreach (var (key, revision) in command.Conditions)
-            if ((Find(key)?.Changed ?? 0) != revision)
-                return StateOutcome.Conflict;
-        var added = 0;
-        foreach (var action in command.Actions)
-        {
-            if (!action.Adds) continue;
-            added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * 3;
-            if (Find(action.Key) is not { } entry) continue;
-            var canWait = action is { Kind: StateActionKind.Hold, IsExclusive: true } && entry.IsExclusive;
-            if (entry.Holder is not null ? !canWait : action.Kind == StateActionKind.Hold) return StateOutcome.Held;
-            var isFull = entry.Waiting.Count == StateLimits.Waiting || entry.CountBytes() + added > StateLimits.Command;
-            if (canWait && isFull) return StateOutcome.Full;
-        }
-
-        var fits = added == 0 || Bytes + added <= StateLimits.Total || command.IsDecision;
-        return fits ? StateOutcome.Done : StateOutcome.Full;
-    }
-
     private void CarryOut(in StateAction action, ProgramCall caller)
     {
         Invariant.That(caller.Life > 0 || action.Kind is StateActionKind.NodeLeft or StateActionKind.NodeOver);
@@ -187,7 +166,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             case StateActionKind.Set:
                 Invariant.That(known?.Holder is null);
                 Put(new StateEntry(
-                    action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, []));
+                    action.Key, action.Value, known?.Created ?? At.Position, At.Position, null, false, [],
+                    Type: action.Type));
+                break;
+            case StateActionKind.Add:
+                var sum = StateValue.SumOf(known, action);
+                Invariant.That(sum is not null);
+                CarryOut(action with { Kind = StateActionKind.Set, Value = StateValue.TextOf(sum.Value) }, caller);
                 break;
             case StateActionKind.Remove:
                 if (known is not null) PassOn(known, StateChangeReason.Removed);

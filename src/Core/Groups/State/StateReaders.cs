@@ -95,9 +95,7 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
         foreach (var entry in entries)
         {
             MakeRoom(entry.CountBytes());
-            there.Add(new EntryTold(
-                entry.Key, entry.Value, entry.Created, entry.Changed,
-                entry.Holder is { } holder ? configuration.NameOf(holder.Node) : ""));
+            there.Add(StateValue.Told(entry, entry.Holder is { } holder ? configuration.NameOf(holder.Node) : ""));
         }
 
         foreach (var each in gone)

@@ -28,3 +28,7 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// </summary>
 [Wire(10, 35), Since(2)]
 public sealed partial record BehindRecord(bool IsBehind) : Record;
+
+/// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>
+[Wire(10, 36), Since(2)]
+public sealed partial record LocalRecord(SnapshotHead Head, StatePiece Piece) : Record;

@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>A program writes to the replicated state.</summary>
+/// <summary>A program writes to the replicated state, or to the keys under <c>local/</c> of this node.</summary>
 /// <param name="Conditions">What must be so, or nothing is written.</param>
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
@@ -20,12 +20,26 @@ public sealed partial record ChangeState(
 
     public override ClientAccess Needs =>
         Writes.Any(write => ClusterEntry.IsMeant(write.Key)) ? ClientAccess.Administer : ClientAccess.Use;
+
+    /// <summary>It has no actions if the writes make no sense.</summary>
+    public StateCommand ToCommand()
+    {
+        StateAction[] actions = [.. Writes.Select(StateValue.ActionOf).OfType<StateAction>()];
+        var isSound = actions.Length == Writes.Count
+            && Writes.All(write => !write.IsAdded || Writes.Count(other => other.Key == write.Key) == 1);
+        return new StateCommand(Conditions, isSound ? actions : [], Once, Author);
+    }
 }
 
-/// <param name="Value">Absent: the entry is removed.</param>
+/// <summary>Gives an entry a text, bytes or an integer. Without any of them it removes the entry.</summary>
+/// <param name="IsAdded">The integer is added to that of the entry, or to zero if there is no entry.</param>
 [Wire]
 public readonly partial record struct StateWrite(
-    [Max(StateLimits.Key)] string Key, [Max(StateLimits.Value)] string? Value);
+    [Max(StateLimits.Key)] string Key,
+    [Max(StateLimits.Value)] string? Value,
+    [Max(StateLimits.Bytes)] Payload? Bytes = null,
+    long? Integer = null,
+    bool IsAdded = false);
 
 /// <summary>What became of a <see cref="ChangeState"/>.</summary>
 [Wire(10, 17), Since(2)]
@@ -64,6 +78,7 @@ public sealed partial record StateTold(
     [Max(StatePiece.MaxParts)] IReadOnlyList<EntryGone> Gone) : ClientAnswer;
 
 /// <summary>One entry as programs see it.</summary>
+/// <param name="Value">A text, or the digits of an integer; empty for bytes.</param>
 /// <param name="Created">The revision that made it: the fencing token of the program that holds it.</param>
 /// <param name="Changed">The revision that changed it last, for the condition of a later change.</param>
 /// <param name="Node">The node whose program holds it; empty if none does.</param>
@@ -73,7 +88,10 @@ public readonly partial record struct EntryTold(
     [Max(StateLimits.Value)] string Value,
     ulong Created,
     ulong Changed,
-    [Max(255)] string Node);
+    [Max(255)] string Node,
+    StateType Type = StateType.Text,
+    [Max(StateLimits.Bytes)] Payload Bytes = default,
+    long Integer = 0);
 
 /// <summary>An entry that is there no more, and why.</summary>
 [Wire]

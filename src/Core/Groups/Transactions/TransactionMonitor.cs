@@ -149,7 +149,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
 
     private void OnDone(ComponentCommandDone done, Effects effects)
     {
-        var (outcome, revision) = done.Result;
+        var (outcome, revision, _) = done.Result;
         switch (done.Purpose)
         {
             case Beginning begun when outcome == StateOutcome.Done && done.Seen is [var domain]:

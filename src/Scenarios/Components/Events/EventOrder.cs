@@ -26,7 +26,7 @@ internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.
     {
         var asked = program.Asked;
         program.Asked = what as ClientRequest;
-        var done = what is StateChanged { Result: (StateOutcome.Done, var revision) } ? revision : default(ulong?);
+        var done = what is StateChanged { Result: (StateOutcome.Done, var made, _) } ? made : default(ulong?);
         if (what is PublishEvent news) _published[news.Text] = news;
         if (what is UseTopic open) program.Least = _cursors.GetValueOrDefault((open.Topic, open.Cursor));
         switch (asked)

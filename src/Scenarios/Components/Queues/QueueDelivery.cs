@@ -41,7 +41,7 @@ internal sealed class QueueDelivery(IExactTruth truth) : ProgramChecker<QueueDel
             case PutInQueue put:
                 _queues[put.Text] = put.Queue;
                 return null;
-            case StateChanged { Result: (StateOutcome.Done, var number) } when asked is PutInQueue put:
+            case StateChanged { Result: (StateOutcome.Done, var number, _) } when asked is PutInQueue put:
                 return Place(put.Text, number);
             case TakeFromQueue:
                 program.Has = null;

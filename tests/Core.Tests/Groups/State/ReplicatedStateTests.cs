@@ -192,6 +192,27 @@ public sealed class ReplicatedStateTests
         Assert.All(cluster.Nodes, node => Assert.Equal(expected, node.Read()));
     }
 
+    /// <summary>CF1: a linearizable read, also on a leader that does not know yet that it is cut off.</summary>
+    [Fact]
+    public void A_node_that_is_cut_off_answers_only_the_read_that_may_be_old()
+    {
+        var cluster = Formed(3);
+        cluster.Nodes[0].Set("a", "1");
+        cluster.RunSeconds(1);
+        cluster.Isolate(0);
+        var read = StatePrograms.Ask(
+            cluster.Nodes[0], call => new ReadState("a", false, true, false, 0) { Call = call });
+        cluster.RunSeconds(5);
+        cluster.Nodes[1].Set("a", "2");
+        cluster.RunSeconds(1);
+        Assert.Equal("a=1", cluster.Nodes[0].Read());
+        Assert.Empty(cluster.Nodes[0].Told<StateTold>(read));
+        cluster.Heal();
+        cluster.RunSeconds(10);
+        Assert.Equal("2", cluster.Nodes[0].Told<StateTold>(read).Single().Entries.Single().Value);
+    }
+
+    /// <summary>CF1.</summary>
     [Fact]
     public void A_read_of_the_newest_state_waits_for_what_was_done_before_it()
     {

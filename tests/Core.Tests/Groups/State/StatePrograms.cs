@@ -14,6 +14,9 @@ internal static class StatePrograms
             Call = call,
         });
 
+    public static ClientCall Write(this MiniNode node, string once, params StateWrite[] writes) =>
+        Ask(node, call => new ChangeState([], writes, once, TimeSpan.FromSeconds(10)) { Call = call });
+
     public static ClientCall Hold(this MiniNode node, string key, string value, bool isExclusive) =>
         Ask(node, call => new HoldEntry(key, value, isExclusive) { Call = call });
 

@@ -1,0 +1,132 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The entries that a node keeps for itself (paper 4.7). They follow the rules of the replicated ones, without a log
+/// and without quorum. All of them are one record, so a change is durable as a whole.
+/// </summary>
+internal sealed class LocalState(NodeId self, ClusterConfiguration configuration)
+{
+    /// <summary>The first protocol level at which a store may have the record.</summary>
+    private const int Level = 2;
+
+    private const int MaxWaiting = 256;
+
+    /// <summary>So many results outlive the process, for programs that repeat their change.</summary>
+    private const int MaxResults = 128;
+
+    // Changes wait while a record is on its way to the disk, so no flood of them fills the queue of the disk.
+    private readonly List<ChangeState> _waiting = [];
+    private bool _isWriting;
+    private bool _mayWrite;
+    private ulong _life;
+
+    // Null until there is an entry, or a program asks for one.
+    private StateMachine? _machine;
+    private StateReaders? _readers;
+
+    public int Watches => _readers?.Watches ?? 0;
+
+    private StateMachine Machine => _machine ??= new StateMachine([]);
+
+    private StateReaders Readers => _readers ??= new StateReaders(configuration, Machine);
+
+    public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+
+    /// <returns>True if the event concerns nothing else.</returns>
+    public bool Take(Event happened, Effects effects)
+    {
+        switch (happened)
+        {
+            case Started started:
+                (_life, _mayWrite) = (started.Incarnation, started.Level >= Level);
+                for (var i = 0; i < started.Records.Count; i++)
+                    if (started.Records[i] is LocalRecord(var head, var piece))
+                        Machine.Restore(new StateSnapshot(head, [piece]));
+                return false;
+            case ViewInstalled installed:
+                _mayWrite |= installed.View.Level >= Level;
+                return false;
+            case CallEnded ended:
+                _readers?.End(ended.Call);
+                return false;
+            case ReadState read when IsMeant(read.Key):
+                Readers.Answer(read, effects);
+                return true;
+            case ChangeState change when KeysOf(change).Any(IsMeant):
+                if (Objection(change) is { } refused) effects.Answer(change.Call, new StateChanged(new(refused, 0)));
+                else _waiting.Add(change);
+                Write(effects);
+                return true;
+            case LocalStateKept:
+                _isWriting = false;
+                Write(effects);
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    private static IEnumerable<string> KeysOf(ChangeState change) =>
+        change.Writes.Select(write => write.Key).Concat(change.Conditions.Select(condition => condition.Key));
+
+    private StateOutcome? Objection(ChangeState change)
+    {
+        Invariant.That(_waiting.Count <= MaxWaiting);
+        if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
+        return !_mayWrite ? StateOutcome.Unavailable : _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
+    }
+
+    private void Write(Effects effects)
+    {
+        if (_isWriting || _waiting.Count == 0) return;
+        // The host holds back only what is said after the write, and the write needs the results.
+        var said = new Effects();
+        var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
+        _waiting.RemoveRange(0, changes.Count);
+        foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
+        var (head, pieces) = Machine.Snapshot();
+        Invariant.That(head.Bytes <= StateLimits.LocalTotal);
+        var whole = new StatePiece(
+            [.. pieces.SelectMany(piece => piece.Entries)],
+            [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)]);
+        effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
+        for (var i = 0; i < said.Count; i++)
+            if (said[i].Event is Answered answered)
+                effects.Answer(answered.Call, answered.Answer, answered.IsLast);
+        effects.Send(self, new LocalStateKept());
+        _isWriting = true;
+    }
+
+    private StateResult Apply(StateCommand command, Effects effects)
+    {
+        Invariant.That(_life > 0 && _mayWrite);
+        if (Machine.ResultOf(command.Once) is { Outcome: not StateOutcome.Unknown } known) return known;
+        if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
+        var position = Machine.At.Position + 1;
+        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(self, _life, position), command);
+        var result = Machine.Apply(entry, new StateEditor(Machine, configuration));
+        Readers.OnApplied(effects);
+        return result;
+    }
+
+    private int BytesAfter(StateCommand command)
+    {
+        var bytes = Machine.Bytes;
+        foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
+        {
+            var known = Machine.Find(action.Key);
+            var value = action.Kind == StateActionKind.Add
+                ? StateValue.TextOf(StateValue.SumOf(known, action) ?? 0)
+                : action.Value;
+            if (action.Adds) bytes += new StateEntry(action.Key, value, 0, 0, null, false, []).CountBytes();
+            bytes -= known?.CountBytes() ?? 0;
+        }
+
+        Invariant.That(bytes >= 0);
+        return bytes;
+    }
+}

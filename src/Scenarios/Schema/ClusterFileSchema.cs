@@ -1,0 +1,44 @@
+using System.Text.Json.Nodes;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The JSON schema of <c>cluster.yaml</c> (paper 4.7): the cluster of a scenario, and the keys of real nodes.
+/// </summary>
+public static class ClusterFileSchema
+{
+    private const string Own = """
+        {
+          "$schema": "http://json-schema.org/draft-07/schema#",
+          "title": "Ocf cluster file, version 1",
+          "type": "object",
+          "required": ["name", "key-file", "nodes"],
+          "additionalProperties": false,
+          "properties": {
+            "ocf": {"const": 1, "description": "The version of the format. A file without it has version 1."},
+            "key-file": {"type": "string", "description": "The file with the key that the nodes share."},
+            "former-key-file": {"type": "string", "description": "The file with the key that is being replaced."},
+            "access": {
+              "type": "object",
+              "additionalProperties": false,
+              "description": "The groups of the machine whose users may talk to the node.",
+              "properties": {"read": {"type": "string"}, "use": {"type": "string"}, "administer": {"type": "string"}}
+            }
+          }
+        }
+        """;
+
+    public static string Text { get; } = Make();
+
+    private static string Make()
+    {
+        var definitions = JsonNode.Parse(ScenarioSchema.Text)?["definitions"];
+        if (JsonNode.Parse(Own) is not { } root || root["properties"] is not JsonObject keys
+            || definitions?["cluster"]?["properties"] is not JsonObject shared)
+            throw new InvariantViolation("the schema has no cluster");
+        foreach (var (key, schema) in shared) keys[key] = schema?.DeepClone();
+        root["definitions"] = definitions.DeepClone();
+        return VerbSchema.TextOf(root);
+    }
+}
