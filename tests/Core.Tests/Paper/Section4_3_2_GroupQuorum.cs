@@ -75,6 +75,22 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
+    /// <summary>GQ4: no node writes that a primary was formed, so only the life that tried it can refute it.</summary>
+    [Theory]
+    [InlineData(0, "4:abc")]
+    [InlineData(3, "3:bc 4:abc")]
+    public void An_attempt_from_before_a_restart_stays_open(ulong doubted, string open)
+    {
+        var now = new GroupNodes(1, 1, SetOf("abc"));
+        var record = new PrimaryRecord(1, "g", PrimaryOf("2:abc"), [PrimaryOf("3:bc")]);
+        var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
+        vote.Begin(now, now.Nodes, isForgetful: false, effects);
+        foreach (var node in now.Nodes)
+            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, Doubted: doubted), effects);
+        var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
+        Assert.Equal(open.Split(' ').Select(PrimaryOf), written.Tried);
+    }
+
     /// <summary>GQ4: the second node goes on with the first primary, of which the third one has never heard.</summary>
     [Theory]
     [InlineData(true)]

@@ -74,7 +74,8 @@ public sealed class GroupQuorum : IComponent
                 _forgotten.Restore(started.Records.OfType<UnheardRecord>().SingleOrDefault());
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
-                    _votes.Add(record.Group, new GroupVote(_self, record));
+                    var lastTried = record.Tried is [.., var last] ? last.Number : 0;
+                    _votes.Add(record.Group, new GroupVote(_self, record, lastTried));
                     _lastNumber = Math.Max(_lastNumber, record.Number);
                 }
 

@@ -7,6 +7,7 @@ namespace Ocf.Groups;
 /// <param name="Last">The last one of which it knows that it was formed.</param>
 /// <param name="Tried">Those after it that were perhaps formed.</param>
 /// <param name="MayHaveForgotten">The node has lost a disk, on which there may have been more.</param>
+/// <param name="Doubted">The last attempt of an earlier life, which may have known that it was formed.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
     [Max(GroupName.MaxText)] string Group,
@@ -14,7 +15,8 @@ public sealed partial record PrimaryKnown(
     GroupNodes Nodes,
     GroupPrimary Last,
     [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
-    bool MayHaveForgotten = false) : Message
+    bool MayHaveForgotten = false,
+    ulong Doubted = 0) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

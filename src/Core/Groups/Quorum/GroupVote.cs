@@ -8,7 +8,8 @@ namespace Ocf.Groups;
 /// tries to form a primary before any of them acts. So an attempt that was interrupted counts as formed until it is
 /// known that it was not.
 /// </summary>
-internal sealed class GroupVote(NodeId self, PrimaryRecord known)
+/// <param name="doubted">See <see cref="PrimaryKnown.Doubted"/>.</param>
+internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted = 0)
 {
     public const int MaxTried = 64;
 
@@ -36,7 +37,8 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
         Invariant.That(known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number));
         var (_, group, last, tried, isForgotten) = known;
-        effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, isForgetful || isForgotten));
+        var mayHaveForgotten = isForgetful || isForgotten;
+        effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, mayHaveForgotten, doubted));
     }
 
     /// <summary>Whether a primary may have been formed, or may yet be with that node in an earlier view.</summary>
@@ -74,7 +76,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
             if (_tried.GetValueOrDefault(node) != _now)
                 return null;
         Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
-        // After a crash it counts as an attempt, which is as safe.
+        // That is not written. After a crash it counts as an attempt that cannot be refuted.
         known = known with { Last = attempt, Tried = [] };
         return attempt;
     }
@@ -105,9 +107,12 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known)
         effects.Send(nodes, new PrimaryTried(known.Group, _now));
     }
 
-    /// <summary>Was it never formed? All its nodes are here, remember it, and do not know that it succeeded.</summary>
+    /// <summary>
+    /// Was it never formed? All its nodes are here, remember it, and would know if it had succeeded.
+    /// </summary>
     private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> said) =>
-        Knowing(tried, said).Contains(tried.Nodes);
+        Knowing(tried, said).Contains(tried.Nodes)
+        && !said.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number);
 
     /// <summary>
     /// The nodes that count. Every node of a primary has written it down, so one that does not know it has lost its
