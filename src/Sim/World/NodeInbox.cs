@@ -18,6 +18,9 @@ internal sealed class NodeInbox(World world, SimNode node)
 
     private readonly Queue<Occurrence> _waiting = new();
     private Occurrence? _working;
+
+    // The time for that input ran out while the daemon stood still.
+    private bool _isWorked;
     private Dice? _dice;
     private SpanDistribution? _takes;
 
@@ -39,21 +42,26 @@ internal sealed class NodeInbox(World world, SimNode node)
     public void Refresh()
     {
         IsOpen = !node.StandsStill && _takes is null && _working is null;
-        if (!node.StandsStill) Release();
+        if (node.StandsStill) return;
+
+        // What waits stays behind the input that is being worked on, or the requests of a program would change places.
+        if (_working is null) Release();
+        else if (_isWorked) node.Schedule(0, NodeInput.Worked, 0);
+        _isWorked = false;
     }
 
     public void Add(in Occurrence occurrence)
     {
-        if (node.StandsStill) Keep(occurrence);
+        if (occurrence.Code == NodeInput.Worked && node.StandsStill) _isWorked = true;
         else if (occurrence.Code == NodeInput.Worked) Finish();
-        else if (_working is not null) Keep(occurrence);
+        else if (node.StandsStill || _working is not null) Keep(occurrence);
         else Begin(occurrence);
     }
 
     public void Clear()
     {
         _waiting.Clear();
-        _working = null;
+        (_working, _isWorked) = (null, false);
         IsOpen = !node.StandsStill && _takes is null;
     }
 
