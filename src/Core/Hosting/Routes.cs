@@ -10,6 +10,7 @@ public sealed class Routes
 {
     private readonly int[] _byFamily;
     private readonly Route[][] _routes;
+    private readonly Route[] _commands;
 
     /// <param name="kinds">Lowest layer first, one of each role.</param>
     /// <exception cref="CompositionFault">The kinds do not fit together.</exception>
@@ -26,6 +27,12 @@ public sealed class Routes
         }
 
         _routes = [.. kinds.Select(RoutesOf)];
+        _commands =
+        [
+            .. from type in kinds.SelectMany(kind => kind.Commands).Distinct()
+               where !type.IsSubclassOf(typeof(ClientRequest))
+               select new Route(type, FindHearers(type)),
+        ];
         Link = HearersOf(typeof(Outgoing)) is [var link] ? link : -1;
     }
 
@@ -46,14 +53,12 @@ public sealed class Routes
     }
 
     /// <summary>The components that hear events of that type, whatever raised them.</summary>
-    public int[] HearersOf(Type type)
+    public ReadOnlySpan<int> HearersOf(Type type)
     {
-        Span<int> hearers = new int[Kinds.Length];
-        var count = 0;
-        for (var i = 0; i < Kinds.Length; i++)
-            if (Hears(Kinds[i], type))
-                hearers[count++] = i;
-        return hearers[..count].ToArray();
+        foreach (var route in _commands)
+            if (route.Type == type)
+                return route.Hearers;
+        return FindHearers(type);
     }
 
     /// <summary>The component that a message or record belongs to, or -1.</summary>
@@ -74,20 +79,15 @@ public sealed class Routes
         return own ?? (IReadOnlyList<Record>)[];
     }
 
-    private static bool Hears(ComponentKind kind, Type type)
-    {
-        for (var i = 0; i < kind.Hears.Count; i++)
-            if (kind.Hears[i].IsAssignableFrom(type))
-                return true;
-        return false;
-    }
+    private int[] FindHearers(Type type) =>
+        [.. Enumerable.Range(0, Kinds.Length).Where(i => Kinds[i].Hears.Any(heard => heard.IsAssignableFrom(type)))];
 
     private Route[] RoutesOf(ComponentKind kind)
     {
         var routes = new List<Route>();
         foreach (var raised in kind.Raises)
         {
-            var hearers = HearersOf(raised);
+            var hearers = FindHearers(raised);
             if (hearers.Length == 0 && raised != typeof(Arrived))
                 throw new CompositionFault($"{kind} raises {raised.Name}, and no component hears it");
             routes.Add(new Route(raised, hearers));
@@ -95,7 +95,7 @@ public sealed class Routes
 
         foreach (var told in kind.Tells)
         {
-            if (HearersOf(told).Length > 0)
+            if (FindHearers(told).Length > 0)
                 throw new CompositionFault($"{kind} tells {told.Name} to observers only, and a component hears it");
             routes.Add(new Route(told, []));
         }

@@ -12,6 +12,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private TimeSpan _metAt;
     private bool _met;
     private string _last = "nothing was observed";
+    private ulong? _lastDigest;
     private bool _isUnknown;
     private string _unknown = "";
 
@@ -50,7 +51,8 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         {
             _trueSince = null;
             if (now >= deadline) Miss(deadline, Claim.That.Explain(facts));
-            else _last = Claim.That.Explain(facts);
+            else if (Claim.That.Digest(facts) is var digest && digest != _lastDigest)
+                (_last, _lastDigest) = (Claim.That.Explain(facts), digest);
             return;
         }
 

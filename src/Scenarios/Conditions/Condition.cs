@@ -13,6 +13,7 @@ public sealed class Condition
 
     private readonly TruthNode _root;
     private readonly IReadOnlyList<string> _nodeNames;
+    private readonly List<ConditionNode> _parts = [];
 
     internal Condition(string text, Place place, TruthNode root, IReadOnlyList<string> nodeNames)
     {
@@ -21,6 +22,7 @@ public sealed class Condition
         Column = place.Column;
         _root = root;
         _nodeNames = nodeNames;
+        root.Visit(_parts.Add);
     }
 
     /// <summary>Reads a condition about a live cluster, as an administrator types it.</summary>
@@ -57,9 +59,27 @@ public sealed class Condition
     /// <summary>The values of its parts, for people: <c>active(vip) is 2, fenced(bob) is false</c>.</summary>
     public string Explain(IFacts facts, NodeId loopNode = default)
     {
-        var parts = new List<string>();
-        _root.Visit(node => parts.Add($"{node.Text} is {Show(node, new Scope(facts, loopNode))}"));
-        return string.Join(", ", parts.Distinct());
+        var scope = new Scope(facts, loopNode);
+        return string.Join(", ", _parts.Select(node => $"{node.Text} is {Show(node, scope)}").Distinct());
+    }
+
+    /// <summary>A number that changes when <see cref="Explain"/> does, and needs no memory.</summary>
+    internal ulong Digest(IFacts facts)
+    {
+        var (scope, digest) = (new Scope(facts, default), 0UL);
+        foreach (var part in _parts)
+        {
+            var value = part switch
+            {
+                TruthNode truth => truth.Holds(scope) is { } holds ? holds ? 1UL : 0UL : null,
+                NumberNode number => unchecked((ulong?)number.Value(scope)),
+                NodesNode nodes => nodes.Value(scope)?.Bits,
+                _ => null,
+            };
+            digest = StableHash.Mix(StableHash.Mix(digest, value ?? 0), value is null ? 1UL : 2UL);
+        }
+
+        return digest;
     }
 
     public override string ToString() => Text;

@@ -8,7 +8,7 @@ internal static class DeliveryRules
     public static GroupRule NoDuplication { get; } = new("no-duplication", "a process is told a message once")
     {
         OnDelivered = (process, message) =>
-            message.DeliveredTo.Contains(process) ? $"{process} is told {message} again" : null,
+            message.WasTold(process) ? $"{process} is told {message} again" : null,
     };
 
     public static GroupRule SameView { get; } = new("same-view", "a message is delivered in one view")
@@ -32,11 +32,13 @@ internal static class DeliveryRules
         OnDelivered = (process, message) =>
         {
             if (message.Level < GroupLevel.Safe || process.IsEnding || process.View is not { } view) return null;
-            var other = view.Passed.Find(passed => !message.DeliveredTo.Contains(passed));
-            return other is null ? null : $"{process} is told {message} as safe, and {other} left {view} without it";
+            foreach (var other in view.Passed)
+                if (!message.WasTold(other))
+                    return $"{process} is told {message} as safe, and {other} left {view} without it";
+            return null;
         },
         OnPassed = (process, view) =>
-            view.Safe.Find(message => !message.DeliveredTo.Contains(process)) is { } message
+            view.Safe.Find(message => !message.WasTold(process)) is { } message
                 ? $"{process} leaves {view} without {message}, which others were told as safe"
                 : null,
     };

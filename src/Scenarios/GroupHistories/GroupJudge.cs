@@ -11,6 +11,7 @@ public sealed record GroupOffence(GroupRule Rule, string Sentence, int Line);
 /// <param name="except">Rules that the history need not keep.</param>
 public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
 {
+    private readonly GroupRule[] _rules = [.. AllRules.Except(except)];
     private readonly Dictionary<string, SeenProcess> _processes = [];
     private readonly Dictionary<string, SeenMessage> _messages = [];
     private readonly SortedDictionary<string, SeenView> _views = new(StringComparer.Ordinal);
@@ -27,7 +28,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     ];
 
     /// <summary>The rules that the history must keep.</summary>
-    public IReadOnlyList<GroupRule> Rules { get; } = [.. AllRules.Except(except)];
+    public IReadOnlyList<GroupRule> Rules => _rules;
 
     /// <summary>The first offence against each rule.</summary>
     public IReadOnlyList<GroupOffence> Offences => _offences;
@@ -35,14 +36,14 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     public void Add(GroupEntry entry)
     {
         if (!_processes.TryGetValue(entry.Process, out var process))
-            _processes.Add(entry.Process, process = new SeenProcess(entry.Process));
+            _processes.Add(entry.Process, process = new SeenProcess(entry.Process, _processes.Count));
         switch (entry)
         {
             case GroupViewEntry told:
                 OnView(process, told);
                 break;
             case GroupSentEntry sent:
-                Blame(entry.Line, rule => rule.OnSent(process));
+                foreach (var rule in _rules) Blame(rule, rule.OnSent(process), entry.Line);
                 _messages[sent.Message] = process.Send(sent);
                 break;
             case GroupDeliveredEntry delivered:
@@ -93,10 +94,11 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
 
         if (message.Content != delivered.Content)
             Blame(delivered, $"{process} is told another {message} than was sent");
-        Blame(delivered.Line, rule => rule.OnDelivered(process, message));
+        foreach (var rule in _rules) Blame(rule, rule.OnDelivered(process, message), delivered.Line);
         if (process.View is not { } view) return;
         if (message.View is null) view.Messages.Add(message);
         process.Deliver(message);
+        message.View?.Hearers.Add(process);
         if (message.Level >= GroupLevel.Agreed && process.Place++ == view.Order.Count) view.Order.Add(message);
         if (message.Level >= GroupLevel.Safe && !process.IsEnding) view.Safe.Add(message);
     }
@@ -119,8 +121,13 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
 
     private void Blame(int line, Func<GroupRule, string?> judge)
     {
-        foreach (var rule in Rules)
-            if (!_offences.Exists(offence => offence.Rule == rule) && judge(rule) is { } sentence)
-                _offences.Add(new GroupOffence(rule, sentence, line));
+        foreach (var rule in _rules) Blame(rule, judge(rule), line);
     }
+
+    private void Blame(GroupRule rule, string? sentence, int line)
+    {
+        if (sentence is not null && !IsBroken(rule)) _offences.Add(new GroupOffence(rule, sentence, line));
+    }
+
+    private bool IsBroken(GroupRule rule) => _offences.Exists(offence => offence.Rule == rule);
 }

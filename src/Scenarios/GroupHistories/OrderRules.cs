@@ -6,20 +6,20 @@ internal static class OrderRules
     public static GroupRule Fifo { get; } = new("fifo", "the messages of a process arrive in its own order")
     {
         OnDelivered = (process, message) =>
-            message.Level >= GroupLevel.Fifo && message.Number < process.Heard.GetValueOrDefault(message.Sender)
+            message.Level >= GroupLevel.Fifo && message.Number < process.Heard[message.Sender]
                 ? $"{process} is told {message} after a later message of {message.Sender}"
                 : null,
-        OnViewOver = view => Gap(view, GroupLevel.Fifo, static message => [(message.Sender, message.Number)]),
+        OnViewOver = view =>
+            Gap(view, GroupLevel.Fifo, static (needed, message) => needed.Raise(message.Sender, message.Number)),
     };
 
     public static GroupRule Causal { get; } = new("causal", "a message arrives after all that its sender knew")
     {
         OnDelivered = (process, message) =>
-            message.Level >= GroupLevel.Causal && message.Number <= process.Needed.GetValueOrDefault(message.Sender)
+            message.Level >= GroupLevel.Causal && message.Number <= process.Needed[message.Sender]
                 ? $"{process} is told {message} after a message that depends on it"
                 : null,
-        OnViewOver = view => Gap(
-            view, GroupLevel.Causal, static message => message.Past.Select(past => (past.Key, past.Value))),
+        OnViewOver = view => Gap(view, GroupLevel.Causal, static (needed, message) => needed.Raise(message.Past)),
     };
 
     public static GroupRule TotalOrder { get; } = new(
@@ -30,22 +30,23 @@ internal static class OrderRules
             if (message.Level < GroupLevel.Agreed || process.View is not { } view) return null;
             if (process.Place == view.Order.Count || view.Order[process.Place] == message) return null;
             var other = view.Order[process.Place];
-            return $"{process} is told {message} in the place of {other}, which {other.DeliveredTo.First()} was told";
+            return $"{process} is told {message} in the place of {other}, which {other.FirstHearer} was told";
         },
     };
 
     /// <summary>Did a process miss a message of the view, and was told another that comes after it?</summary>
-    private static string? Gap(
-        SeenView view, GroupLevel level, Func<SeenMessage, IEnumerable<(SeenProcess Sender, int Number)>> before)
+    /// <param name="addPast">Raises a clock to what comes before a message.</param>
+    private static string? Gap(SeenView view, GroupLevel level, Action<VectorClock, SeenMessage> addPast)
     {
         var ordered = view.Messages.FindAll(message => message.Level >= level);
-        foreach (var process in ordered.SelectMany(message => message.DeliveredTo).Distinct())
+        foreach (var process in view.Hearers)
         {
-            var needed = ordered.Where(message => message.DeliveredTo.Contains(process)).SelectMany(before)
-                .GroupBy(each => each.Sender, each => each.Number)
-                .ToDictionary(each => each.Key, each => each.Max());
-            var missing = ordered.Find(message => !message.DeliveredTo.Contains(process)
-                && message.Number <= needed.GetValueOrDefault(message.Sender));
+            if (ordered.TrueForAll(message => message.WasTold(process))) continue;
+            var needed = new VectorClock();
+            foreach (var message in ordered)
+                if (message.WasTold(process))
+                    addPast(needed, message);
+            var missing = ordered.Find(each => !each.WasTold(process) && each.Number <= needed[each.Sender]);
             if (missing is not null) return $"{process} was told in {view} what comes after {missing}, and not that";
         }
 

@@ -1,9 +1,12 @@
 namespace Ocf.Scenarios;
 
 /// <summary>What a history has told of a process so far.</summary>
-internal sealed class SeenProcess(string name)
+internal sealed class SeenProcess(string name, int index)
 {
-    private readonly Dictionary<SeenProcess, int> _past = [];
+    private readonly VectorClock _past = new();
+
+    /// <summary>How many processes the history has named before it.</summary>
+    public int Index => index;
 
     /// <summary>The view in which it is; null before its first one.</summary>
     public SeenView? View { get; set; }
@@ -18,35 +21,28 @@ internal sealed class SeenProcess(string name)
     public int Place { get; set; }
 
     /// <summary>By sender: the last message that it was told in the order of the sender.</summary>
-    public Dictionary<SeenProcess, int> Heard { get; } = [];
+    public VectorClock Heard { get; } = new();
 
     /// <summary>By sender: the last message on which something depends that it was told.</summary>
-    public Dictionary<SeenProcess, int> Needed { get; } = [];
+    public VectorClock Needed { get; } = new();
 
     public SeenMessage Send(GroupSentEntry sent)
     {
-        var number = _past.GetValueOrDefault(this) + 1;
-        var message = new SeenMessage(sent, this, number, new Dictionary<SeenProcess, int>(_past));
-        _past[this] = number;
+        var message = new SeenMessage(sent, this, _past[this] + 1, _past.Copy());
+        _past.Raise(this, message.Number);
         return message;
     }
 
     public void Deliver(SeenMessage message)
     {
-        message.DeliveredTo.Add(this);
-        message.View ??= View;
-        if (message.Level >= GroupLevel.Fifo) Raise(Heard, message.Sender, message.Number);
-        foreach (var (sender, number) in message.Past)
-        {
-            Raise(_past, sender, number);
-            if (message.Level >= GroupLevel.Causal) Raise(Needed, sender, number);
-        }
-
-        Raise(_past, message.Sender, message.Number);
+        message.Deliver(this);
+        if (message.Level >= GroupLevel.Fifo) Heard.Raise(message.Sender, message.Number);
+        if (message.Level >= GroupLevel.Causal) Needed.Raise(message.Past);
+        _past.Raise(message.Past);
+        _past.Raise(message.Sender, message.Number);
     }
 
-    public override string ToString() => name;
+    public override int GetHashCode() => index;
 
-    private static void Raise(Dictionary<SeenProcess, int> numbers, SeenProcess of, int number) =>
-        numbers[of] = Math.Max(numbers.GetValueOrDefault(of), number);
+    public override string ToString() => name;
 }

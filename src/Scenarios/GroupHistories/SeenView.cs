@@ -20,6 +20,9 @@ internal sealed class SeenView(string name, IReadOnlyList<string> members)
     /// <summary>What was delivered in it to any process.</summary>
     public List<SeenMessage> Messages { get; } = [];
 
+    /// <summary>The processes that were told one of these messages.</summary>
+    public HashSet<SeenProcess> Hearers { get; } = [];
+
     /// <summary>The agreed messages among them, in the order of the process that has had the most.</summary>
     public List<SeenMessage> Order { get; } = [];
 

@@ -54,9 +54,9 @@ internal static class ViewRules
             var other = view.Arrivals.Find(arrival => arrival.Last == last).Process;
             if (other is null) return null;
             var message = last.Messages.Find(each => each.Level >= GroupLevel.Reliable
-                && each.DeliveredTo.Contains(process) != each.DeliveredTo.Contains(other));
+                && each.WasTold(process) != each.WasTold(other));
             if (message is null) return null;
-            var (had, lacked) = message.DeliveredTo.Contains(process) ? (process, other) : (other, process);
+            var (had, lacked) = message.WasTold(process) ? (process, other) : (other, process);
             return $"{had} and {lacked} go from {last} to {view}, and only {had} was told {message}";
         },
     };

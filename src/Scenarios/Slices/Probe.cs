@@ -14,9 +14,12 @@ public sealed class Probe(string name)
     /// <summary>Whether an event reaches it that its slice observes; null for what the world itself notices.</summary>
     public Predicate<Event>? IsReachedBy { get; private init; }
 
+    /// <summary>The type of those events.</summary>
+    public Type? Watches { get; private init; }
+
     /// <summary>Reached when a component raises such an event.</summary>
     public static Probe Of<T>(string name, Predicate<T> when)
-        where T : Event => new(name) { IsReachedBy = raised => raised is T known && when(known) };
+        where T : Event => new(name) { Watches = typeof(T), IsReachedBy = raised => when((T)raised) };
 
     public override string ToString() => Name;
 }

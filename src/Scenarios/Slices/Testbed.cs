@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Plugins;
@@ -29,7 +30,7 @@ public sealed class Testbed
             .ThenBy(promise => promise.Id, StringComparer.Ordinal)];
         Story = [.. slices.SelectMany(slice => slice.Story)];
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
-        Observed = slices.SelectMany(slice => slice.Observes).ToHashSet();
+        Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
         Messages =
         [
@@ -64,8 +65,8 @@ public sealed class Testbed
 
     public IReadOnlyList<Probe> Probes { get; }
 
-    /// <summary>Types of events that slices judge by.</summary>
-    public IReadOnlySet<Type> Observed { get; }
+    /// <summary>Types of events that slices judge by, each with the places of the probes that watch it.</summary>
+    public FrozenDictionary<Type, int[]> Observed { get; }
 
     public IReadOnlyList<WorkloadKind> Workloads { get; }
 
@@ -100,4 +101,7 @@ public sealed class Testbed
 
         return excused ?? (IReadOnlyList<Promise>)[];
     }
+
+    private int[] ProbesOf(Type type) =>
+        [.. Enumerable.Range(0, Probes.Count).Where(place => Probes[place].Watches?.IsAssignableFrom(type) == true)];
 }

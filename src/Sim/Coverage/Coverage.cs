@@ -44,11 +44,12 @@ public sealed class Coverage(Testbed testbed)
     }
 
     /// <summary>An event was raised that a slice observes.</summary>
-    internal void CountRaised(Kernel.Event raised)
+    /// <param name="probes">The places of those that watch its type.</param>
+    internal void CountRaised(Kernel.Event raised, int[] probes)
     {
-        for (var i = 0; i < _states.Length; i++)
-            if (testbed.Probes[i].IsReachedBy?.Invoke(raised) == true)
-                _states[i]++;
+        foreach (var place in probes)
+            if (testbed.Probes[place].IsReachedBy?.Invoke(raised) == true)
+                _states[place]++;
     }
 
     internal void CountMessage(int tag) => _messages[tag]++;

@@ -39,8 +39,14 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
                 var lost = changed.Gone.Sum(gone => (long)gone.Id.Number + 1000 * (gone.Id.Node.Index + 1));
                 return Take(new HeardInGroup(default, changed.Joined.Count + 10 * (int)lost, isLoss));
             case GroupSaid said:
-                return said.Messages.All(message =>
-                    Take(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))));
+                for (var i = 0; i < said.Messages.Count; i++)
+                {
+                    var message = said.Messages[i];
+                    if (!Take(new HeardInGroup(message.From, BitConverter.ToInt32(message.Content.Bytes.Span))))
+                        return false;
+                }
+
+                return true;
             case GroupStateTold { Step: GroupStateStep.Coming or GroupStateStep.Begins }:
                 _isWaiting = true;
                 _early.Clear();
@@ -70,7 +76,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             return true;
         }
 
-        foreach (var part in (ulong[])[heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)])
+        foreach (var part in (ReadOnlySpan<ulong>)[heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)])
             _digest = unchecked((_digest ^ part) * Prime);
         if (heard.IsLoss) _line = _digest;
         return heard.From == default || judge(heard with { Line = _line }, _digest);

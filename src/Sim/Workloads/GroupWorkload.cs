@@ -118,8 +118,9 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             }
             else if (answer is GroupSaid said)
             {
-                foreach (var message in said.Messages.Where(each => each.From == _self && !each.IsRest))
-                    if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
+                for (var i = 0; i < said.Messages.Count; i++)
+                    if (said.Messages[i] is { IsRest: false } message && message.From == _self
+                        && BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
                         world.BlameAnswer("a program does not hear what it has said itself, once and in order");
             }
 

@@ -23,7 +23,12 @@ internal sealed class LongMessageJudge(Action<string> blame)
         if (answer is MessageAbandoned abandoned) _begun.Remove(abandoned.From);
         if (answer is GroupChanged changed && changed.Gone.Any(gone => _begun.ContainsKey(gone.Id)))
             blame("a program keeps the parts of a message whose sender is gone");
-        return answer is GroupSaid said ? new GroupSaid([.. said.Messages.Where(IsWhole)]) : answer;
+        if (answer is not GroupSaid { Messages: var messages }) return answer;
+        var whole = new List<MessageTold>(messages.Count);
+        for (var i = 0; i < messages.Count; i++)
+            if (IsWhole(messages[i]))
+                whole.Add(messages[i]);
+        return new GroupSaid(whole);
     }
 
     private bool IsWhole(MessageTold told)

@@ -32,10 +32,10 @@ internal sealed class Beliefs(World world)
 
     public void Raised(NodeId node, Event raised)
     {
-        if (world.Options.Testbed.Observed.Contains(raised.GetType()))
+        if (world.Options.Testbed.Observed.TryGetValue(raised.GetType(), out var probes))
         {
             world.Truth.Changed |= Aspect.Raised;
-            world.Watcher.Coverage.CountRaised(raised);
+            world.Watcher.Coverage.CountRaised(raised, probes);
             NewlyRaised.Add(new RaisedEvent(node, raised));
         }
 

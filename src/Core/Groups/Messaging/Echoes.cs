@@ -16,14 +16,11 @@ internal sealed class Echoes
     public static void Send(ItemsOrdered ordered, NodeSet members, NodeId sequencer, Effects effects)
     {
         Invariant.That(members.Contains(sequencer));
-        var senders = ordered.Items.Aggregate(NodeSet.Empty, (nodes, item) => nodes + item.From.Node);
-        Invariant.That(members.Contains(senders));
-        foreach (var member in senders - sequencer)
+        foreach (var member in members - sequencer)
         {
-            if (ordered.Items.Sum(item => item.From.Node == member ? item.Content.Bytes.Length : 0) < Least) continue;
+            if (BytesOf(member, ordered.Items) < Least) continue;
             members -= member;
-            var items = ordered.Items.Select(item => item.From.Node == member ? item with { Content = default } : item);
-            effects.Send(member, ordered with { Items = [.. items] });
+            effects.Send(member, Without(member, ordered));
         }
 
         effects.Send(members, ordered);
@@ -31,7 +28,7 @@ internal sealed class Echoes
 
     public void Expect(IReadOnlyList<GroupItem> given)
     {
-        foreach (var item in given) _given.Enqueue(item);
+        for (var i = 0; i < given.Count; i++) _given.Enqueue(given[i]);
     }
 
     /// <summary>Takes each item of the order once. The items of a node keep their order.</summary>
@@ -42,4 +39,18 @@ internal sealed class Echoes
         Invariant.That(item.Content.Bytes.IsEmpty || item.Content.Bytes.Length == own.Content.Bytes.Length);
         return _given.Dequeue();
     }
+
+    private static int BytesOf(NodeId member, IReadOnlyList<GroupItem> items)
+    {
+        var bytes = 0;
+        for (var i = 0; i < items.Count; i++)
+            if (items[i].From.Node == member)
+                bytes += items[i].Content.Bytes.Length;
+        return bytes;
+    }
+
+    private static ItemsOrdered Without(NodeId member, ItemsOrdered ordered) => ordered with
+    {
+        Items = [.. ordered.Items.Select(item => item.From.Node == member ? item with { Content = default } : item)],
+    };
 }

@@ -243,7 +243,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         if (_view is null) return;
         Invariant.That((_sequencer is not null) == (_view.Coordinator == _self));
-        foreach (var items in Messages(_own.Give()))
+        foreach (var items in _own.HasNew ? Messages(_own.Give()) : [])
         {
             effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, items));
             _stream.Echoes.Expect(items);

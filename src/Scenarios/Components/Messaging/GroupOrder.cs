@@ -17,6 +17,10 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     // By the lives of a hearer and of a sender: the number of the last message.
     private readonly Dictionary<(string Hearer, NodeId Sender, ulong Life), ulong> _heard = [];
 
+    // The last items that were put into words, each in the place that its sender and number give it.
+    private readonly (GroupItem? Item, OrderId Order, string Name, string Content)[] _recent = new (
+        GroupItem?, OrderId, string, string)[1024];
+
     public Aspect Judges => Aspect.Raised;
 
     public string? Look()
@@ -33,16 +37,16 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     foreach (var item in sent.Items)
                     {
                         var level = item.IsSafe ? GroupLevel.Safe : GroupLevel.Agreed;
-                        _judge.Add(new GroupSentEntry(
-                            _names[node.Index], NameOf(item, sent.Order), level, ContentOf(item)));
+                        var (name, content) = WordsFor(item, sent.Order);
+                        _judge.Add(new GroupSentEntry(_names[node.Index], name, level, content));
                     }
 
                     break;
                 case ItemDelivered told:
                     if (told.IsTold && Hear(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
-                    _judge.Add(new GroupDeliveredEntry(
-                        _names[node.Index], NameOf(told.Item, told.Order), ContentOf(told.Item)));
+                    var words = WordsFor(told.Item, told.Order);
+                    _judge.Add(new GroupDeliveredEntry(_names[node.Index], words.Name, words.Content));
                     break;
             }
         }
@@ -82,9 +86,13 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
 
     private string NameOf(NodeId node, ulong life) => $"{truth.Cluster.NameOf(node)}/{life}";
 
-    private string NameOf(GroupItem item, OrderId order) =>
-        $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}@{order}";
-
-    private static string ContentOf(GroupItem item) =>
-        $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}";
+    /// <summary>Each node tells of the same item, and to write it costs more than to judge it.</summary>
+    private (string Name, string Content) WordsFor(GroupItem item, OrderId order)
+    {
+        ref var known = ref _recent[(item.Number * 8 + item.From.Node.Index) % (ulong)_recent.Length];
+        if (known.Order != order || known.Item != item)
+            known = (item, order, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}@{order}",
+                $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");
+        return (known.Name, known.Content);
+    }
 }

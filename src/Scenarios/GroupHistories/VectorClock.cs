@@ -1,0 +1,23 @@
+namespace Ocf.Scenarios;
+
+/// <summary>For each process the number of one of its messages; zero until it is raised.</summary>
+internal sealed class VectorClock
+{
+    private int[] _numbers = [];
+
+    public int this[SeenProcess process] => process.Index < _numbers.Length ? _numbers[process.Index] : 0;
+
+    public VectorClock Copy() => new() { _numbers = [.. _numbers] };
+
+    public void Raise(SeenProcess process, int number)
+    {
+        if (process.Index >= _numbers.Length) Array.Resize(ref _numbers, process.Index + 1);
+        _numbers[process.Index] = Math.Max(_numbers[process.Index], number);
+    }
+
+    public void Raise(VectorClock other)
+    {
+        if (other._numbers.Length > _numbers.Length) Array.Resize(ref _numbers, other._numbers.Length);
+        for (var i = 0; i < other._numbers.Length; i++) _numbers[i] = Math.Max(_numbers[i], other._numbers[i]);
+    }
+}
