@@ -19,7 +19,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
     private bool _isWaiting;
     private bool _isJoined;
 
-    // Replicas that have lost the same others, in the same state, stay equal.
+    // Replicas of one line that have lost the same others, in the same state, stay equal.
     private ulong _line = number;
 
     public Payload Content => new((byte[])[.. BitConverter.GetBytes(_digest), .. BitConverter.GetBytes(_line)]);
@@ -78,7 +78,7 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
 
         foreach (var part in (ReadOnlySpan<ulong>)[heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)])
             _digest = unchecked((_digest ^ part) * Prime);
-        if (heard.IsLoss) _line = _digest;
+        if (heard.IsLoss) _line = unchecked(_line * Prime ^ _digest);
         return heard.From == default || judge(heard with { Line = _line }, _digest);
     }
 }
