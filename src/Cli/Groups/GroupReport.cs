@@ -17,7 +17,7 @@ internal static class GroupReport
     {
         var file = new Argument<FileInfo>("FILE")
         {
-            Description = "A line for each sender: stack, bytes, senders, window, rate, and the CSV of 'bench'",
+            Description = "A line for each sender: stack, round, bytes, senders, window, rate, the CSV of 'bench'",
         }.AcceptExistingOnly();
         var to = new Option<string>("--to")
         {
@@ -37,27 +37,34 @@ internal static class GroupReport
         return command;
     }
 
-    /// <summary>The rates of the senders are added, and the delays are those of the slowest.</summary>
+    /// <summary>
+    /// In a round the rates of the senders are added, and the delays are those of the slowest. Each figure is the
+    /// median of the rounds, because a few busy milliseconds of the machine decide the p99 of one round.
+    /// </summary>
     private static GroupFigure[] Read(string path) =>
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
-           group line by line with { Rate = 0, Half = 0, Most = 0 } into load
+           group line by line.Figure with { Rate = 0, Half = 0, Most = 0 } into load
            orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Stack descending
+           let rounds = load.GroupBy(each => each.Round, each => each.Figure)
            select load.Key with
            {
-               Rate = load.Sum(each => each.Rate),
-               Half = load.Max(each => each.Half),
-               Most = load.Max(each => each.Most),
+               Rate = MedianOf(rounds.Select(round => round.Sum(each => each.Rate))),
+               Half = MedianOf(rounds.Select(round => round.Max(each => each.Half))),
+               Most = MedianOf(rounds.Select(round => round.Max(each => each.Most))),
            },
     ];
 
-    private static GroupFigure Parse(string line, string place)
+    private static long MedianOf(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
+
+    private static (int Round, GroupFigure Figure) Parse(string line, string place)
     {
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
-        return numbers is [var bytes, var senders, _, var offered, var rate, var half, var most] && numbers.Min() >= 0
-            ? new GroupFigure(fields[0], bytes, senders, senders * offered, rate, half, most)
-            : throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and seven numbers, with commas");
+        return numbers is [var round, var bytes, var senders, _, var offered, var rate, var half, var most]
+            && numbers.Min() >= 0
+            ? (round, new GroupFigure(fields[0], bytes, senders, senders * offered, rate, half, most))
+            : throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and eight numbers, with commas");
     }
 
     private static IEnumerable<string> PageOf(GroupFigure[] figures) =>
@@ -67,12 +74,14 @@ internal static class GroupReport
         + $"{Environment.ProcessorCount} processors, each in a",
         "namespace of its own. Each sender is on a node of its own. The delays are those until the slowest sender",
         "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
+        "The stacks take turns for several rounds, and each figure is the median of its rounds.",
         "[Groups](../docs/GROUPS.md#where-the-time-goes) says where the time goes.", "",
         "![Messages a second, and delays at equal load](groups.png)", "",
         "## The bars", "",
-        "Corosync counts with the better of its two. The p99 is that at an equal offered load.", "",
-        "| bytes | senders | times Corosync's rate | bar | offered/s | p99 of Ocf | p99 of Corosync | lower |",
-        "|--:|--:|--:|---|--:|--:|--:|---|",
+        "Corosync's rate is that of its faster transport. At full load its p99 is that of the same transport, and",
+        "at an equal offered load that of the transport with the lower p99.", "",
+        "| bytes | senders | times Corosync's rate | bar | p99 at full load, Ocf : Corosync | at equal load |",
+        "|--:|--:|--:|---|---|---|",
         .. figures.GroupBy(each => (each.Bytes, each.Senders)).Select(load => BarsOf([.. load])),
         "", "## All figures", "",
         "| bytes | senders | offered/s | stack | messages/s | p50 | p99 |", "|--:|--:|--:|---|--:|--:|--:|",
@@ -84,15 +93,20 @@ internal static class GroupReport
     private static string BarsOf(GroupFigure[] load)
     {
         var (flood, paced) = (load.Where(each => each.Offered == 0), load.Where(each => each.Offered > 0));
-        var ratio = flood.Max(each => each.IsOurs ? (double?)each.Rate : null)
-            / flood.Max(each => each.IsOurs ? null : (double?)each.Rate);
+        var ours = flood.FirstOrDefault(each => each.IsOurs);
+        var theirs = flood.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
+        var ratio = (double?)ours?.Rate / theirs?.Rate;
         int? bar = load[0].Bytes switch { <= 1024 => 5, <= 16384 => 2, _ => null };
-        var ours = paced.Min(each => each.IsOurs ? (long?)each.Most : null);
-        var theirs = paced.Min(each => each.IsOurs ? null : (long?)each.Most);
         var verdict = bar is null ? "none" : $"{bar}: {(ratio >= bar ? "met" : "missed")}";
+        var atEqualLoad = Compare(
+            paced.FirstOrDefault(each => each.IsOurs), paced.Where(each => !each.IsOurs).MinBy(each => each.Most));
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"| {load[0].Bytes} | {load[0].Senders} | {ratio:F1} | {verdict} | {load.Max(each => each.Offered)} | "
-            + $"{ours} us | {theirs} us | {(ours < theirs ? "yes" : "no")} |");
+            $"| {load[0].Bytes} | {load[0].Senders} | {ratio:F1} | {verdict} | {Compare(ours, theirs)} | "
+            + $"{atEqualLoad} |");
     }
+
+    private static string Compare(GroupFigure? ours, GroupFigure? theirs) => ours is null || theirs is null
+        ? "not measured"
+        : $"{ours.Most} : {theirs.Most} us, {(ours.Most < theirs.Most ? "lower" : "not lower")}";
 }

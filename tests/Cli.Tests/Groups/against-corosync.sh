@@ -1,7 +1,8 @@
 #!/bin/sh
 # against-corosync.sh [SECONDS]: messages a second that three nodes agree on, for Ocf and for Corosync, one after the
-# other on this machine: reports/groups.md and groups.png, in under three minutes. LOADS and TO replace the loads and
-# the folder. Needs root, and Debian's corosync, libcpg-dev, gcc and iproute2.
+# other on this machine: reports/groups.md and groups.png, in three rounds of under three minutes. ROUNDS, LOADS and
+# TO replace their number, the loads and the folder. Needs root, and Debian's corosync,
+# libcpg-dev, gcc and iproute2.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 root=$here/../../..
@@ -21,7 +22,7 @@ measure_ocf() {
         IFS=, && set -- $load && unset IFS
         for node in $(seq "$2"); do
             "$ocf" group bench "$load" --size "$1" --window "$3" --rate "$4" --seconds "$seconds" --csv \
-                --socket "$folder/n$node.sock" | sed "s/^/Ocf,$load,/" &
+                --socket "$folder/n$node.sock" | sed "s/^/Ocf,$round,$load,/" &
         done
         wait
     ) done
@@ -53,7 +54,7 @@ measure_corosync() {
             cp "$1/corosync.conf" "$1/authkey" /etc/corosync/
             corosync -f > "$1/corosync-$2.log" 2>&1 &
             until [ "$(corosync-cmapctl -b runtime.members 2> /dev/null | grep -c joined)" = 3 ]; do sleep 0.2; done
-            folder=$1 node=$2 seconds=$4 transport=$5
+            folder=$1 node=$2 seconds=$4 transport=$5 name="Corosync over $5,$6"
             meet() {
                 touch "$folder/$transport-$1-$node"
                 until [ "$(ls "$folder/$transport-$1"-* | wc -l)" = 3 ]; do sleep 0.02; done
@@ -61,10 +62,10 @@ measure_corosync() {
             for load in $3; do
                 meet $load
                 IFS=, && set -- $load && unset IFS
-                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 $4 | sed "s/^/Corosync over $transport,$load,/"
+                [ $node -gt $2 ] || "$folder/cpg-bench" $1 $seconds $3 $4 | sed "s/^/$name,$load,/"
             done
             meet end
-            ' sh "$folder" "$node" "$loads" "$seconds" "$transport" &
+            ' sh "$folder" "$node" "$loads" "$seconds" "$transport" "$round" &
         started="$started $!"
     done
     wait $!
@@ -73,10 +74,11 @@ measure_corosync() {
     started=
 }
 
-{
+for round in $(seq "${ROUNDS:-3}"); do
     measure_ocf
     measure_corosync knet
     measure_corosync udpu
-} > "$folder/measured"
+    rm -rf "${folder:?}"/key "$folder"/n? "$folder"/knet-* "$folder"/udpu-*
+done > "$folder/measured"
 
 "$ocf" group report "$folder/measured" --to "${TO:-$root/reports}"
