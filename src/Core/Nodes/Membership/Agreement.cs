@@ -8,6 +8,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Agreement(MembershipState state, Promise promise)
 {
+    private NodeSet _promised;
     private Instant _promisedAt;
     private TimeSpan _patience;
     private Instant _proposeFrom;
@@ -88,10 +89,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return elapsed >= state.Timing.Consensus ? newcomers : NodeSet.Empty;
         }
 
-        // The founder gives up earlier, and proposes again: until then it takes part.
-        var isOverdue = state.Phase == MembershipPhase.Promised && promise.Founder != state.Self
-            && now - _promisedAt >= _patience;
-        return isOverdue ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
+        if (state.Phase != MembershipPhase.Promised || promise.Founder == state.Self) return NodeSet.Empty;
+        // The founder gives up earlier, and proposes again: until then it takes part. Its deadline grows when a lost
+        // member is back (a-proposer-that-waits-longer-is-not-refused).
+        var patience = state.Deadline(_promised) + state.Timing.Heartbeat;
+        if (patience > _patience) _patience = patience;
+        return now - _promisedAt >= _patience ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
     }
 
     public void OnPropose(Instant now, NodeId from, Propose propose, Effects effects)
@@ -123,7 +126,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(promise.IsFor(propose, from)); // Else a repetition of it would be rejected.
         state.Tell(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
-        _promisedAt = now;
+        (_promised, _promisedAt) = (propose.Members, now);
         _patience = state.Deadline(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
         effects.After(state.Timing.Join, new RepeatDue(promise.Epoch));
