@@ -38,7 +38,10 @@ internal sealed class Connection : IDisposable
                 socket.Dispose();
                 if (fault.SocketErrorCode == SocketError.AccessDenied)
                     throw new RequestRefusedException(
-                        $"{path}: this user may not; 'access' in the cluster file of the node says which groups may");
+                        $"{path}: this user may not; 'access' in the cluster file of the node says which groups may")
+                    {
+                        IsForbidden = true,
+                    };
                 // The node's queue of new connections is full: the kernel refuses at once, though the node is well.
                 if (fault.SocketErrorCode != SocketError.WouldBlock)
                     throw new NodeUnavailableException($"{path}: no node answers there: {fault.Message}");
@@ -93,7 +96,10 @@ internal sealed class Connection : IDisposable
         {
             null or { Status: ClientStatus.Lost } => null,
             { Status: ClientStatus.Answered } told => told,
-            var refused => throw new RequestRefusedException(refused.Why),
+            var refused => throw new RequestRefusedException(refused.Why)
+            {
+                IsForbidden = refused.Status == ClientStatus.Forbidden,
+            },
         };
 
     /// <summary>The next answer, also if it refuses a request; null if the connection has ended.</summary>

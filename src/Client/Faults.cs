@@ -11,6 +11,9 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 {
     /// <summary>Why a barrier or voting group has refused it, or that a member was expelled; else null.</summary>
     public Groups.RefusalReason? Reason { get; init; }
+
+    /// <summary>The request is refused because of the user as whom this program runs.</summary>
+    public bool IsForbidden { get; init; }
 }
 
 /// <summary>

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using Ocf.Events;
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Client;
 
@@ -45,9 +46,13 @@ public sealed class Topic
         TextLimit.Check(news.Text, StateLimits.Value, "the text of an event");
         TextLimit.Check(news.Subject, Topics.MaxName, "a subject");
         TextLimit.Check(news.Publisher, Topics.MaxName, "the name of a publisher");
+        if (news.Bytes?.Length is > StateLimits.Bytes and var length)
+            throw new RequestRefusedException($"the event has {length} bytes, and may have {StateLimits.Bytes}");
+        Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
         var result = await _cluster.State.ChangeAsync(
             (once, rest) => new PublishEvent(
-                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest, _generation),
+                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest, _generation,
+                bytes, news.Reference),
             cancellation).ConfigureAwait(false);
         return result.Revision;
     }
@@ -74,29 +79,44 @@ public sealed class Topic
     public async IAsyncEnumerable<TopicEvent> ReadAsync(
         Subscription wanted, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
+        var events = await BeginAsync(wanted, cancellation).ConfigureAwait(false);
+        await foreach (var next in events.WithCancellation(cancellation).ConfigureAwait(false)) yield return next;
+    }
+
+    /// <summary>Ends when it is decided with which event the reader begins.</summary>
+    internal async Task<IAsyncEnumerable<TopicEvent>> BeginAsync(Subscription wanted, CancellationToken cancellation)
+    {
         foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
         if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
             throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
         var open = await OpenAsync(cancellation).ConfigureAwait(false);
         var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
             .ConfigureAwait(false);
+        return open.FollowAsync(wanted, last, CancellationToken.None);
+    }
+
+    private async IAsyncEnumerable<TopicEvent> FollowAsync(
+        Subscription wanted, ulong last, [EnumeratorCancellation] CancellationToken cancellation)
+    {
         var missed = 0UL;
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            while (await open.NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
+            while (await NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
             {
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
                 if (told.IsLeaving) break;
                 (last, missed) = (told.Last, missed + told.Lost);
-                foreach (var (number, text, subject, priority, publisher, node, at) in told.Events)
+                foreach (var (number, text, subject, priority, publisher, node, at, id, reference, bytes) in told.Events)
                 {
                     DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);
-                    yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time);
+                    yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time)
+                    {
+                        Topic = _name, Id = id, Reference = reference, Binary = bytes,
+                    };
                     missed = 0;
                     if (wanted.Cursor == "") continue;
-                    await open.InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation)
-                        .ConfigureAwait(false);
+                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation).ConfigureAwait(false);
                 }
             }
 

@@ -1,8 +1,10 @@
+using System.Text;
+
 namespace Ocf.Client;
 
 /// <summary>Something that a program or the cluster has published.</summary>
 /// <param name="Number">Each event of a topic has the next number.</param>
-/// <param name="Text">What was published.</param>
+/// <param name="Text">What was published; empty if that was bytes.</param>
 /// <param name="Missed">
 /// So many events came between the last one that the program got and this one, and are not kept any more.
 /// </param>
@@ -13,12 +15,36 @@ namespace Ocf.Client;
 /// <param name="At">When, to the second, by the clock of that node; null if that is not known.</param>
 public sealed record TopicEvent(
     ulong Number, string Text, ulong Missed, string Subject, int Priority, string Publisher, string Node,
-    DateTimeOffset? At);
+    DateTimeOffset? At)
+{
+    /// <summary>The name of its topic.</summary>
+    public string Topic { get; init; } = "";
+
+    /// <summary>Orders the events of all topics. Only events that one change has caused share it.</summary>
+    public ulong Id { get; init; }
+
+    /// <summary>See <see cref="NewEvent.Reference"/>.</summary>
+    public ulong Reference { get; init; }
+
+    /// <summary>The bytes that were published, or the text in UTF-8.</summary>
+    public ReadOnlyMemory<byte> Data => Binary?.Bytes ?? Encoding.UTF8.GetBytes(Text);
+
+    /// <summary>Whether bytes were published, and no text.</summary>
+    public bool IsBinary => Binary is not null;
+
+    internal Kernel.Payload? Binary { get; init; }
+}
 
 /// <summary>An event that is to be published.</summary>
 /// <param name="Text">At most 32 KiB.</param>
-public sealed record NewEvent(string Text)
+public sealed record NewEvent(string Text = "")
 {
+    /// <summary>Up to 24 KiB of any kind, in the place of a text.</summary>
+    public ReadOnlyMemory<byte>? Bytes { get; init; }
+
+    /// <summary>The <see cref="TopicEvent.Id"/> of an event that this one refers to; zero for none.</summary>
+    public ulong Reference { get; init; }
+
     /// <summary>What filters look at, such as <c>disk/full</c>; at most 128 bytes.</summary>
     public string Subject { get; init; } = "";
 

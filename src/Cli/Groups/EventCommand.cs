@@ -91,7 +91,8 @@ internal static class EventCommand
     {
         if (told.Missed > 0) terminal.Output.WriteLine($"({Words.Count((long)told.Missed, "event")} not kept)");
         var header = $" {told.At:u} {told.Publisher}@{told.Node} p{told.Priority} {told.Subject}".TrimEnd();
-        terminal.Output.WriteLine($"{told.Number}{(isLong ? header : "")}: {told.Text}");
+        var text = told.IsBinary ? $"base64:{Convert.ToBase64String(told.Data.Span)}" : told.Text;
+        terminal.Output.WriteLine($"{told.Number}{(isLong ? header : "")}: {text}");
         terminal.Output.Flush();
     }
 }

@@ -11,6 +11,8 @@ namespace Ocf.Events;
 /// <param name="Once">See <see cref="StateCommand"/>.</param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
+/// <param name="Bytes">What the event carries in the place of a text.</param>
+/// <param name="Reference">The <see cref="EventTold.Id"/> of an event that this one refers to; zero for none.</param>
 [Wire(26, 16), Since(2)]
 public sealed partial record PublishEvent(
     [Max(Topics.MaxName)] string Topic,
@@ -21,7 +23,9 @@ public sealed partial record PublishEvent(
     TimeSpan? Retention,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    ulong? Generation = null) : ClientRequest
+    ulong? Generation = null,
+    [Max(StateLimits.Bytes)] Payload? Bytes = null,
+    ulong Reference = 0) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Use;
 }
@@ -113,6 +117,11 @@ public sealed partial record EventsTold(
 /// <param name="Number">Each event of a topic has the next one.</param>
 /// <param name="Node">The node on which the event was published.</param>
 /// <param name="At">When, in seconds since 1970 by the clock of that node; zero if that is not known.</param>
+/// <param name="Id">
+/// The revision that published it, which orders the events of all topics. Those of one change share it.
+/// </param>
+/// <param name="Reference">See <see cref="PublishEvent"/>.</param>
+/// <param name="Bytes">Absent if the event carries a text.</param>
 [Wire]
 public sealed partial record EventTold(
     ulong Number,
@@ -121,4 +130,7 @@ public sealed partial record EventTold(
     int Priority,
     [Max(Topics.MaxName)] string Publisher,
     [Max(255)] string Node,
-    long At);
+    long At,
+    ulong Id = 0,
+    ulong Reference = 0,
+    [Max(StateLimits.Bytes)] Payload? Bytes = null);

@@ -118,6 +118,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
             $"only the cluster publishes to topics that begin with '{ClusterEntry.Prefix}'",
         PublishEvent { Priority: < 0 or > Topics.LowestPriority }
             or ReadEvents { Priority: < 0 or > Topics.LowestPriority } => "a priority is from 0, the highest, to 3",
+        PublishEvent { Bytes: not null, Text: not "" } => "an event carries a text or bytes, not both",
         PublishEvent { Retention: { } kept } when kept < TimeSpan.Zero || kept > Topics.MaxRetention =>
             "a retention is from zero to ten years",
         UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
@@ -150,8 +151,10 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 // Both the date and the retention are cut to seconds, and the event must not go early.
                 var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
                 var header = new EventHeader(
-                    publish.Subject, publish.Publisher, publish.Priority, _now, until, null, publish.Generation);
-                var command = Publishing(publish.Topic, publish.Text, header, publish.Once);
+                    publish.Subject, publish.Publisher, publish.Priority, _now, until, null, publish.Generation,
+                    IsBinary: publish.Bytes is not null, Reference: publish.Reference);
+                var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
+                var command = Publishing(publish.Topic, text, header, publish.Once);
                 effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
                 break;
             case UseTopic use:

@@ -32,7 +32,7 @@ internal sealed class TopicCopy
             if (generation != (read.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, next.Subject))) continue;
             told.Add(next);
-            size += Overhead + next.Text.Length;
+            size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
         }
 
         Invariant.That(lost + (ulong)told.Count <= last - read.After);

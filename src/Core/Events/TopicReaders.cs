@@ -85,12 +85,15 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             return;
         }
 
-        var (subject, publisher, priority, at, until, node, generation, _) = entry.Data.Unpack<EventHeader>();
+        var (subject, publisher, priority, at, until, node, generation, _, isBinary, reference) =
+            entry.Data.Unpack<EventHeader>();
         var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
         {
             var name = node is { } known && configuration.AllNodes.Contains(known) ? configuration.NameOf(known) : "";
-            var told = new EventTold(number, entry.Value, subject, priority, publisher, name, at);
+            var told = new EventTold(
+                number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
+                isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);
             topic.Events[number] = (told, generation);
             if (until > 0) _retained.Add((until, entry.Created), key);
         }

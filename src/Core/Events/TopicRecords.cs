@@ -15,6 +15,7 @@ public sealed partial record TopicHead(
 /// <param name="Until">When its retention is over, in seconds since 1970; zero for never.</param>
 /// <param name="Generation">Absent only in a request, for the present one.</param>
 /// <param name="IsLasting">See <see cref="LastingEvent"/>.</param>
+/// <param name="IsBinary">The text is bytes in base64.</param>
 [Wire]
 public sealed partial record EventHeader(
     [Max(Topics.MaxName)] string Subject,
@@ -24,7 +25,9 @@ public sealed partial record EventHeader(
     long Until = 0,
     NodeId? Node = null,
     ulong? Generation = null,
-    bool IsLasting = false);
+    bool IsLasting = false,
+    bool IsBinary = false,
+    ulong Reference = 0);
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
 /// <param name="Now">If above zero, the events are cleared whose retention is over by that time.</param>

@@ -63,7 +63,8 @@ public sealed class ClusterTopicTests
         _cluster.BootAll().RunSeconds(10);
         var read = new ReadEvents(Topics.Audit, 0, []);
         var line = $"revision={revision} change=set key=\"a\"";
-        Assert.Equal([new EventTold(1, line, "state", 3, "uid=7", "n1", 1234)], Ask(read).Last<EventsTold>().Events);
+        Assert.Equal(
+            [new EventTold(1, line, "state", 3, "uid=7", "n1", 1234, revision)], Ask(read).Last<EventsTold>().Events);
         Assert.Equal((ClientAccess.Administer, "a=x"), (read.Needs, _cluster.Nodes[0].Read()));
     }
 

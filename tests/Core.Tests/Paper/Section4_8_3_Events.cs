@@ -22,6 +22,7 @@ public sealed class Section4_8_3_Events
         gone.Cancel();
         for (var node = 0; node < 3; node++) Ask(News with { Subject = "s", Priority = node }, node);
         var first = new EventTold(1, "text", "s", 0, "test", _cluster.Configuration.Nodes[0].Name, At: 5);
+        first = first with { Id = reader.Last<EventsTold>().Events[0].Id };
         Assert.Equal([new EventsTold(0, [first], 1)], reader.Told);
         Assert.Empty(gone.Told);
         Assert.Single(Enumerable.Range(0, 3).Select(node => Ask(new ReadEvents("t", 0, []), node).Told[0]).Distinct());

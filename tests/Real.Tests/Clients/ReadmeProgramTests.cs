@@ -22,6 +22,7 @@ public sealed partial class ReadmeProgramTests : IDisposable
     }
 
     [Theory]
+    [InlineData("docs/EVENTS.md", 0, "/var is full")]
     [InlineData("docs/VOTING.md", 0, "schema 12")]
     [InlineData("docs/PROGRAMS.md", 0, "only")]
     [InlineData("docs/PROGRAMS.md", 1, "working")]

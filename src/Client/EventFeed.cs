@@ -1,0 +1,176 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// One subscription of an <see cref="EventInbox"/>. It gives each event once, to its handler or by <see cref="Get"/>,
+/// and the next one only after <see cref="Done"/>. Other feeds go on meanwhile.
+/// </summary>
+public sealed class EventFeed : IDisposable
+{
+    private readonly EventInbox _inbox;
+    private readonly ReadyPipe _ready = new();
+    private readonly CancellationTokenSource _ending = new();
+    private Action<EventFeed, TopicEvent>? _handler;
+    private TaskCompletionSource? _done;
+
+    // The event that waits for the program, and the one that the program has.
+    private TopicEvent? _pending;
+    private TopicEvent? _given;
+
+    // Why no more events come.
+    private Exception? _fault;
+
+    internal EventFeed(EventInbox inbox, IAsyncEnumerable<TopicEvent> events, Action<EventFeed, TopicEvent>? handler)
+    {
+        (_inbox, _handler) = (inbox, handler);
+        var ending = _ending.Token;
+        _ = Task.Run(() => FetchAsync(events, ending), ending);
+    }
+
+    /// <summary>For poll and select only: it is readable exactly while an event, or the end, waits.</summary>
+    public SafeHandle Descriptor => _ready.Descriptor;
+
+    internal bool IsOver { get; private set; }
+
+    internal bool HasHandler => _handler is not null;
+
+    internal bool IsReady => !IsOver && (_pending is not null || _fault is not null);
+
+    /// <summary>Replaces the handler, which must call <see cref="Done"/>, at once or later.</summary>
+    /// <param name="handler">Null: events wait for <see cref="Get"/>, or for another handler.</param>
+    /// <returns>The handler until now.</returns>
+    public Action<EventFeed, TopicEvent>? SetHandler(Action<EventFeed, TopicEvent>? handler)
+    {
+        lock (_inbox.Gate)
+        {
+            ObjectDisposedException.ThrowIf(IsOver, this);
+            (handler, _handler) = (_handler, handler);
+            OnChanged();
+            return handler;
+        }
+    }
+
+    /// <summary>The next event; null if none has come in time.</summary>
+    /// <param name="timeout">Zero does not wait, and a negative time waits for ever.</param>
+    /// <exception cref="InvalidOperationException">The feed has a handler.</exception>
+    /// <exception cref="ObjectDisposedException">The subscription has ended, perhaps during the wait.</exception>
+    /// <exception cref="NodeUnavailableException">
+    /// The node leaves the cluster, and the subscription ends with it (<see cref="Subscription.EndsWithNode"/>).
+    /// </exception>
+    public TopicEvent? Get(TimeSpan timeout)
+    {
+        var begun = Stopwatch.GetTimestamp();
+        lock (_inbox.Gate)
+            while (true)
+            {
+                ObjectDisposedException.ThrowIf(IsOver, this);
+                if (HasHandler) throw new InvalidOperationException("the events go to a handler; remove that first");
+                if (IsReady) return Take();
+                var rest = timeout < TimeSpan.Zero ? TimeSpan.MaxValue : timeout - Stopwatch.GetElapsedTime(begun);
+                if (rest <= TimeSpan.Zero) return null;
+                Monitor.Wait(_inbox.Gate, (int)Math.Min(Math.Ceiling(rest.TotalMilliseconds), int.MaxValue));
+            }
+    }
+
+    /// <summary>The program has dealt with the event. A cursor moves on, unless the subscription has ended.</summary>
+    /// <exception cref="ArgumentException">This feed has not given the event, or it is done already.</exception>
+    public void Done(TopicEvent given)
+    {
+        lock (_inbox.Gate)
+        {
+            if (_given is null || !ReferenceEquals(given, _given))
+                throw new ArgumentException("this is not the event that the subscription waits for", nameof(given));
+            _given = null;
+            _done?.SetResult();
+        }
+    }
+
+    /// <summary>
+    /// Ends the subscription, also from within a handler. It waits for a handler that runs on another thread, so no
+    /// handler of this feed begins or runs there after it.
+    /// </summary>
+    public void Dispose()
+    {
+        lock (_inbox.Handling)
+        lock (_inbox.Gate)
+            End();
+    }
+
+    /// <summary>False if there is no handler, or nothing for it.</summary>
+    internal bool Handle()
+    {
+        lock (_inbox.Handling)
+        {
+            Action<EventFeed, TopicEvent> handler;
+            TopicEvent next;
+            lock (_inbox.Gate)
+            {
+                if (_handler is null || !IsReady) return false;
+                (handler, next) = (_handler, Take());
+            }
+
+            handler(this, next);
+            return true;
+        }
+    }
+
+    private TopicEvent Take()
+    {
+        if (_pending is not { } next)
+        {
+            End();
+            throw _fault ?? new UnreachableException();
+        }
+
+        (_given, _pending) = (next, null);
+        OnChanged();
+        return next;
+    }
+
+    private void End()
+    {
+        if (IsOver) return;
+        IsOver = true;
+        _ready.Dispose();
+        _inbox.OnChanged();
+        // What the cancellation continues must not run within the locks.
+        _ = _ending.CancelAsync();
+    }
+
+    private void OnChanged()
+    {
+        if (!IsOver) _ready.Set(IsReady);
+        _inbox.OnChanged();
+    }
+
+    private async Task FetchAsync(IAsyncEnumerable<TopicEvent> events, CancellationToken ending)
+    {
+        Exception fault = new NodeUnavailableException("this node leaves the cluster");
+        try
+        {
+            await foreach (var next in events.WithCancellation(ending).ConfigureAwait(false))
+            {
+                var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                lock (_inbox.Gate)
+                {
+                    (_pending, _done) = (next, done);
+                    OnChanged();
+                }
+
+                await done.Task.WaitAsync(ending).ConfigureAwait(false);
+            }
+        }
+        catch (Exception other)
+        {
+            fault = other; // The program gets it in the place of the next event.
+        }
+
+        lock (_inbox.Gate)
+        {
+            _fault = fault;
+            OnChanged();
+        }
+    }
+}

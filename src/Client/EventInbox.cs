@@ -1,0 +1,97 @@
+using System.Runtime.InteropServices;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// Events for a program with a loop of its own, by the rules of the drafts of the OCF event interface (paper 4.8.3).
+/// Handlers run only within <see cref="HandlePending"/> and <see cref="Run"/>, one at a time. Any thread may use it.
+/// </summary>
+public sealed class EventInbox(Cluster cluster) : IDisposable
+{
+    private readonly List<EventFeed> _feeds = [];
+    private readonly ReadyPipe _ready = new();
+    private bool _isDisposed;
+
+    /// <summary>The newest protocol level that this library speaks. No node is asked.</summary>
+    public static int Version => ProtocolLevel.Newest;
+
+    /// <summary>For poll and select only: it is readable exactly while <see cref="HandlePending"/> has work.</summary>
+    public SafeHandle Descriptor => _ready.Descriptor;
+
+    /// <summary>Guards this inbox and its feeds, and is pulsed with each change.</summary>
+    internal object Gate { get; } = new();
+
+    /// <summary>Is held while a handler runs, and is taken before the <see cref="Gate"/>.</summary>
+    internal Lock Handling { get; } = new();
+
+    /// <summary>Subscribes to a topic. No event is missed that is published after the task has ended.</summary>
+    /// <param name="topic">Its name.</param>
+    /// <param name="handler">See <see cref="EventFeed.SetHandler"/>.</param>
+    /// <param name="wanted">Null for all new events.</param>
+    /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
+    /// <exception cref="RequestRefusedException">The name is wrong, or this user may not read the topic.</exception>
+    public async Task<EventFeed> SubscribeAsync(
+        string topic, Action<EventFeed, TopicEvent>? handler = null, Subscription? wanted = null,
+        CancellationToken cancellation = default)
+    {
+        var events = await cluster.Topic(topic).BeginAsync(wanted ?? new(), cancellation).ConfigureAwait(false);
+        lock (Gate)
+        {
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            _feeds.Add(new EventFeed(this, events, handler));
+            return _feeds[^1];
+        }
+    }
+
+    /// <summary>Calls the handler of each feed that has an event, once, and waits for no event.</summary>
+    /// <returns>How many handlers were called.</returns>
+    /// <exception cref="NodeUnavailableException">See <see cref="EventFeed.Get"/>.</exception>
+    public int HandlePending()
+    {
+        EventFeed[] feeds;
+        lock (Gate) feeds = [.. _feeds];
+        return feeds.Count(feed => feed.Handle());
+    }
+
+    /// <summary>Gives this thread to the handlers, until no feed with a handler is left.</summary>
+    /// <exception cref="InvalidOperationException">No feed has a handler.</exception>
+    public void Run()
+    {
+        lock (Gate)
+            if (!_feeds.Exists(feed => feed.HasHandler))
+                throw new InvalidOperationException("no subscription has a handler; give one, or use EventFeed.Get");
+        while (WaitForWork()) HandlePending();
+    }
+
+    /// <summary>Ends all subscriptions, as <see cref="EventFeed.Dispose"/> does.</summary>
+    public void Dispose()
+    {
+        lock (Handling)
+        lock (Gate)
+        {
+            foreach (var feed in _feeds.ToArray()) feed.Dispose();
+            _isDisposed = true;
+            _ready.Dispose();
+        }
+    }
+
+    /// <summary>A feed has changed, within the <see cref="Gate"/>.</summary>
+    internal void OnChanged()
+    {
+        _feeds.RemoveAll(feed => feed.IsOver);
+        if (!_isDisposed) _ready.Set(_feeds.Exists(feed => feed is { HasHandler: true, IsReady: true }));
+        Monitor.PulseAll(Gate);
+    }
+
+    private bool WaitForWork()
+    {
+        lock (Gate)
+        {
+            while (_feeds.Exists(feed => feed.HasHandler))
+                if (_feeds.Exists(feed => feed is { HasHandler: true, IsReady: true })) return true;
+                else Monitor.Wait(Gate);
+            return false;
+        }
+    }
+}
