@@ -104,7 +104,7 @@ public sealed class Cluster(string? socket = null)
     /// <param name="text">What the others are told about this program, at most 256 bytes.</param>
     /// <param name="weight">What its vote counts. With zero the program only proposes, and hears the results.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
-    /// <exception cref="RequestRefusedException">A value is wrong, or the group is full or does not admit it.</exception>
+    /// <exception cref="RequestRefusedException">A value is wrong, or the group is full or refuses it.</exception>
     public Task<VotingGroup> JoinVotingAsync(
         string group, string text = "", int weight = 1, CancellationToken cancellation = default) =>
         VotingGroup.JoinAsync(this, new JoinVoting(group, text, weight), cancellation);

@@ -53,6 +53,9 @@ public sealed class Group : IAsyncDisposable
     /// <summary>This program as the others see it; null before its first event, and if it only listens.</summary>
     public GroupMember? Own => _reader.Own;
 
+    /// <summary>The last word of the node on the quorum of the group; false before that, and without a rule.</summary>
+    public bool HasQuorum => _reader.HasQuorum && !_working.IsCompleted;
+
     /// <summary>Says something to the group. It is in the common order when the task ends.</summary>
     /// <exception cref="NodeUnavailableException">The node has ended, and with it this place in the group.</exception>
     public Task SendAsync(string text, GroupSend how = GroupSend.Agreed) =>

@@ -17,7 +17,14 @@ public abstract record GroupEvent;
 /// <param name="View">The view of the cluster in which they have changed (<see cref="Membership.View"/>).</param>
 public sealed record GroupMembers(
     IReadOnlyList<GroupMember> Members, IReadOnlyList<GroupMember> Joined, IReadOnlyList<GoneMember> Gone, ulong View)
-    : GroupEvent;
+    : GroupEvent
+{
+    /// <summary>
+    /// Those of <see cref="Joined"/> that were members before, on nodes with which there was no contact. In the first
+    /// events these are all the others.
+    /// </summary>
+    public IReadOnlyList<GroupMember> Met { get; init; } = [];
+}
 
 /// <summary>
 /// A view of the cluster ends, and nodes of it are lost (a transitional view). The last messages of that view follow
@@ -126,6 +133,9 @@ public sealed record GroupReply(ulong Number, GroupMessage Answer) : GroupEvent;
 /// <param name="Text">What it says about itself.</param>
 public sealed record GroupMember(string Id, string Node, string Text)
 {
+    /// <summary>Its process on that node, and when that has started.</summary>
+    public ProgramProcess? Process { get; init; }
+
     internal ProgramCall Call { get; init; }
 }
 

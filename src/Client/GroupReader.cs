@@ -20,6 +20,8 @@ internal sealed class GroupReader(bool skipsOwn)
     /// <summary>The program itself, once it is in the group: the first one that was not there before.</summary>
     public GroupMember? Own { get; private set; }
 
+    public bool HasQuorum { get; private set; }
+
     public IEnumerable<GroupEvent> Read(Message? answer) => answer switch
     {
         GroupChanged changed => [Change(changed)],
@@ -28,7 +30,7 @@ internal sealed class GroupReader(bool skipsOwn)
         GroupViewEnds ends => [End(ends)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
         GroupStateTold told => TakeState(told),
-        GroupQuorumTold told => [new GroupQuorumChanged(told.IsQuorate)],
+        GroupQuorumTold told => [new GroupQuorumChanged(HasQuorum = told.IsQuorate)],
         _ => [],
     };
 
@@ -51,16 +53,17 @@ internal sealed class GroupReader(bool skipsOwn)
             if (_members.Remove(id, out var member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
 
-        var joined = new List<GroupMember>();
+        var (joined, met) = (new List<GroupMember>(), new List<GroupMember>());
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
             if (!_members.ContainsKey(each.Id)) joined.Add(member);
+            if (!_members.ContainsKey(each.Id) && each.WasThere) met.Add(member);
             _members[each.Id] = member;
             if (!each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers([.. _members.Values], joined, gone, changed.View);
+        return new GroupMembers([.. _members.Values], joined, gone, changed.View) { Met = met };
     }
 
     private IEnumerable<GroupEvent> TakeState(GroupStateTold told)
@@ -130,5 +133,8 @@ internal sealed class GroupReader(bool skipsOwn)
         };
 
     private static GroupMember MemberOf(MemberJoined told) =>
-        new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text) { Call = told.Id };
+        new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text)
+        {
+            Call = told.Id, Process = told.Process,
+        };
 }

@@ -116,7 +116,8 @@ public sealed class Topic
                     };
                     missed = 0;
                     if (wanted.Cursor == "") continue;
-                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation).ConfigureAwait(false);
+                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation)
+                        .ConfigureAwait(false);
                 }
             }
 

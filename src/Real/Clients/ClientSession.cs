@@ -38,6 +38,7 @@ internal sealed class ClientSession(
     private bool _hasLongAnswers;
     private bool _isEnlarged;
     private string? _user;
+    private ProgramProcess? _process;
 
     /// <summary>A program that may at most read gets little of the node's thread and of memory.</summary>
     public bool MayUse { get; init; }
@@ -54,6 +55,13 @@ internal sealed class ClientSession(
                 onAsked(calls);
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
+                if (ask?.Request is JoinGroup { IsMember: true } join)
+                {
+                    // To read /proc takes locks that the node's thread must not wait for.
+                    _process ??= await Task.Run(() => PeerAccess.ProcessOf(socket), stopping).ConfigureAwait(false);
+                    ask = ask with { Request = join with { Process = _process } };
+                }
+
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 if (ask?.Request is ChangeState change) ask = ask with { Request = Signed(change) };

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -53,6 +54,14 @@ internal sealed class PeerAccess
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         return $"uid={BitConverter.ToUInt32(credentials[4..])} pid={BitConverter.ToUInt32(credentials)}";
+    }
+
+    public static ProgramProcess ProcessOf(Socket peer)
+    {
+        Span<byte> credentials = stackalloc byte[12];
+        peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
+        var process = BitConverter.ToInt32(credentials);
+        return new ProgramProcess(process, ChildNotes.StartOf(process));
     }
 
     internal ClientAccess? Of(uint user, IReadOnlyList<uint> groups)

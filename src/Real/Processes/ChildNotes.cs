@@ -120,6 +120,11 @@ internal sealed class ChildNotes
         }
     }
 
+    /// <summary>When a process has started, in clock ticks since the boot; zero if there is none.</summary>
+    public static ulong StartOf(int process) =>
+        ulong.Parse(
+            Stat(process.ToString(CultureInfo.InvariantCulture))?[StartField] ?? "0", CultureInfo.InvariantCulture);
+
     private static bool IsAlive(int process) => Stat(process.ToString(CultureInfo.InvariantCulture)) is not null;
 
     /// <summary>What the kernel says of a process; null if it is dead, collected or not.</summary>

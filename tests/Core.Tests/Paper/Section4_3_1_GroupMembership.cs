@@ -25,6 +25,22 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal("+a +b +c", string.Join(' ', Heard(cluster.Nodes[2], c)[..3]));
     }
 
+    /// <summary>GM1, GM2: a member whose node comes up is told from one that joins, and keeps its process.</summary>
+    [Fact]
+    public void Members_that_meet_again_were_there_before()
+    {
+        var cluster = Formed(3);
+        var (first, process) = (Join(cluster.Nodes[0], "a", cluster), new ProgramProcess(17, 4711));
+        cluster.Nodes[2].Raise(new JoinGroup("g", "b", true) { Call = StatePrograms.NextCall(), Process = process });
+        cluster.RunSeconds(1);
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        var joined = cluster.Nodes[0].Told<ClientAnswer>(first).OfType<GroupChanged>().SelectMany(told => told.Joined);
+        Assert.Equal([(false, process), (true, process)], joined.Skip(1).Select(each => (each.WasThere, each.Process)));
+    }
+
     /// <summary>GM3: the crash of a node is one change with all its programs.</summary>
     [Fact]
     public void A_node_that_crashes_takes_its_members_with_it_at_once()

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Tests.Groups;
@@ -20,6 +21,21 @@ public sealed class Section4_3_2_GroupQuorum
         cluster.Isolate(0);
         cluster.RunSeconds(3);
         Assert.Equal(told, Told(cluster.Nodes[0], members[0]));
+    }
+
+    /// <summary>GQ1: the votes of the nodes are weights.</summary>
+    [Fact]
+    public void One_node_with_most_votes_outweighs_two()
+    {
+        var usual = TestConfiguration.Of(3, new QuorumOptions());
+        var cluster = new MiniCluster(new ClusterConfiguration(
+            usual.Name, [new("n0", 3), new("n1"), new("n2")], usual.Quorum, usual.Timing, usual.Properties,
+            usual.Fencing, [])).BootAll();
+        cluster.RunSeconds(5);
+        var members = cluster.Nodes.Select(node => Join(node, cluster, GroupQuorumRule.Majority)).ToArray();
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        Assert.Equal(("yes", "yes no"), (Told(cluster.Nodes[0], members[0]), Told(cluster.Nodes[1], members[1])));
     }
 
     /// <summary>GQ1: a group can shrink step by step, and go on where the cluster has no quorum.</summary>

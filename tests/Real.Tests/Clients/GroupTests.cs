@@ -28,6 +28,40 @@ public sealed class GroupTests : IDisposable
         await second.DisposeAsync();
     }
 
+    /// <summary>GM1, GM2, GS8: the kernel says which process a member is.</summary>
+    [Fact]
+    public async Task A_member_is_known_by_its_process_and_a_new_one_from_one_that_was_there()
+    {
+        await using var first = await Cluster.JoinAsync("g", "a");
+        await first.SendAsync("here");
+        await using var second = await Cluster.JoinAsync("g", "b");
+        var members = await second.ReadAsync().OfType<GroupMembers>().FirstAsync();
+        Assert.Equal((2, "a"), (members.Joined.Count, Assert.Single(members.Met).Text));
+        await first.SendAsync("hello");
+        var start = ulong.Parse(File.ReadAllText("/proc/self/stat").Split(") ")[^1].Split(' ')[19]);
+        var sender = (await second.ReadAsync().OfType<GroupMessage>().FirstAsync()).From;
+        Assert.Equal(new(Environment.ProcessId, start), sender?.Process);
+    }
+
+    /// <summary>GM1, GM4, GM5, BA1, BA2, VO8.</summary>
+    [Fact]
+    public async Task Scripts_list_hear_and_speak_pass_a_barrier_and_name_a_leader()
+    {
+        await using var group = await Cluster.JoinAsync("g", "a");
+        await using var lead = await Cluster.LeadAsync("e");
+        using var cat = new OcfProgram("group", "cat", "g", "--socket", _local.Socket);
+        await Patience.UntilAsync(() => cat.Output.Contains("members: a on only"), "it listens", seconds: 90);
+        string[] commands = ["group list", "group send g hello", "election leader e", "barrier b 2", "barrier b 2"];
+        var outputs = await Task.WhenAll(commands.Select(async command =>
+        {
+            using var ended = await OcfProgram.RunAsync(90, [.. command.Split(' '), "--socket", _local.Socket]);
+            return ended.Output;
+        }));
+        Assert.Equal(
+            ["g: 1 member\n", "", "only\n", "first\n", "passed\n"], [.. outputs[..3], .. outputs[3..].Order()]);
+        await Patience.UntilAsync(() => cat.Output.Contains("(no member): hello"), "it hears", seconds: 90);
+    }
+
     /// <summary>GM1: names that differ only in bytes that are no text are different groups.</summary>
     [Fact]
     public async Task A_name_is_any_128_bytes()
@@ -175,7 +209,7 @@ public sealed class GroupTests : IDisposable
         await Assert.ThrowsAsync<NotSupportedException>(() => group.SendAsync("what?", (GroupSend)64));
     }
 
-    /// <summary>GQ1.</summary>
+    /// <summary>GQ1, GQ2.</summary>
     [Fact]
     public async Task A_program_names_the_sets_of_nodes_that_have_quorum()
     {
@@ -183,6 +217,7 @@ public sealed class GroupTests : IDisposable
         var options = new GroupOptions { Quorum = GroupQuorum.Sets, QuorumSets = sets };
         await using var group = await Cluster.JoinAsync("g", options);
         Assert.True((await group.ReadAsync().OfType<GroupQuorumChanged>().FirstAsync()).HasQuorum);
+        Assert.True(group.HasQuorum);
         var apart = await Assert.ThrowsAsync<ArgumentException>(() =>
             Cluster.JoinAsync("h", options with { QuorumSets = [["a", "b"], ["b"], ["a", "c"]] }));
         Assert.StartsWith("the quorum sets [b] and [a, c] could act in two partitions", apart.Message);

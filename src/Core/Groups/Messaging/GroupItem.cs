@@ -72,6 +72,7 @@ public enum GroupItemKind
 /// <param name="State">Whether a program that joins keeps the state of the group.</param>
 /// <param name="IsRest">An earlier part of the same message has come from the same program.</param>
 /// <param name="About">Of a reply or a state: the number of the item that it answers.</param>
+/// <param name="Process">Of a program that joins or is present.</param>
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,
@@ -85,7 +86,8 @@ public sealed partial record GroupItem(
     GroupRules Rules = default,
     MemberState State = default,
     bool IsRest = false,
-    ulong About = 0)
+    ulong About = 0,
+    ProgramProcess? Process = null)
 {
     /// <summary>The longest text of a member, and the longest binary name of a group, in bytes.</summary>
     public const int MaxName = 128;
@@ -98,5 +100,6 @@ public sealed partial record GroupItem(
 
     /// <summary>How many bytes it takes in a message at most.</summary>
     public int CountBytes() =>
-        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0);
+        Overhead + Content.Bytes.Length + Encoding.UTF8.GetByteCount(Group) + 11 * (Rules.Own?.Sets.Count ?? 0)
+        + (Process is null ? 0 : 20);
 }

@@ -150,9 +150,9 @@ internal sealed class GroupPrograms
                 OnJoined(item, effects);
                 break;
             case GroupItemKind.Changed:
-                if (_table.Change(item.Group, item.From, member => member with { Text = item.Content }) is null) break;
-                foreach (var seat in _seats.Of(item.Group))
-                    seat.TellJoined(_view, item.From, item.Content, true, effects);
+                var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
+                if (changed is null) break;
+                foreach (var seat in _seats.Of(item.Group)) seat.TellJoined(_view, item.From, changed, true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
                 OnAnswered(item, effects);
@@ -229,12 +229,12 @@ internal sealed class GroupPrograms
         var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
             && _table.KeeperOf(item.Group) is null && !_long.Unfinished.Any(each => each.Group == item.Group);
         var state = isFirst ? MemberState.Kept : item.State;
-        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About);
+        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
         if (!_table.Add(item.Group, item.From, member)) return;
         effects.Raise(new GroupSizeChanged(item.Group, _table.MembersOf(item.Group).Count));
         foreach (var seat in _seats.Of(item.Group))
             if (seat != mine || seat.IsIn)
-                seat.TellJoined(_view, item.From, item.Content, item.Kind == GroupItemKind.Present, effects);
+                seat.TellJoined(_view, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
         mine.IsWaiting = false;
         mine.TellAll(_view, _table.MembersOf(item.Group), effects);

@@ -24,6 +24,9 @@ public sealed partial record JoinGroup(
 {
     public const int MaxNames = NodeSet.Capacity * 256;
 
+    /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
+    public ProgramProcess? Process { get; init; }
+
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
 }
 
@@ -46,7 +49,8 @@ public sealed partial record GroupChanged(
 /// <param name="WasThere">It has not joined just now: this node had no contact with its node.</param>
 [Wire]
 public readonly partial record struct MemberJoined(
-    ProgramCall Id, [Max(255)] string Node, [Max(GroupItem.MaxName)] string Text, bool WasThere);
+    ProgramCall Id, [Max(255)] string Node, [Max(GroupItem.MaxName)] string Text, bool WasThere,
+    ProgramProcess? Process = null);
 
 [Wire]
 public readonly partial record struct MemberGone(ProgramCall Id, GoneReason Reason);

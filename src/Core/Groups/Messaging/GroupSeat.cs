@@ -50,7 +50,8 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     /// <summary>It joins, or joins once a member has let it in.</summary>
     public GroupItem Joins(GroupItemKind kind) => new(
-        kind, Group, id, 0, Text, Rules: join.Rules, State: join.KeepsState ? MemberState.Wanted : MemberState.None);
+        kind, Group, id, 0, Text, Rules: join.Rules, State: join.KeepsState ? MemberState.Wanted : MemberState.None,
+        Process: join.Process);
 
     /// <summary>Keeps a message until <see cref="TellHeard"/>.</summary>
     /// <returns>True for the first one that is kept.</returns>
@@ -85,13 +86,14 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         Invariant.That(IsMember == members.ContainsKey(id));
         Invariant.That(!IsIn && _heard.Count == 0);
         IsIn = true;
-        MemberJoined[] all = [.. members.Select(each => Told(each.Key, each.Value.Text, each.Key != id))];
+        MemberJoined[] all =
+            [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
             Tell(new GroupChanged(view, part, []), effects);
     }
 
-    public void TellJoined(ulong view, ProgramCall member, Payload text, bool wasThere, Effects effects) =>
-        Tell(new GroupChanged(view, [Told(member, text, wasThere)], []), effects);
+    public void TellJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
+        Tell(new GroupChanged(view, [Told(joined, member.Text, member.Process, wasThere)], []), effects);
 
     /// <summary>Tells it once of the end of a view.</summary>
     public void TellEnds(GroupViewEnds ends, Effects effects)
@@ -106,7 +108,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public void TellAsked(GroupItem item, Effects effects)
     {
         Invariant.That(item.Kind == GroupItemKind.Joined && item.Group == Group);
-        if (IsMember) Tell(new GroupAsked(Told(item.From, item.Content, false)), effects);
+        if (IsMember) Tell(new GroupAsked(Told(item.From, item.Content, item.Process, false)), effects);
     }
 
     /// <summary>Tells it something, after all that it has heard before.</summary>
@@ -117,6 +119,6 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         effects.Answer(call, answer, isLast: false);
     }
 
-    private MemberJoined Told(ProgramCall member, Payload text, bool wasThere) => new(
-        member, configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere);
+    private MemberJoined Told(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
+        member, configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
 }

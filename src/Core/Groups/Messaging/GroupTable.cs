@@ -8,7 +8,8 @@ namespace Ocf.Groups;
 /// <param name="Donor">The member that it has asked for the state.</param>
 /// <param name="Request">The number of the item by which it has asked last.</param>
 internal sealed record MemberEntry(
-    Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong Request = 0);
+    Payload Text, GroupRules Rules, MemberState State, ProgramCall Donor = default, ulong Request = 0,
+    ProgramProcess? Process = null);
 
 /// <summary>
 /// The members of all groups (paper 4.3.1). It follows from the common order alone, so members of a view that have

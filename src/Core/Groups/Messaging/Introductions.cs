@@ -75,7 +75,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
             if (own.IsOwn(id))
                 own.AddAhead(new GroupItem(
                     GroupItemKind.Present, group, id, 0, member.Text, To: member.Donor, Rules: member.Rules,
-                    State: member.State, About: member.Request));
+                    State: member.State, About: member.Request, Process: member.Process));
         own.AddAhead(Mark(GroupItemKind.Announced));
     }
 

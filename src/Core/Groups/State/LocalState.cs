@@ -83,11 +83,13 @@ internal sealed class LocalState(NodeId self, ClusterConfiguration configuration
     private void Write(Effects effects)
     {
         if (_isWriting || _waiting.Count == 0) return;
+        Invariant.That(_mayWrite); // The earlier release could not read the store any more.
         // The host holds back only what is said after the write, and the write needs the results.
         var said = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
         _waiting.RemoveRange(0, changes.Count);
         foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
+        Invariant.That(said.Count >= changes.Count);
         var (head, pieces) = Machine.Snapshot();
         Invariant.That(head.Bytes <= StateLimits.LocalTotal);
         var whole = new StatePiece(
@@ -95,8 +97,12 @@ internal sealed class LocalState(NodeId self, ClusterConfiguration configuration
             [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)]);
         effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
         for (var i = 0; i < said.Count; i++)
-            if (said[i].Event is Answered answered)
-                effects.Answer(answered.Call, answered.Answer, answered.IsLast);
+        {
+            Invariant.That(said[i].Kind == EffectKind.Answer);
+            var answered = (Answered)said[i].Event;
+            effects.Answer(answered.Call, answered.Answer, answered.IsLast);
+        }
+
         effects.Send(self, new LocalStateKept());
         _isWriting = true;
     }

@@ -245,6 +245,23 @@ public sealed class ReplicatedStateTests
         Assert.Equal(["a"], told.SelectMany(each => each.Gone).Select(entry => entry.Key));
     }
 
+    /// <summary>CF3: in the place of an error.</summary>
+    [Fact]
+    public void A_program_that_comes_back_too_late_is_told_that_it_gets_everything_anew()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        var revision = node.Told<StateTold>(node.Watch("")).Single().Revision;
+        for (var i = 0; i <= 1000; i++)
+        {
+            node.Set("a", $"{i}");
+            cluster.Run(TimeSpan.FromMilliseconds(5));
+        }
+
+        var told = node.Told<StateTold>(node.Watch("", revision)).Single();
+        Assert.Equal((true, "1000"), (told.IsWhole, told.Entries.Single().Value));
+    }
+
     private static ClientCall Once(MiniNode node, string value) => StatePrograms.Ask(
         node, call => new ChangeState([], [new StateWrite("a", value)], "ticket-7", TimeSpan.FromSeconds(5))
         {
