@@ -15,7 +15,7 @@ internal static class FenceNews
     /// <summary>Gives the entry to the <see cref="FenceBacklog"/> of the node that is to enter it.</summary>
     public static void Tell(FenceEntry entry, View view, NodeId self, Effects effects)
     {
-        Invariant.That(view.Contains(self) && entry.Id > 0);
+        Invariant.That(view.Contains(self));
         // Level 1 cannot carry the id, and all members must later enter the same.
         if (view.Level < LogLevel) effects.Send(view.Nodes, new FenceReport(entry with { Id = 0 }));
         else effects.Send(view.Remotes.Contains(self) ? view.Coordinator : self, new FenceReport(entry));
@@ -29,7 +29,7 @@ internal static class FenceNews
         var id = string.Create(
             CultureInfo.InvariantCulture,
             $"{entry.Coordinator.Index}.{entry.Target.Index}.{entry.Attempt}."
-            + $"{(entry.Id > 0 ? entry.Id : (ulong)entry.Took.Ticks)}");
+            + $"{(entry.Id > 0 ? entry.Id : (Int128)entry.Took.Ticks)}");
         var text = string.Create(
             CultureInfo.InvariantCulture,
             $"at={entry.At} target={target} outcome={entry.Outcome.ToString().ToLowerInvariant()} "

@@ -95,6 +95,20 @@ public sealed class FenceHistoryTests
         Assert.Equal(FenceHistory.Shown, cluster.Nodes[1].Read("cluster/fencing#").Split("target=").Length - 1);
     }
 
+    [Fact]
+    public void The_word_of_an_operator_on_a_remote_node_is_entered_by_its_coordinator()
+    {
+        var usual = TestConfiguration.Of(4, new QuorumOptions());
+        NodeConfiguration[] nodes = [.. usual.Nodes.Take(3), usual.Nodes[3] with { IsRemote = true, Votes = 0 }];
+        var cluster = Formed(new MiniCluster(new ClusterConfiguration(
+            usual.Name, nodes, usual.Quorum, usual.Timing, usual.Properties, usual.Fencing, [])));
+        cluster.Nodes[2].PowerOff();
+        cluster.RunSeconds(10);
+        new TestProgram(cluster, 3).Ask(new FenceNode("n2", "jane", IsOff: true, TimeSpan.FromSeconds(5), Life: 1));
+        cluster.RunSeconds(1);
+        Assert.Equal("jane says that it is off", Assert.Single(cluster.Nodes[1].Stack?.Fencings ?? []).Text);
+    }
+
     /// <summary>FE15.</summary>
     [Fact]
     public void A_member_that_has_fenced_no_node_knows_which_one_is_unsteady()
