@@ -1,5 +1,6 @@
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -36,8 +37,10 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             case GroupChanged changed:
                 var isLoss = changed.Gone.Any(gone => gone.Reason == GoneReason.NodeGone);
                 // Each side of a cut network has lost other members.
-                var lost = changed.Gone.Sum(gone => (long)gone.Id.Number + 1000 * (gone.Id.Node.Index + 1));
-                return Take(new HeardInGroup(default, changed.Joined.Count + 10 * (int)lost, isLoss));
+                var lost = changed.Gone.Aggregate(
+                    (ulong)changed.Joined.Count,
+                    (hash, gone) => StableHash.Mix(StableHash.Mix(hash, gone.Id.Node.Index + 1UL), gone.Id.Number));
+                return Take(new HeardInGroup(default, unchecked((int)lost), isLoss));
             case GroupSaid said:
                 for (var i = 0; i < said.Messages.Count; i++)
                 {
