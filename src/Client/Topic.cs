@@ -107,8 +107,9 @@ public sealed class Topic
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
                 if (told.IsLeaving) break;
                 (last, missed) = (told.Last, missed + told.Lost);
-                foreach (var (number, text, subject, priority, publisher, node, at, id, reference, bytes) in told.Events)
+                foreach (var next in told.Events)
                 {
+                    var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
                     DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);
                     yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time)
                     {
