@@ -75,7 +75,7 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
     }
 
-    /// <summary>GQ4: no node writes that a primary was formed, so only the life that tried it can refute it.</summary>
+    /// <summary>GQ4: members act before a primary is written, so only the life that tried it can refute it.</summary>
     [Theory]
     [InlineData(0, "4:abc")]
     [InlineData(3, "3:bc 4:abc")]
@@ -89,6 +89,20 @@ public sealed class Section4_3_2_GroupQuorum
             vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, Doubted: doubted), effects);
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
         Assert.Equal(open.Split(' ').Select(PrimaryOf), written.Tried);
+    }
+
+    [Fact]
+    public void Restarts_leave_no_attempts_open()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        for (var life = 0; life <= GroupVote.MaxTried; life++)
+        {
+            Assert.EndsWith("yes", Told(node, Join(node, cluster, GroupQuorumRule.LastView)));
+            node.Crash();
+            node.Boot();
+            cluster.RunSeconds(1);
+        }
     }
 
     /// <summary>GQ4: the second node goes on with the first primary, of which the third one has never heard.</summary>

@@ -141,6 +141,8 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(primary.Nodes.Contains(_self) && primary.Number > 0);
         effects.Raise(new GroupPrimaryFormed(group, primary));
         Decide(group, true, effects);
+        // Last, so that the members do not wait for the disk a second time.
+        _votes[group].KeepFormed(effects);
     }
 
     private bool HasMajority(GroupNodesChanged group)

@@ -41,6 +41,13 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, mayHaveForgotten, doubted));
     }
 
+    /// <summary>Writes that a primary was formed, or each restart would leave one more attempt open.</summary>
+    public void KeepFormed(Effects effects)
+    {
+        Invariant.That(known.Last == _attempt && known.Tried.Count == 0);
+        effects.Write(known);
+    }
+
     /// <summary>Whether a primary may have been formed, or may yet be with that node in an earlier view.</summary>
     public bool MayConcern(NodeId node, ulong view) =>
         known.Last.Number > 0 || known.Tried.Count > 0 || _now.View < view && _now.Nodes.Contains(node);
@@ -76,7 +83,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
             if (_tried.GetValueOrDefault(node) != _now)
                 return null;
         Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
-        // That is not written. After a crash it counts as an attempt that cannot be refuted.
+        // Members act before that is written. After a crash it counts as an attempt that cannot be refuted.
         known = known with { Last = attempt, Tried = [] };
         return attempt;
     }
