@@ -79,6 +79,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     /// <summary>What a remote node may have done: one change of one attribute.</summary>
     internal static bool IsRelayed(StateCommand command) =>
         command is { Conditions.Count: <= 1, Once: "", Actions: [{ Data.Bytes.Length: 0 } action] }
+        && action.Type == StateType.Text
         && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
         && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
 

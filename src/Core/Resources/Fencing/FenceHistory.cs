@@ -20,19 +20,19 @@ public static class FenceHistory
             where !entered.Any(each => each.Publisher == news.Id)
             select news.Text;
         Invariant.That(entered.Count <= Topics.MaxEvents);
-        return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).Select(Read)];
+        return [.. entered.Select(each => each.Text).Concat(waiting).TakeLast(Shown).SelectMany(Read)];
     }
 
-    private static FenceLine Read(string line)
+    /// <summary>Nothing for a line of another form: a peer has chosen the name of its device.</summary>
+    internal static FenceLine[] Read(string line)
     {
         // No name has a space, and no text a quote.
         var parts = line.Split('"');
-        Invariant.That(parts.Length == 5);
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];
-        Invariant.That(values.Length == 9);
-        return new FenceLine(
-            values[1], values[7], values[3], values[4], int.Parse(values[5], CultureInfo.InvariantCulture), values[2],
-            parts[1]);
+        return parts.Length == 5 && values.Length == 9
+            && int.TryParse(values[5], CultureInfo.InvariantCulture, out var attempt)
+            ? [new FenceLine(values[1], values[7], values[3], values[4], attempt, values[2], parts[1])]
+            : [];
     }
 }
 

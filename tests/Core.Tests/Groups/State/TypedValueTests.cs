@@ -10,6 +10,17 @@ public sealed class TypedValueTests
 
     private MiniNode First => _cluster.Nodes[0];
 
+    /// <summary>The coordinator does not check the value, and each reader would fail on it.</summary>
+    [Theory]
+    [InlineData(StateType.Text, true)]
+    [InlineData(StateType.Integer, false)]
+    [InlineData(StateType.Bytes, false)]
+    public void A_remote_node_writes_only_texts(StateType type, bool isRelayed)
+    {
+        var action = new StateAction(StateActionKind.Set, $"{AttributeName.Prefix}x", "abc", Type: type);
+        Assert.Equal(isRelayed, AttributeRelay.IsRelayed(new StateCommand([], [action], "")));
+    }
+
     [Fact]
     public void Types_outlive_a_snapshot_and_a_power_cut()
     {

@@ -28,6 +28,16 @@ public sealed class FenceHistoryTests
         AssertEntered(cluster, Fenced);
     }
 
+    [Theory]
+    [InlineData("pdu", 1)]
+    [InlineData("a b", 0)]
+    [InlineData("a\"b", 0)]
+    public void No_name_of_a_device_ends_the_node_that_shows_it(string device, int lines)
+    {
+        var entry = new FenceEntry(default, default, default, device, 1, FenceOutcome.Confirmed, default, "off");
+        Assert.Equal(lines, FenceHistory.Read(FenceNews.Of(entry, new MiniCluster(1).Configuration).Text).Length);
+    }
+
     [Fact]
     public void A_power_cut_of_all_nodes_at_any_effect_neither_doubles_an_entry_nor_loses_one_that_was_shown()
     {
