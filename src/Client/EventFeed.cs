@@ -9,11 +9,15 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class EventFeed : IDisposable
 {
+    /// <summary>How long the end of a subscription waits for its cursor to move.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
     private readonly EventInbox _inbox;
     private readonly ReadyPipe _ready = new();
     private readonly CancellationTokenSource _ending = new();
     private Action<EventFeed, TopicEvent>? _handler;
     private TaskCompletionSource? _done;
+    private Task _acknowledged = Task.CompletedTask;
 
     // The event that waits for the program, and the one that the program has.
     private TopicEvent? _pending;
@@ -22,11 +26,11 @@ public sealed class EventFeed : IDisposable
     // Why no more events come.
     private Exception? _fault;
 
-    internal EventFeed(EventInbox inbox, IAsyncEnumerable<TopicEvent> events, Action<EventFeed, TopicEvent>? handler)
+    internal EventFeed(EventInbox inbox, TopicReading reading, Action<EventFeed, TopicEvent>? handler)
     {
         (_inbox, _handler) = (inbox, handler);
         var ending = _ending.Token;
-        _ = Task.Run(() => FetchAsync(events, ending), ending);
+        _ = Task.Run(() => FetchAsync(reading, ending), ending);
     }
 
     /// <summary>For poll and select only: it is readable exactly while an event, or the end, waits.</summary>
@@ -89,13 +93,18 @@ public sealed class EventFeed : IDisposable
 
     /// <summary>
     /// Ends the subscription, also from within a handler. It waits for a handler that runs on another thread, so no
-    /// handler of this feed begins or runs there after it.
+    /// handler of this feed begins or runs there after it. It waits up to five seconds for the cursor to pass an event
+    /// that is done.
     /// </summary>
     public void Dispose()
     {
         lock (_inbox.Handling)
-        lock (_inbox.Gate)
-            End();
+        {
+            Task moving;
+            lock (_inbox.Gate) moving = _done is { Task.IsCompleted: true } ? _acknowledged : Task.CompletedTask;
+            Task.WaitAny([moving], Patience);
+            lock (_inbox.Gate) End();
+        }
     }
 
     /// <summary>False if there is no handler, or nothing for it.</summary>
@@ -145,21 +154,22 @@ public sealed class EventFeed : IDisposable
         _inbox.OnChanged();
     }
 
-    private async Task FetchAsync(IAsyncEnumerable<TopicEvent> events, CancellationToken ending)
+    private async Task FetchAsync(TopicReading reading, CancellationToken ending)
     {
         Exception fault = new NodeUnavailableException("this node leaves the cluster");
         try
         {
-            await foreach (var next in events.WithCancellation(ending).ConfigureAwait(false))
+            await foreach (var next in reading.Events.WithCancellation(ending).ConfigureAwait(false))
             {
                 var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                var acknowledged = AcknowledgeAsync(done.Task, next);
                 lock (_inbox.Gate)
                 {
-                    (_pending, _done) = (next, done);
+                    (_pending, _done, _acknowledged) = (next, done, acknowledged);
                     OnChanged();
                 }
 
-                await done.Task.WaitAsync(ending).ConfigureAwait(false);
+                await acknowledged.ConfigureAwait(false);
             }
         }
         catch (Exception other)
@@ -171,6 +181,12 @@ public sealed class EventFeed : IDisposable
         {
             _fault = fault;
             OnChanged();
+        }
+
+        async Task AcknowledgeAsync(Task done, TopicEvent given)
+        {
+            await done.WaitAsync(ending).ConfigureAwait(false);
+            await reading.Acknowledge(given, ending).ConfigureAwait(false);
         }
     }
 }

@@ -68,11 +68,12 @@ public sealed class EventInbox(Cluster cluster) : IDisposable
     public void Dispose()
     {
         lock (Handling)
-        lock (Gate)
         {
-            foreach (var feed in _feeds.ToArray()) feed.Dispose();
-            _isDisposed = true;
-            _ready.Dispose();
+            EventFeed[] feeds;
+            lock (Gate) (feeds, _isDisposed) = ([.. _feeds], true);
+            // A feed may wait for its cursor, and what moves that needs the gate.
+            foreach (var feed in feeds) feed.Dispose();
+            lock (Gate) _ready.Dispose();
         }
     }
 

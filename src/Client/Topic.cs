@@ -79,12 +79,16 @@ public sealed class Topic
     public async IAsyncEnumerable<TopicEvent> ReadAsync(
         Subscription wanted, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var events = await BeginAsync(wanted, cancellation).ConfigureAwait(false);
-        await foreach (var next in events.WithCancellation(cancellation).ConfigureAwait(false)) yield return next;
+        var (events, acknowledge) = await BeginAsync(wanted, cancellation).ConfigureAwait(false);
+        await foreach (var next in events.WithCancellation(cancellation).ConfigureAwait(false))
+        {
+            yield return next;
+            await acknowledge(next, cancellation).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Ends when it is decided with which event the reader begins.</summary>
-    internal async Task<IAsyncEnumerable<TopicEvent>> BeginAsync(Subscription wanted, CancellationToken cancellation)
+    internal async Task<TopicReading> BeginAsync(Subscription wanted, CancellationToken cancellation)
     {
         foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
         if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
@@ -92,7 +96,11 @@ public sealed class Topic
         var open = await OpenAsync(cancellation).ConfigureAwait(false);
         var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
             .ConfigureAwait(false);
-        return open.FollowAsync(wanted, last, CancellationToken.None);
+        return new TopicReading(
+            open.FollowAsync(wanted, last, CancellationToken.None),
+            (done, stop) => wanted.Cursor == ""
+                ? Task.CompletedTask
+                : open.InsistAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
     }
 
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
@@ -115,9 +123,6 @@ public sealed class Topic
                         Topic = _name, Id = id, Reference = reference, Binary = bytes,
                     };
                     missed = 0;
-                    if (wanted.Cursor == "") continue;
-                    await InsistAsync(TopicAct.Acknowledge, wanted.Cursor, number, cancellation)
-                        .ConfigureAwait(false);
                 }
             }
 
@@ -163,3 +168,7 @@ public sealed class Topic
             : throw new RequestRefusedException($"'{_name}' has no event {number}; its last one is {last}");
     }
 }
+
+/// <summary>The events of a subscription, and the call that moves its cursor past an event.</summary>
+internal sealed record TopicReading(
+    IAsyncEnumerable<TopicEvent> Events, Func<TopicEvent, CancellationToken, Task> Acknowledge);

@@ -46,6 +46,20 @@ public sealed class EventInboxTests : IDisposable
         Assert.False(IsReadable(_inbox.Descriptor, TimeSpan.Zero));
     }
 
+    /// <summary>EV3.</summary>
+    [Fact]
+    public async Task A_cursor_passes_an_event_that_is_done_just_before_the_subscription_ends()
+    {
+        await PublishAsync("t", "a", "b", "c");
+        foreach (var text in (string[])["a", "b", "c"])
+        {
+            using var feed = await _inbox.SubscribeAsync("t", wanted: new Subscription { Cursor = "c", After = 0 });
+            var next = Next(feed);
+            Assert.Equal(text, next.Text);
+            feed.Done(next);
+        }
+    }
+
     /// <summary>EV1, EV2, EV3, EV4.</summary>
     [Fact]
     public async Task An_event_that_is_not_done_holds_back_its_own_subscription_only()
