@@ -210,7 +210,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         if (ApplicantOf(proposal) is { } applicant)
         {
             if (isApproved) Admit(applicant);
-            else Remove(applicant, new ProgramRefused(RefusalReason.NotAdmitted, WhyNot(votes)));
+            else Remove(applicant, RefusalBy(votes));
         }
 
         if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
@@ -218,16 +218,19 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         TellVoters(Admitted);
     }
 
-    private static string WhyNot(CountedVote[] votes)
+    /// <summary>An applicant that only lost voters have rejected can apply again.</summary>
+    private static ProgramRefused RefusalBy(CountedVote[] votes)
     {
-        var (voter, _, source, message) = votes.First(vote => vote.Vote == Vote.Reject);
+        var (voter, _, source, message) =
+            votes.Where(vote => vote.Vote == Vote.Reject).MinBy(vote => vote.Source == VoteSource.Lost);
         Invariant.That(source == VoteSource.Cast || message == "");
-        return $"the group has not admitted this program: a voter on {voter.Node} " + source switch
+        var why = $"the group has not admitted this program: a voter on {voter.Node} " + source switch
         {
             VoteSource.Tardy => "has not voted in time",
             VoteSource.Lost => "was lost",
             _ => message == "" ? "rejects it" : $"rejects it: {message}",
         };
+        return new ProgramRefused(source == VoteSource.Lost ? RefusalReason.TryAgain : RefusalReason.NotAdmitted, why);
     }
 
     private void TellVoters(IEnumerable<VoterSession> members)

@@ -63,6 +63,7 @@ public sealed class AdmissionTests
         _cluster.Nodes[0].PowerOff();
         _cluster.RunSeconds(5);
         Assert.EndsWith("was lost", second.Last<ProgramRefused>().Why);
+        Assert.Equal(RefusalReason.TryAgain, second.Last<ProgramRefused>().Reason);
         Cast(third, Approve);
         Assert.Equal(2, fourth.Last<VotersTold>().Voters.Count);
     }
