@@ -79,8 +79,8 @@ internal sealed class GroupReplica(ulong number, Func<HeardInGroup, ulong, bool>
             return true;
         }
 
-        foreach (var part in (ReadOnlySpan<ulong>)[heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)])
-            _digest = unchecked((_digest ^ part) * Prime);
+        ReadOnlySpan<ulong> parts = [heard.From.Node.Index, heard.From.Number, unchecked((ulong)heard.Content)];
+        foreach (var part in parts) _digest = unchecked((_digest ^ part) * Prime);
         if (heard.IsLoss) _line = unchecked(_line * Prime ^ _digest);
         return heard.From == default || judge(heard with { Line = _line }, _digest);
     }
