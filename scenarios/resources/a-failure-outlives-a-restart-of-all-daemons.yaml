@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-failure-outlives-a-restart-of-all-daemons
-summary: A service fails to start on one node. All daemons restart, as they do for a new configuration. The service still keeps off that node, until an operator has cleaned it up.
+summary: A service fails to start on one node. All daemons restart, as they do for a new node. The service still keeps off that node, until an operator has cleaned it up.
 tags: [operator]
 seeds: 1..100
 limit: 4m

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
-# A change of the configuration has all daemons start again at once. The resources go on meanwhile, also those of a
+# A change of the set of nodes has all daemons start again at once. The resources go on meanwhile, also those of a
 # cluster that lacks a node.
 ocf: 1
 name: all-daemons-restart-and-no-resource-stops

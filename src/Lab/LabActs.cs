@@ -96,6 +96,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes) => throw Impossible(Act.SlowDisk);
 
+    public void Reconfigure(ClusterChange change) => throw Impossible(Act.Reconfigure);
+
     public void Upgrade(NodeId node) => lab[node].Installed = LabProgram.Ours;
 
     /// <summary>A scenario that needs it was to be refused before the run (<see cref="LabLimits.Of"/>).</summary>

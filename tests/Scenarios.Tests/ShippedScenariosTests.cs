@@ -37,9 +37,9 @@ public sealed class ShippedScenariosTests
         var folders = Repository.Scenarios.Select(path => Path.GetFileName(Path.GetDirectoryName(path))).Distinct();
         Assert.Equal(
             [
-                "attributes", "barriers", "communication", "events", "fencing", "hosting", "liveness", "locks",
-                "membership", "messaging", "quorum", "rehearsals", "resources", "scenarios", "state", "transactions",
-                "voting",
+                "attributes", "barriers", "communication", "configuration", "events", "fencing", "hosting", "liveness",
+                "locks", "membership", "messaging", "quorum", "rehearsals", "resources", "scenarios", "state",
+                "transactions", "voting",
             ],
             folders.Order());
     }

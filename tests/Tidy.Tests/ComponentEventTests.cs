@@ -39,7 +39,7 @@ public sealed class ComponentEventTests
     public void What_a_component_hears_some_other_component_or_a_client_raises() => SourceTree.AssertNone(
         from kind in Composition.Kinds
         from heard in kind.Hears
-        where !kind.Commands.Contains(heard) && heard != typeof(Outgoing)
+        where !kind.Commands.Contains(heard) && heard != typeof(Outgoing) && heard != typeof(Reconfigured)
         where !Composition.Kinds.Any(other => other.Raises.Any(heard.IsAssignableFrom))
         select $"{kind} hears {heard.Name}",
         "No component raises it:");

@@ -28,29 +28,6 @@ internal static class ChangeRules
         ];
     }
 
-    /// <summary>
-    /// Whether some nodes could have quorum by the old votes while the others have it by the new ones. The nodes do not
-    /// take up a change at the same instant, so both groups could act at once.
-    /// </summary>
-    internal static bool CanSplit(ClusterConfiguration now, ClusterConfiguration next)
-    {
-        var votes = Math.Max(now.Nodes.Count, next.Nodes.Count);
-        int Old(int index) => index < now.Nodes.Count ? now.Nodes[index].Votes : 0;
-        int New(int index) => index < next.Nodes.Count ? next.Nodes[index].Votes : 0;
-        var (allOld, allNew) = (Enumerable.Range(0, votes).Sum(Old), Enumerable.Range(0, votes).Sum(New));
-
-        // By the old votes of those that have yet to change: the most new votes that the others can have.
-        var most = new int[allOld + 1];
-        Array.Fill(most, int.MinValue);
-        most[0] = 0;
-        for (var i = 0; i < votes; i++)
-            for (var old = allOld; old >= 0; old--)
-                most[old] = Math.Max(
-                    most[old] == int.MinValue ? int.MinValue : most[old] + New(i),
-                    old >= Old(i) && Old(i) > 0 ? most[old - Old(i)] : int.MinValue);
-        return Enumerable.Range(0, allOld + 1).Any(old => old * 2 > allOld && most[old] * 2L > allNew);
-    }
-
     private static IEnumerable<Objection> JudgeNumbers(ClusterConfiguration now, ClusterConfiguration next)
     {
         foreach (var node in next.AllNodes)
@@ -90,12 +67,16 @@ internal static class ChangeRules
             if (now.Quorum != next.Quorum && status.View?.Members.Count != now.MemberNodes.Count)
                 yield return new Objection("'two-node' changes only while all nodes are members");
         }
-        else if (CanSplit(now, next))
+        else if (VoteChange.CanSplit(now, next))
         {
             yield return new Objection(
                 "some nodes could have quorum by the old votes while others have it by the new ones; " +
                 "change fewer nodes or votes at a time");
         }
+
+        // The rule above compares two configurations. A member that still runs a third one would escape it.
+        if (VoteChange.IsBetween(now, next) && status is { Quorate: true, KnowsAll: false })
+            yield return new Objection("votes change only while all members run the last change; try again");
     }
 
     private static IEnumerable<Objection> JudgeFencing(ClusterConfiguration now, ClusterConfiguration next)

@@ -1,5 +1,6 @@
 using Ocf.Client;
 using Ocf.Configuration;
+using Ocf.Plugins;
 using Ocf.Real;
 using Ocf.Scenarios;
 
@@ -40,6 +41,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (toReload.Length > 0)
             terminal.Output.WriteLine($"takes it up while it runs: {string.Join(", ", toReload)}");
         if (toStop.Length > 0) terminal.Output.WriteLine($"stops while it changes: {string.Join(", ", toStop)}");
+        if (LifeSettings.Between(now.Cluster, next.Cluster) is [_, ..] kept)
+            terminal.Output.WriteLine(
+                $"all nodes start again, and programs lose what they hold, for: {string.Join(", ", kept)}");
         var added = next.Cluster.Names.Except(now.Cluster.Names).ToArray();
         if (added.Length > 0)
             terminal.Output.WriteLine(

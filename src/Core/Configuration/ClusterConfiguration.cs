@@ -220,4 +220,10 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     /// probation for a token, and once more where that began between two of its beats.
     /// </summary>
     public TimeSpan Patience => Token + Token + Heartbeat + Join;
+
+    /// <summary>
+    /// How much later than the others a node may take up a change of the configuration: it has to hear of the change,
+    /// to read it, and to write it to its disk.
+    /// </summary>
+    public TimeSpan TakeUp => Token + Token + TimeSpan.FromSeconds(5);
 }

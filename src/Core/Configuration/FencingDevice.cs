@@ -44,6 +44,9 @@ public sealed record FencingDevice(
     /// <summary>A node that it has cut off runs on, and must be let in again.</summary>
     public bool LeavesPower => Cuts != FencingScope.Power;
 
+    /// <summary>Whether the setting with that path belongs to this device.</summary>
+    public bool Owns(string path) => path.StartsWith($"fencing.{Id}.", StringComparison.Ordinal);
+
     /// <summary>Whether the resource does no harm on a node that this device has cut off.</summary>
     public bool Covers(Resource resource) => (Resources.Count == 0 || Resources.Contains(resource.Id)) && Cuts switch
     {

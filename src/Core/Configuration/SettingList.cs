@@ -54,6 +54,22 @@ public sealed class SettingList
     /// <summary>Whether nodes with configurations of these hashes may work together.</summary>
     public static bool AgreeOnVital(ulong hash, ulong other) => (hash ^ other) >> LesserBits == 0;
 
+    /// <summary>Whether a node would do the same by both. Of equal choices it takes the first in the file.</summary>
+    public static bool AreSame(ClusterConfiguration one, ClusterConfiguration other) =>
+        one.Revision == other.Revision && Of(one).All.SequenceEqual(Of(other).All)
+        && one.Groups.Select(each => each.Id).SequenceEqual(other.Groups.Select(each => each.Id))
+        && one.Fencing.Select(each => each.Id).SequenceEqual(other.Fencing.Select(each => each.Id))
+        && one.Orders.Select(each => each.Id).SequenceEqual(other.Orders.Select(each => each.Id))
+        && one.Colocations.Select(each => each.Id).SequenceEqual(other.Colocations.Select(each => each.Id));
+
+    public bool Has(Setting setting)
+    {
+        // Several constraints may have one path.
+        var first = _settings.BinarySearch(setting);
+        while (first > 0 && _settings[first - 1].CompareTo(setting) == 0) first--;
+        return first >= 0 && _settings.Skip(first).TakeWhile(each => each.CompareTo(setting) == 0).Contains(setting);
+    }
+
     private static string Text(TimeSpan span) => span.Ticks % TimeSpan.TicksPerSecond == 0
         ? Text(span.Ticks / TimeSpan.TicksPerSecond) + "s"
         : Text(span.Ticks / TimeSpan.TicksPerMicrosecond) + "us";

@@ -64,10 +64,19 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// the default one.
     /// </summary>
     public Func<ClusterConfiguration, string?> Refuses { get; init; } = _ => null;
+
+    /// <summary>
+    /// Whether the setting with that path cannot change within a life of the component. The component takes up every
+    /// other setting that it uses when it hears <see cref="Reconfigured"/>.
+    /// </summary>
+    public Func<ClusterConfiguration, string, bool> KeepsForLife { get; init; } = (_, _) => false;
 }
 
 /// <summary>What a component is made from.</summary>
 public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configuration)
 {
+    /// <summary>The configuration that the node runs now.</summary>
+    public ClusterConfiguration Configuration { get; internal set; } = Configuration;
+
     public bool IsRemote => Configuration.RemoteNodes.Contains(Self);
 }

@@ -109,6 +109,7 @@ public sealed class NodeHost
             return;
         }
 
+        if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
         foreach (var hearer in hearers) Tell(hearer, command, 0);

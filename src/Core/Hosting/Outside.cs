@@ -1,4 +1,6 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Hosting;
 
@@ -44,7 +46,9 @@ public enum PowerOutcome
 }
 
 /// <summary>Asks a fencing device about one node.</summary>
-public sealed record PowerCall(long Id, int Device, NodeId Target, PowerAction Action, TimeSpan Timeout) : Request
+/// <param name="Device">As it was configured when the call was decided. A disk may hold a call beyond a change.</param>
+public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, PowerAction Action, TimeSpan Timeout)
+    : Request
 {
     /// <summary>
     /// To <see cref="PowerAction.Condemn"/>: the last life that is to end, zero if it is not known. To
@@ -106,10 +110,14 @@ public enum AgentOutcome
 }
 
 /// <summary>Runs one action of a resource's agent on this node.</summary>
+/// <param name="Definition">The resource as it was configured when the call was decided.</param>
 /// <param name="Interval">Zero for a probe or a single action; else the interval of the recurring monitor.</param>
-public sealed record AgentCall(long Id, int Resource, AgentAction Action, TimeSpan Interval, TimeSpan Timeout)
+public sealed record AgentCall(long Id, Resource Definition, AgentAction Action, TimeSpan Interval, TimeSpan Timeout)
     : Request
 {
+    /// <summary>The place of the resource in that configuration.</summary>
+    public int Resource => Definition.Index;
+
     /// <summary>
     /// The fencing token of the instance: greater than that of every instance that was started or promoted before.
     /// Storage that has seen a greater one can refuse what comes with this one. Zero if this life of the node has not

@@ -21,7 +21,6 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private const int Level = 2;
 
     private readonly NodeId _self;
-    private readonly ClusterConfiguration _configuration;
     private readonly LockPost _post;
     private readonly DelegatedNames _delegated = new();
     private readonly MasterSearch _search;
@@ -32,6 +31,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly LockReport _report;
     private readonly LockLists _lists = new();
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
+    private ClusterConfiguration _configuration;
     private LockTerm? _term;
     private bool _isQuorate;
     private bool _isTooEarly;
@@ -41,7 +41,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     {
         (_self, _configuration) = (self, configuration);
         _post = new LockPost(self);
-        _search = new MasterSearch(configuration.Timing.Join);
+        _search = new MasterSearch();
         _wishes = new LockWishes(_locks, _post, _search, _delegated, configuration.Timing.Token);
         _programs = new LockPrograms(_locks, _wishes, configuration);
         _purges = new LockPurges(_locks, _wishes, configuration);
@@ -60,7 +60,10 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             CancelLock.Wire, ReleaseLock.Wire, OpenLockspace.Wire, PurgeLocks.Wire, LocksPurged.Wire, PurgeWanted.Wire,
             PurgeDone.Wire,
         ],
-        Hears = [typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded)],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured),
+        ],
         Raises = [typeof(Announcement)],
         Tells = [typeof(LockMasterOpened)],
         Commands =
@@ -68,6 +71,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             typeof(TakeLock), typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(OpenLockspace),
             typeof(PurgeLocks), typeof(ListLocks), typeof(CallEnded),
         ],
+        KeepsForLife = (_, path) => path == "properties.fencing-enabled",
     };
 
     /// <summary>How many locks programs on this node have or want.</summary>
@@ -119,6 +123,10 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 break;
             case ClientRequest or CallEnded or LockPatienceOver or LongWaitDue:
                 OnProgram(input.Now, input.Event, effects);
+                break;
+            case Reconfigured changed:
+                _configuration = changed.Next;
+                _wishes.Take(changed.Next.Timing.Token);
                 break;
             case LockPostDue:
                 _term?.Send(effects);
@@ -175,7 +183,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     {
         Invariant.That(view.Contains(_self));
         _post.Clear();
-        _search.Begin(view.Id);
+        _search.Begin(view.Id, _configuration.Timing.Join);
         // A node that leaves counts as off before its process ends, so the others may have granted locks without it.
         var legacy = _programs.IsLeaving ? [] : _term?.Legacy ?? [];
         _delegated.Clear();

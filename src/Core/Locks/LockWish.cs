@@ -36,12 +36,14 @@ internal sealed record LockWish(LockMode Mode, LockFlags Flags, TimeSpan Patienc
     /// <summary>Why the program does not wait any longer; the master has been told that. Null while it waits.</summary>
     public LockOutcome? Withdrawn { get; set; }
 
+    /// <summary>How long a wish that waits for no other program waits for its master.</summary>
+    public TimeSpan TriesFor { get; set; }
+
     /// <summary>When the wait ends, as things stand; null for never.</summary>
-    /// <param name="least">How long a wish waits for its master that does not wait for other programs.</param>
-    public Instant? Deadline(TimeSpan least)
+    public Instant? Deadline()
     {
         if (Patience < TimeSpan.Zero || Patience > TakeLock.MaxPatience) return null;
-        if (IsTry) return Since + least;
+        if (IsTry) return Since + TriesFor;
         return Since + Patience + (IsGiven && _paused < LongestRecovery ? _paused : LongestRecovery);
     }
 

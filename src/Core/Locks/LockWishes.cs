@@ -21,10 +21,12 @@ internal sealed class LockWishes(
     /// <summary>How many times a program on this node got what it asked for, in this life.</summary>
     public long Grants { get; private set; }
 
+    public void Take(TimeSpan nextPatience) => patience = nextPatience;
+
     public void Want(OwnLock own, LockWish wish, Effects effects)
     {
         Invariant.That(own is { Wish: null, IsOrphan: false });
-        (own.Wish, wish.Turn) = (wish, ++_turn);
+        (own.Wish, wish.Turn, wish.TriesFor) = (wish, ++_turn, patience);
         if (_view is not null) own.Master ??= LockPlace.MasterOf(own.Key, _view);
         if (own.Taken.Owner != "") effects.After(LongWait, new LongWaitDue(own.Number, _turn));
         Give(own, wish.Since, effects);
@@ -81,8 +83,8 @@ internal sealed class LockWishes(
     public void OnPatienceOver(LockPatienceOver over, Effects effects)
     {
         if (Waiting(over.Number, over.Turn) is not { Wish: { } wish } own) return;
-        Invariant.That(wish.Deadline(patience) is not null);
-        if (wish.Deadline(patience) != over.Deadline) return; // A recovery has moved it.
+        Invariant.That(wish.Deadline() is not null);
+        if (wish.Deadline() != over.Deadline) return; // A recovery has moved it.
         Withdraw(own, wish.IsGiven ? LockOutcome.TimedOut : LockOutcome.Unavailable, effects);
     }
 
@@ -230,7 +232,7 @@ internal sealed class LockWishes(
             Order(own, order, effects);
         }
 
-        if (wish.Deadline(patience) is { } end)
+        if (wish.Deadline() is { } end)
             effects.After(end > now ? end - now : TimeSpan.Zero, new LockPatienceOver(own.Number, wish.Turn, end));
     }
 

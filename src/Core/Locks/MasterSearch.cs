@@ -7,27 +7,28 @@ namespace Ocf.Locks;
 /// Which masters of a view grant locks by now. One that nobody asks does nothing, so a new view costs no message where
 /// no program wants a lock.
 /// </summary>
-internal sealed class MasterSearch(TimeSpan pause)
+internal sealed class MasterSearch
 {
     private const int MaxBackoff = 4;
 
     private ViewId _view;
+    private TimeSpan _pause;
     private NodeSet _open;
     private NodeSet _wanted;
 
     public bool IsOpen(NodeId master) => _open.Contains(master);
 
-    public void Begin(ViewId view)
+    public void Begin(ViewId view, TimeSpan pause)
     {
         Invariant.That(view.CompareTo(_view) > 0);
-        (_view, _open, _wanted) = (view, NodeSet.Empty, NodeSet.Empty);
+        (_view, _pause, _open, _wanted) = (view, pause, NodeSet.Empty, NodeSet.Empty);
     }
 
     public void Want(NodeId master, Effects effects)
     {
         Invariant.That(!_open.Contains(master));
         if (_wanted.Contains(master)) return;
-        if ((_wanted - _open).IsEmpty) effects.After(pause, new MastersDue(_view, 1));
+        if ((_wanted - _open).IsEmpty) effects.After(_pause, new MastersDue(_view, 1));
         _wanted += master;
         effects.Send(master, new MasterWanted(_view));
     }
@@ -45,6 +46,6 @@ internal sealed class MasterSearch(TimeSpan pause)
         var missing = _wanted - _open;
         if (missing.IsEmpty) return;
         effects.Send(missing, new MasterWanted(_view));
-        effects.After(pause * (1 << due.Attempt), new MastersDue(_view, Math.Min(due.Attempt + 1, MaxBackoff)));
+        effects.After(_pause * (1 << due.Attempt), new MastersDue(_view, Math.Min(due.Attempt + 1, MaxBackoff)));
     }
 }

@@ -23,7 +23,13 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     public ResourceProcesses? Processes { get; init; }
 
     /// <summary>An agent ended: the resource, the action, the answer, how long it took.</summary>
-    public Action<int, AgentAction, AgentReply, TimeSpan>? Ran { get; init; }
+    public Action<Resource, AgentAction, AgentReply, TimeSpan>? Ran { get; init; }
+
+    public void Take(ClusterConfiguration next)
+    {
+        configuration = next;
+        Processes?.KeepThoseOf(next);
+    }
 
     /// <summary>
     /// The agents of the configuration that are not there, or that this node may not run, in sentences.
@@ -102,7 +108,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
 
     public void Ask(int component, AgentCall call)
     {
-        var resource = configuration.Resources[call.Resource];
+        var resource = call.Definition;
         if (AgentName.TryParse(resource.Agent) is not { } name)
         {
             var why = $"{resource.Agent} is no agent: ocf:PROVIDER:TYPE or systemd:NAME";
@@ -134,7 +140,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             }
 
             var reply = new AgentReply(call.Id, run.Outcome, run.ExitCode, run.Reason) { Output = run.Tail };
-            Ran?.Invoke(call.Resource, call.Action, reply, run.Took);
+            Ran?.Invoke(resource, call.Action, reply, run.Took);
             var saysRole = reply.Outcome == AgentOutcome.Exited && call.Action != AgentAction.Notify;
             if (resource.IsPromotable && saysRole)
                 SawRole?.Invoke(resource, AgentVerdict.LeavesPromoted(call.Action, reply));

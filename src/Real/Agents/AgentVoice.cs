@@ -24,7 +24,6 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     private readonly string _home;
     private readonly string _notes;
     private readonly string _self;
-    private readonly ClusterConfiguration _configuration;
     private readonly ClientPort _port;
     private readonly IHostObserver? _next;
     private readonly ulong _session;
@@ -36,6 +35,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     private readonly Dictionary<ulong, SaidAttribute> _asked = [];
     private readonly List<(string Note, string Answer)> _answers = [];
     private readonly Thread[] _threads;
+    private volatile ClusterConfiguration _configuration;
     private NodeSet _members;
     private string _online = "";
     private ulong _last;
@@ -69,6 +69,8 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
 
     /// <summary>Agents can neither speak nor hear any more, for this reason: the node must not go on.</summary>
     public event Action<string>? Failed;
+
+    public void Take(ClusterConfiguration next) => _configuration = next;
 
     public void OnStep(NodeId node, int component, in Input input) => _next?.OnStep(node, component, input);
 
@@ -170,7 +172,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     {
         var (scope, owner, name) = said.Name;
         if (scope != Ban) return new SetAttribute(said.Name, said.Value, said.Delay);
-        var group = _configuration.FindGroupWith(name) is >= 0 and var index ? _configuration.Groups[index].Id : name;
+        var group = _configuration.Groups.FirstOrDefault(each => each.Has(name))?.Id ?? name;
         return new OrderGiven(OperatorAction.Ban, owner, group, BanPatience, IsToBeCarriedOut: false);
     }
 

@@ -11,21 +11,34 @@ namespace Ocf.Real;
 internal sealed class ResourceProcesses(ClusterConfiguration configuration, Action<ResourceProcessEnded> tell)
     : IDisposable
 {
-    private readonly Dictionary<(int Resource, string Reason), (PassiveWatch Watch, long Call)> _watched = [];
+    private readonly Dictionary<(string Resource, Sign Sign), (PassiveWatch Watch, long Call)> _watched = [];
 
     public void OnAgentEnded(AgentCall call, AgentReply reply)
     {
-        foreach (var (reason, create) in WatchesOf(configuration.Resources[call.Resource].Watch))
+        foreach (var (sign, create) in WatchesOf(call.Definition.Watch))
             lock (_watched)
             {
-                var key = (call.Resource, reason);
+                var key = (call.Definition.Id, sign);
+                if (!IsConfigured(key)) continue;
                 var watch = _watched.TryGetValue(key, out var known) ? known.Watch : null;
                 // Every other action may have replaced the process.
                 if (call.Action != AgentAction.Monitor) watch?.Dispose();
                 if (!AgentVerdict.LeavesRunning(call.Action, reply)) continue;
-                if (watch is not { IsOver: false }) watch = create().Begin(() => OnEnded(call.Resource, reason));
+                if (watch is not { IsOver: false }) watch = create().Begin(() => OnEnded(key));
                 _watched[key] = (watch, call.Id);
             }
+    }
+
+    /// <summary>Ends the watches that another configuration lacks. Its new ones begin with the next monitor.</summary>
+    public void KeepThoseOf(ClusterConfiguration next)
+    {
+        lock (_watched)
+        {
+            configuration = next;
+            foreach (var key in _watched.Keys.Where(each => !IsConfigured(each)).ToArray())
+                if (_watched.Remove(key, out var gone))
+                    gone.Watch.Dispose();
+        }
     }
 
     public void Dispose()
@@ -35,18 +48,30 @@ internal sealed class ResourceProcesses(ClusterConfiguration configuration, Acti
                 watch.Dispose();
     }
 
-    private static IEnumerable<(string Reason, Func<PassiveWatch> Create)> WatchesOf(WatchOptions watch)
+    private static IEnumerable<(Sign Sign, Func<PassiveWatch> Create)> WatchesOf(WatchOptions watch)
     {
-        if (watch.PidFile != "") yield return ("its process has ended", () => new ProcessWatch(watch.PidFile));
-        if (watch.Cgroup != "") yield return ("its control group is empty", () => PresenceWatch.OfCgroup(watch.Cgroup));
-        if (watch.Port != 0) yield return ("its port is closed", () => PresenceWatch.OfPort(watch.Port));
-        if (watch.File != "") yield return ("its file has vanished", () => PresenceWatch.OfFile(watch.File));
+        if (watch.PidFile != "")
+            yield return (new("its process has ended", watch.PidFile), () => new ProcessWatch(watch.PidFile));
+        if (watch.Cgroup != "")
+            yield return (new("its control group is empty", watch.Cgroup), () => PresenceWatch.OfCgroup(watch.Cgroup));
+        if (watch.Port != 0)
+            yield return (new("its port is closed", $"{watch.Port}"), () => PresenceWatch.OfPort(watch.Port));
+        if (watch.File != "")
+            yield return (new("its file has vanished", watch.File), () => PresenceWatch.OfFile(watch.File));
     }
 
-    private void OnEnded(int resource, string reason)
+    private bool IsConfigured((string Resource, Sign Sign) key) =>
+        configuration.FindResource(key.Resource) is >= 0 and var index
+        && WatchesOf(configuration.Resources[index].Watch).Any(each => each.Sign == key.Sign);
+
+    private void OnEnded((string Resource, Sign Sign) key)
     {
         lock (_watched)
-            if (_watched[(resource, reason)] is ({ IsOver: true }, var call))
-                tell(new ResourceProcessEnded(resource, call, reason));
+            if (_watched.GetValueOrDefault(key) is ({ IsOver: true }, var call))
+                tell(new ResourceProcessEnded(key.Resource, call, key.Sign.Reason));
     }
+
+    /// <param name="Reason">What the end of the watch means.</param>
+    /// <param name="Place">The file, control group or port.</param>
+    private readonly record struct Sign(string Reason, string Place);
 }

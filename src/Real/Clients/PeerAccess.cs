@@ -36,14 +36,16 @@ internal sealed class PeerAccess
     public bool IsForOthers => _allowed.Count > 0;
 
     /// <summary>Null if the user may do nothing.</summary>
-    public ClientAccess? Of(Socket peer)
+    public ClientAccess? Of(PeerUser user) => Of(user.Id, user.Groups);
+
+    public static PeerUser UserOf(Socket peer)
     {
         // struct ucred: process, user, group.
         Span<byte> credentials = stackalloc byte[12];
         peer.GetRawSocketOption(SocketLevel, Credentials, credentials);
         var groups = new byte[sizeof(uint) * MostGroups];
         var length = peer.GetRawSocketOption(SocketLevel, Groups, groups);
-        return Of(
+        return new PeerUser(
             BitConverter.ToUInt32(credentials[4..]),
             [BitConverter.ToUInt32(credentials[8..]), .. MemoryMarshal.Cast<byte, uint>(groups.AsSpan(0, length))]);
     }
@@ -82,3 +84,6 @@ internal sealed class PeerAccess
             : throw new ConfigurationFault($"'access' names the group '{group}', which this machine does not have");
     }
 }
+
+/// <summary>The user at the other end of a socket, with its groups at the time when it connected.</summary>
+internal sealed record PeerUser(uint Id, IReadOnlyList<uint> Groups);

@@ -41,7 +41,7 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = Runner((_, reply) => answered.SetResult(reply));
         var began = Stopwatch.GetTimestamp();
-        runner.RunAgent(0, new PowerCall(1, device.Index, target, action, device.Timeout), word);
+        runner.RunAgent(0, new PowerCall(1, device, target, action, device.Timeout), word);
         var reply = await answered.Task.ConfigureAwait(false);
         return new FenceRun(reply.Outcome, reply.Reason, Stopwatch.GetElapsedTime(began));
     }

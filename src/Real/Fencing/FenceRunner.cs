@@ -31,10 +31,11 @@ internal sealed class FenceRunner(
 
     private readonly HardwareWatchdog _watchdog = new();
 
-    // By the index of the device; null for others.
-    private readonly PoisonPill?[] _pills = [.. configuration.Fencing.Select(device => device.IsPoisonPill
-        ? new PoisonPill(new SentenceFile(ParameterOf(device, SharedDisk) ?? "", configuration.Name, self))
-        : null)];
+    // By the id of the device. No poison pill comes, goes or changes within a life of the node.
+    private readonly Dictionary<string, PoisonPill> _pills = configuration.Fencing.Where(device => device.IsPoisonPill)
+        .ToDictionary(
+            pill => pill.Id,
+            pill => new PoisonPill(new SentenceFile(ParameterOf(pill, SharedDisk) ?? "", configuration.Name, self)));
 
     public delegate void Answer(int component, PowerReply reply);
 
@@ -43,9 +44,6 @@ internal sealed class FenceRunner(
 
     /// <summary>A watchdog goes on, and waits for the next life of the node.</summary>
     public void Dispose() => _watchdog.Dispose();
-
-    /// <summary>The fence agents of the configuration that this node cannot run, in sentences.</summary>
-    public IEnumerable<string> Missing() => configuration.Fencing.Select(WhyNotUsable).OfType<string>();
 
     public string? WhyNotUsable(FencingDevice device)
     {
@@ -67,8 +65,8 @@ internal sealed class FenceRunner(
 
     public void Ask(int component, PowerCall call)
     {
-        var device = configuration.Fencing[call.Device];
-        if (_pills[call.Device] is { } pill
+        var device = call.Device;
+        if (_pills.TryGetValue(device.Id, out var pill)
             && call.Action is PowerAction.Condemn or PowerAction.ReadSentence or PowerAction.Check)
         {
             _ = pill.AskAsync(call).ContinueWith(
@@ -88,7 +86,7 @@ internal sealed class FenceRunner(
     /// <param name="action">As the agent knows it.</param>
     public void RunAgent(int component, PowerCall call, string action)
     {
-        var device = configuration.Fencing[call.Device];
+        var device = call.Device;
         if (PathOf(device.Agent) is not { } path)
         {
             var reason = $"{device.Agent} is no fence agent: fence_NAME or the path of a program";

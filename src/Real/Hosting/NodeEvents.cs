@@ -47,13 +47,15 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     public event Action? Overruled;
 
     /// <summary>The members have agreed on another configuration.</summary>
-    public event Action<ConfigurationAgreed>? Reconfigured;
+    public event Action<ConfigurationAgreed>? Agreed;
 
     /// <summary>
     /// Members take up a change one after the other. That they differ meanwhile is nothing to mend, so the log is
     /// spared. One that stays behind says itself why, and the status of the others names it.
     /// </summary>
     public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;
+
+    public void Take(ClusterConfiguration next) => configuration = next;
 
     public void OnStep(NodeId node, int component, in Input input)
     {
@@ -102,7 +104,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 break;
             case ConfigurationAgreed agreed:
                 ExpectDifferences();
-                Reconfigured?.Invoke(agreed);
+                Agreed?.Invoke(agreed);
                 break;
             case LifeOver over:
                 log.Error("fence", $"this node {over.Why}; it begins a new life");
@@ -120,12 +122,12 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     }
 
     /// <summary>An agent ended. Health checks that found what they should are not worth a line.</summary>
-    public void OnAgentRan(int resource, AgentAction action, AgentReply reply, TimeSpan took)
+    public void OnAgentRan(Resource resource, AgentAction action, AgentReply reply, TimeSpan took)
     {
         if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply)) return;
         if (action == AgentAction.Monitor && AgentVerdict.Exited(reply, AgentVerdict.NotRunning) && reply.Reason == "")
             return;
-        var text = $"{Word(action)} {configuration.Resources[resource].Id}: " + reply.Outcome switch
+        var text = $"{Word(action)} {resource.Id}: " + reply.Outcome switch
         {
             AgentOutcome.Exited => $"exit code {reply.ExitCode}",
             AgentOutcome.TimedOut => "out of time, killed",
@@ -134,7 +136,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         };
         if (reply.Reason != "") text += $": {reply.Reason}";
         var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, 0)
-            ? new LogFact(LogEvent.ResourceStarted, [configuration.Resources[resource].Id], took)
+            ? new LogFact(LogEvent.ResourceStarted, [resource.Id], took)
             : null;
         log.Notice("resource", $"{text} ({took.TotalMilliseconds:F0} ms)", fact);
     }

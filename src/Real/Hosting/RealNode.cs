@@ -50,7 +50,8 @@ internal sealed class RealNode : IDisposable
     private readonly AgentRunner _agents;
     private readonly AgentVoice? _voice;
     private readonly FenceRunner _power;
-    private readonly CarrierWatch? _carrier;
+    private readonly NodeEvents? _events;
+    private CarrierWatch? _carrier;
     private int _ended;
 
     public RealNode(
@@ -59,18 +60,16 @@ internal sealed class RealNode : IDisposable
         RealNodePlace place,
         NodeEvents? events = null)
     {
-        Self = self;
-        Configuration = configuration;
+        (Self, _events) = (self, events);
         var name = configuration.NameOf(self);
-        foreach (var device in configuration.Fencing) _ = FenceInput.For(device, name, "status");
+        Check(configuration);
         Clock = new RealClock();
         Pump = new NodePump(Clock, name);
         Codec = Composition.CodecOf(configuration);
         Network = new UdpNetwork(
             self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message));
         Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
-        if (place.EndPoints[self.Index] is { Address: var own })
-            _carrier = new CarrierWatch(own, isUp => Pump.PostCommand(new CarrierChanged(isUp)));
+        _carrier = WatchCarrier(place.EndPoints);
         if (events is not null) Network.Refused.Told += events.OnPacketsRefused;
         _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable);
         var notes = new ChildNotes(place.DataDirectory);
@@ -109,7 +108,8 @@ internal sealed class RealNode : IDisposable
 
     public NodeId Self { get; }
 
-    public ClusterConfiguration Configuration { get; }
+    /// <summary>It changes on the node's thread, so an index is good on that thread only.</summary>
+    public ClusterConfiguration Configuration => Stack.Context.Configuration;
 
     /// <summary>Its components. Read them on the node's thread only, through <see cref="AskAsync"/>.</summary>
     public Stack Stack { get; }
@@ -159,7 +159,7 @@ internal sealed class RealNode : IDisposable
     /// </exception>
     public async Task CheckAgentsAsync()
     {
-        Missing = [.. _agents.Missing(), .. _power.Missing()];
+        Missing = FindMissing(Configuration);
         var nothing = new ChildSpec("/bin/sh", ["-c", ":"], [], "", TimeSpan.FromSeconds(30), IsUrgent: true);
         var result = await _children.RunAsync(nothing).ConfigureAwait(false);
         if (result is { End: ChildEnd.Exited, Code: 0 }) return;
@@ -173,9 +173,32 @@ internal sealed class RealNode : IDisposable
     /// </summary>
     public async Task<IReadOnlyList<string>> CheckParametersAsync(Action<string> doubt)
     {
+        var before = Missing;
         var faults = await _agents.FindWrongParametersAsync(doubt).ConfigureAwait(false);
+        if (!ReferenceEquals(before, Missing)) return []; // Another configuration has come meanwhile.
         Missing = [.. Missing, .. faults];
         return faults;
+    }
+
+    /// <exception cref="ConfigurationFault">This node could not use a fence device of that configuration.</exception>
+    public void Check(ClusterConfiguration configuration)
+    {
+        foreach (var device in configuration.Fencing) _ = FenceInput.For(device, configuration.NameOf(Self), "status");
+    }
+
+    /// <summary>Goes on with another configuration, between two steps.</summary>
+    /// <param name="addresses">Null if no node has another address.</param>
+    public void Take(ClusterConfiguration next, NodeAddresses? addresses)
+    {
+        _agents.Take(next);
+        _voice?.Take(next);
+        Missing = FindMissing(next);
+        Pump.PostCall(() =>
+        {
+            if (addresses is not null) Move(addresses);
+            _events?.Take(next);
+            _host.OnCommand(new Reconfigured(next, Clock.Date));
+        });
     }
 
     /// <inheritdoc cref="AgentRunner.FindReloadableAsync"/>
@@ -205,6 +228,23 @@ internal sealed class RealNode : IDisposable
         _voice?.Dispose();
         _power.Dispose();
         _disk.Dispose();
+    }
+
+    private List<string> FindMissing(ClusterConfiguration configuration) =>
+        [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];
+
+    private CarrierWatch? WatchCarrier(IReadOnlyList<IPEndPoint?> endPoints) => endPoints[Self.Index] is { } own
+        ? new CarrierWatch(own.Address, isUp => Pump.PostCommand(new CarrierChanged(isUp)))
+        : null;
+
+    private void Move(NodeAddresses addresses)
+    {
+        Network.Move(addresses, Pump.Poller);
+        if (addresses.Socket is null) return;
+        _carrier?.Dispose();
+        Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.
+        _carrier = WatchCarrier(addresses.EndPoints);
+        _carrier?.Start();
     }
 
     private void End(NodeEnd why, string reason)

@@ -27,7 +27,7 @@ internal sealed class Peer : IDisposable
 
     public NodeId Node { get; }
 
-    public SocketAddress Address { get; }
+    public SocketAddress Address { get; set; }
 
     public Handshake Handshake { get; private set; }
 

@@ -87,6 +87,14 @@ internal sealed class SecureChannel : IDisposable
         foreach (var peer in _peers) peer?.Replace(key);
     }
 
+    /// <param name="addresses">By node.</param>
+    public void Move(SocketAddress?[] addresses)
+    {
+        foreach (var peer in _peers)
+            if (peer is not null && addresses[peer.Node.Index] is { } address)
+                peer.Address = address;
+    }
+
     public void Send(NodeId to, ReadOnlySpan<byte> message)
     {
         if (_peers[to.Index] is not { } peer) return;

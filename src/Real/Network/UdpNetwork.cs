@@ -26,14 +26,15 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     private readonly object _gate = new();
     private readonly SecureChannel _channel;
-    private readonly Socket _socket;
-    private readonly DatagramBatch _received;
-    private readonly PacketSender _sender;
     private readonly HeldAcknowledgements _acknowledgements;
     private readonly WireWriter _writer = new();
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
-    private readonly SocketAddress?[] _addresses;
+    private readonly NodeId _self;
+    private SocketAddress?[] _addresses;
+    private Socket _socket;
+    private DatagramBatch _received;
+    private PacketSender _sender;
     private bool _closed;
 
     /// <param name="endPoints">By node; the node's own is bound.</param>
@@ -46,17 +47,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         Codec codec,
         Action<NodeId, Message> deliver)
     {
-        var own = endPoints[self.Index] ?? throw new ArgumentException("this node has no address", nameof(endPoints));
-        foreach (var endPoint in endPoints)
-            if (endPoint is not null && endPoint.AddressFamily != own.AddressFamily)
-                throw new ConfigurationFault($"{endPoint} and {own}: use IPv4 for all nodes, or IPv6 for all");
-        _codec = codec;
+        (_self, _codec) = (self, codec);
         _deliver = deliver;
         _addresses = [.. endPoints.Select(endPoint => endPoint?.Serialize())];
-        _socket = Bind(own);
-        _received = new DatagramBatch(_socket, BatchSize, BatchSize * MaxDatagram);
-        _sender = new PacketSender(_socket, packets => Counters.TakeBack(packets));
-        _channel = new SecureChannel(self, endPoints, key, _sender.Add);
+        (_socket, _received, _sender) = Use(Bind(OwnOf(endPoints)));
+        _channel = new SecureChannel(self, endPoints, key, (to, frames) => _sender.Add(to, frames));
         _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
 
@@ -145,6 +140,36 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
                 _channel.Replace(key);
     }
 
+    /// <summary>Binds the new address of this node, if it has one. Null if no node has another address.</summary>
+    /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
+    internal NodeAddresses? PrepareFor(IReadOnlyList<IPEndPoint?> endPoints)
+    {
+        var own = OwnOf(endPoints);
+        lock (_gate)
+        {
+            if (endPoints.Select(each => each?.Serialize()).SequenceEqual(_addresses)) return null;
+            if (own.Serialize().Equals(_addresses[_self.Index])) return new NodeAddresses(endPoints, null);
+        }
+
+        return new NodeAddresses(endPoints, Bind(own));
+    }
+
+    /// <summary>The sessions go on. What was sent to an old address is lost, and the protocols repeat it.</summary>
+    /// <param name="poller">Its thread calls this.</param>
+    internal void Move(NodeAddresses next, Poller poller)
+    {
+        lock (_gate)
+        {
+            _sender.Flush();
+            _addresses = [.. next.EndPoints.Select(endPoint => endPoint?.Serialize())];
+            _channel.Move(_addresses);
+            if (next.Socket is null) return;
+            poller.ReplaceFirst(_socket.SafeHandle, next.Socket.SafeHandle);
+            _socket.Dispose();
+            (_socket, _received, _sender) = Use(next.Socket);
+        }
+    }
+
     /// <summary>The thread of the poller has ended before.</summary>
     public void Dispose()
     {
@@ -157,6 +182,19 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _socket.Dispose();
         _channel.Dispose();
     }
+
+    private IPEndPoint OwnOf(IReadOnlyList<IPEndPoint?> endPoints)
+    {
+        var own = endPoints[_self.Index] ?? throw new ArgumentException("this node has no address", nameof(endPoints));
+        foreach (var endPoint in endPoints)
+            if (endPoint is not null && endPoint.AddressFamily != own.AddressFamily)
+                throw new ConfigurationFault($"{endPoint} and {own}: use IPv4 for all nodes, or IPv6 for all");
+        return own;
+    }
+
+    private (Socket, DatagramBatch, PacketSender) Use(Socket socket) => (
+        socket, new DatagramBatch(socket, BatchSize, BatchSize * MaxDatagram),
+        new PacketSender(socket, packets => Counters.TakeBack(packets)));
 
     private static Socket Bind(IPEndPoint own)
     {

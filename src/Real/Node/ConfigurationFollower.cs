@@ -1,73 +1,68 @@
-using System.Text;
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Nodes;
+using Ocf.Plugins;
 
 namespace Ocf.Real;
 
 /// <summary>
-/// Ends the life of a node for one with the configuration that the members have agreed on. Only a change of the keys is
-/// taken up within a life. A node that cannot run a change goes on as it is: the others keep it out, and its log says
-/// why.
+/// Has a node run the configuration that the members have agreed on: within its life, or else in the next one
+/// (<see cref="LifeSettings"/>). A node that cannot run a change goes on as it is, and its log says why.
 /// </summary>
-/// <param name="commands">Tell clients which change the node runs.</param>
-/// <param name="end">Ends the life, if it has not ended.</param>
+/// <param name="file">The content of the cluster file with which the life begins.</param>
+/// <param name="settings">What that file says.</param>
 internal sealed class ConfigurationFollower(
     NodeProcessOptions options,
     Func<byte[], string, NodeSettings> read,
     RealNode node,
     ConfigurationFiles files,
     NodeLog log,
-    ControlCommands commands,
-    Action<NextConfiguration> end)
+    byte[] file,
+    NodeSettings settings)
 {
     private readonly Lock _lock = new();
     private ulong _followed;
+    private (ClusterConfiguration Cluster, AccessOptions Access) _runs = (node.Configuration, settings.Access);
 
-    public async Task FollowAsync(ConfigurationAgreed change)
+    /// <summary>Other users may talk to the node from now on.</summary>
+    public event Action<PeerAccess>? AccessChanged;
+
+    /// <summary>The components run by other settings.</summary>
+    public event Action? TakenUp;
+
+    /// <summary>The life is to end for one with that configuration.</summary>
+    public event Action<NextConfiguration>? RestartDue;
+
+    /// <summary>The cluster file that the node runs, and the last change that has led to it.</summary>
+    public NextConfiguration Running { get; private set; } =
+        new(file, node.Configuration.Agreed with { IsNew = false });
+
+    public async Task FollowAsync(ConfigurationAgreed agreed)
     {
-        var which = $"change {change.Number} of the configuration";
+        var which = $"change {agreed.Number} of the configuration";
         try
         {
-            var (parsed, key) = Read(change, which);
-            var next = new NextConfiguration(parsed.File, new AgreedText(change.Number, change.Text));
-
-            // A node that was away, or is new, hears of all changes at once. Only the last one that it can run counts:
-            // an earlier one may not even have this node.
-            lock (_lock) _followed = Math.Max(_followed, change.Number);
-            var file = commands.Running.File;
-            if (parsed.File.AsSpan().SequenceEqual(file))
-            {
-                // As a new node, which is given the file before the others agree on it. They would have to fence it if
-                // it started again just when it is a member.
-                lock (_lock)
-                    if (_followed == change.Number)
-                        Keep(next);
-                log.Notice("config", $"{which}, by {parsed.By}: this node runs it already");
-                return;
-            }
-
-            var goesOn = WithoutKeys(file).SequenceEqual(WithoutKeys(parsed.File)) && node.Network.PrepareFor(key);
-            var what = goesOn ? "takes the keys and goes on" : "starts again with it; resources go on";
-            log.Notice("config", $"{which}, by {parsed.By}: this node {what}");
+            var change = Read(agreed, which);
+            if (Announce(change, $"{which}, by {change.By}") is not { } goesOn) return;
 
             // A member that has not heard yet that all agree would stay behind, and would have to ask.
             await Task.Delay(node.Configuration.Timing.Token).ConfigureAwait(false);
             lock (_lock)
             {
-                if (_followed != change.Number) return;
-                if (goesOn) TakeKeys(next, key);
-                else end(next);
+                if (_followed != agreed.Number) return;
+                if (goesOn) TakeUp(change);
+                else RestartDue?.Invoke(new(change.Next.File, change.Cluster.Agreed) { Fallback = Running.File });
             }
         }
-        catch (ConfigurationFault fault)
+        catch (Exception fault) when (fault is ConfigurationFault or IOException or UnauthorizedAccessException)
         {
             log.Error("config", $"this node cannot follow {which}, and goes on with the last one: {fault.Message}");
         }
     }
 
     /// <summary>
-    /// Keeps the change that the node runs. A new life does so before it says a word: by then the node must not go back
-    /// to an earlier configuration.
+    /// Keeps a change on disk. That comes before the node says a word by it: from then on the node must not go back to
+    /// an earlier configuration.
     /// </summary>
     public void Keep(NextConfiguration next)
     {
@@ -75,7 +70,6 @@ internal sealed class ConfigurationFollower(
         if (files.Write(number, text, next.File) is { } why)
             log.Error("config", $"{options.ConfigPath} cannot be written, so this node keeps change {number} " +
                 $"with its data, and runs by that until the file is edited: {why}");
-        commands.Running = next;
     }
 
     /// <summary>The life is over, and its files may be those of the next life.</summary>
@@ -84,26 +78,91 @@ internal sealed class ConfigurationFollower(
         lock (_lock) _followed = ulong.MaxValue;
     }
 
-    private static IEnumerable<string> WithoutKeys(byte[] file) => Encoding.UTF8.GetString(file).Split('\n').Where(
-        line => !line.StartsWith("key-file:", StringComparison.Ordinal)
-            && !line.StartsWith("former-key-file:", StringComparison.Ordinal));
-
-    private void TakeKeys(NextConfiguration next, ClusterKey key)
+    /// <returns>Whether the life goes on with the change; null if nothing is left to do.</returns>
+    private bool? Announce(Change change, string which)
     {
-        node.Network.Replace(key);
-        Keep(next);
+        lock (_lock)
+        {
+            // A node that was away, or is new, hears of all changes at once. Only the last one that it can run counts:
+            // an earlier one may not even have this node.
+            if (_followed > change.Next.Agreed.Number) return null;
+            _followed = change.Next.Agreed.Number;
+            if (change.Next.File.AsSpan().SequenceEqual(Running.File))
+            {
+                // As a new node, which is given the file before the others agree on it.
+                Keep(change.Next);
+                Running = change.Next;
+                log.Notice("config", $"{which}: this node runs it already");
+                return null;
+            }
+
+            var kept = LifeSettings.Between(_runs.Cluster, change.Cluster);
+            if (kept.Count == 0 && node.Network.PrepareFor(change.Key))
+            {
+                log.Notice("config", $"{which}: this node takes it up and goes on");
+                return true;
+            }
+
+            var why = kept.Count == 0 ? "key-file" : string.Join(", ", kept);
+            log.Notice("config", $"{which}: this node starts again with it, for {why}; resources go on");
+            node.Pump.PostCommand(new RestartAnnounced());
+            return false;
+        }
     }
 
-    private (ConfigurationChange, ClusterKey) Read(ConfigurationAgreed change, string which)
+    /// <summary>Whatever this machine may refuse is tried before anything changes.</summary>
+    private void TakeUp(Change change)
     {
-        var parsed = ConfigurationChange.Parse(change.Text)
+        // The plug-ins that run are those that the life has loaded.
+        var next = change.Cluster with { Components = _runs.Cluster.Components };
+        NodeAddresses? addresses = null;
+        PeerAccess access;
+        try
+        {
+            node.Check(next);
+            access = new PeerAccess(change.Access);
+            addresses = EndPointsOf(next) is { } endPoints ? node.Network.PrepareFor(endPoints) : null;
+            Keep(change.Next);
+        }
+        catch
+        {
+            // The administrator is told that this node has not taken it up, and the next change may mend it.
+            addresses?.Socket?.Dispose();
+            Running = Running with { Agreed = change.Next.Agreed with { Text = "" } };
+            throw;
+        }
+
+        node.Network.Replace(change.Key);
+        if (change.Access != _runs.Access) AccessChanged?.Invoke(access);
+        var isOther = !SettingList.AreSame(_runs.Cluster, next);
+        if (isOther) node.Take(next, addresses);
+        (_runs, Running) = ((next, change.Access), change.Next);
+        if (isOther) TakenUp?.Invoke();
+    }
+
+    /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
+    private IPEndPoint?[]? EndPointsOf(ClusterConfiguration next) =>
+        next.Nodes.Select(each => (each.Address, each.Port))
+            .SequenceEqual(_runs.Cluster.Nodes.Select(each => (each.Address, each.Port)))
+            ? null
+            : EndPoints.Of(next);
+
+    private Change Read(ConfigurationAgreed agreed, string which)
+    {
+        var parsed = ConfigurationChange.Parse(agreed.Text)
             ?? throw new ConfigurationFault("no cluster file was written there; apply one with 'ocf config apply'");
-        var settings = read(parsed.File, which);
-        if (settings.Cluster is not { } next)
-            throw new ConfigurationFault(settings.Remarks.First(remark => remark.IsError).Text);
+        var said = read(parsed.File, which);
+        if (said.Cluster is not { } next)
+            throw new ConfigurationFault(said.Remarks.First(remark => remark.IsError).Text);
         if (next.Name != node.Configuration.Name)
             throw new ConfigurationFault($"it is that of the cluster {next.Name}");
         _ = Identity.Of(next, options.Node, which);
-        return (parsed, options.LoadKey(settings, next));
+        var text = new AgreedText(agreed.Number, agreed.Text);
+        return new Change(
+            new NextConfiguration(parsed.File, text), parsed.By, next with { Agreed = text with { IsNew = true } },
+            said.Access, options.LoadKey(said, next));
     }
+
+    private sealed record Change(
+        NextConfiguration Next, string By, ClusterConfiguration Cluster, AccessOptions Access, ClusterKey Key);
 }

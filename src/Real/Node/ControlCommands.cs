@@ -23,19 +23,20 @@ internal sealed class ControlCommands
     private readonly RealNode _node;
     private readonly NodeEvents _events;
     private readonly Func<byte[], string, NodeSettings> _read;
+    private readonly Func<NextConfiguration> _running;
     private readonly StatusWriter _status;
     private readonly ForeseenSteps _foreseen;
     private readonly ConcurrentDictionary<OperatorCommand, TaskCompletionSource<OperatorAnswer>> _asked =
         new(ReferenceEqualityComparer.Instance);
 
-    /// <param name="file">The content of the cluster file that the node runs.</param>
+    /// <param name="running">The cluster file that the node runs.</param>
     /// <param name="read">Reads another cluster file.</param>
     public ControlCommands(
-        RealNode node, NodeEvents events, byte[] file, Func<byte[], string, NodeSettings> read)
+        RealNode node, NodeEvents events, Func<NextConfiguration> running, Func<byte[], string, NodeSettings> read)
     {
         _read = read;
         _node = node;
-        Running = new NextConfiguration(file, node.Configuration.Agreed);
+        _running = running;
         _events = events;
         _status = new StatusWriter(node);
         _foreseen = new ForeseenSteps(node, GatherPictureAsync);
@@ -44,9 +45,6 @@ internal sealed class ControlCommands
             if (_asked.TryRemove(answer.Command, out var client)) client.SetResult(answer);
         };
     }
-
-    /// <summary>The cluster file that the node runs, and the last change that has led to it.</summary>
-    public NextConfiguration Running { get; set; }
 
     /// <inheritdoc cref="NodeProcessOptions.WriteCib"/>
     public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }
@@ -63,7 +61,7 @@ internal sealed class ControlCommands
     {
         "status" when request.Resource is { } id => ExplainAsync(id, request),
         "status" => TellStatusAsync(),
-        "configuration" => Task.FromResult(Tell(Running)),
+        "configuration" => Task.FromResult(Tell(_running())),
         "without-key" or "without-former-key" => FindWithoutKeyAsync(request.Do != "without-key"),
         "cib" when WriteCib is not null => TellCibAsync(),
         "foresee-ticket" => _foreseen.OfTicketAsync(request.Resource ?? "", request.Command),
@@ -134,19 +132,15 @@ internal sealed class ControlCommands
             return Refuse("only a move or a ban has a lifetime, and that is a second or more");
         if (FindNode(request) is not { } found) return Refuse($"there is no node '{request.Node}'");
         var id = request.Resource ?? "";
-        var (subject, what) = kind.Subject switch
-        {
-            OperatorSubject.Node => (0, ""),
-            OperatorSubject.Resource => (_node.Configuration.FindResource(id), "resource"),
-            _ => (_node.Configuration.FindGroup(id), "resource or group"),
-        };
+        var subject = ForeseenSteps.IndexOf(kind, id, _node.Configuration);
+        var what = kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group";
         if (subject < 0 && _node.Configuration.InstancesOf(id) is [var first, ..] instances)
             return isForeseen || kind.Action == OperatorAction.Move
                 ? Refuse($"'{id}' has several instances; name one, such as '{first.Id}'")
                 : AskForEachAsync(kind, found, instances, request);
         if (subject < 0) return Refuse($"there is no {what} '{id}'");
         return isForeseen
-            ? _foreseen.OfOrderAsync(kind, found, subject)
+            ? _foreseen.OfOrderAsync(kind, found, id)
             : AskAsync(kind.Action, found, subject, request);
     }
 
@@ -198,13 +192,14 @@ internal sealed class ControlCommands
     private Task<ControlAnswer> ExplainAsync(string id, ControlRequest request)
     {
         if (FindNode(request) is null) return Refuse($"there is no node '{request.Node}'");
-        var group = _node.Configuration.FindGroupWith(id);
-        return group < 0 ? Refuse($"there is no resource or group '{id}'") : TellStatusAsync(group);
+        return _node.Configuration.FindGroupWith(id) < 0
+            ? Refuse($"there is no resource or group '{id}'")
+            : TellStatusAsync(id);
     }
 
     /// <summary>Of the whole cluster, or of this node alone if another member does not answer soon.</summary>
     /// <param name="explained">The group whose places are to be explained; null for none.</param>
-    private async Task<ControlAnswer> TellStatusAsync(int? explained = null)
+    private async Task<ControlAnswer> TellStatusAsync(string? explained = null)
     {
         await GatherPictureAsync().ConfigureAwait(false);
         return new ControlAnswer(Status: await TakeStatusAsync(isAsked: true, explained).ConfigureAwait(false));
@@ -221,7 +216,7 @@ internal sealed class ControlCommands
         _events.PictureTaken -= OnTaken;
     }
 
-    private Task<NodeStatus> TakeStatusAsync(bool isAsked, int? explained = null) =>
+    private Task<NodeStatus> TakeStatusAsync(bool isAsked, string? explained = null) =>
         _node.AskAsync(stack => _status.Take(stack, isAsked, explained));
 
     /// <summary>This node, if the client names none.</summary>
@@ -238,6 +233,7 @@ internal sealed class ControlCommands
             return new ControlAnswer($"an answer can take 1 to {ControlRequest.MaxSeconds} seconds");
         var command = new OperatorCommand(action, target, subject)
         {
+            Subject = request.Resource,
             Patience = TimeSpan.FromSeconds(seconds),
             IsToBeCarriedOut = !request.NoWait,
             Until = DateTimeOffset.UtcNow.ToUnixTimeSeconds() + request.Lifetime ?? 0,

@@ -22,14 +22,13 @@ internal sealed class ControlServer : IDisposable
 
     private readonly string _path;
     private readonly ControlCommands _commands;
-    private readonly PeerAccess _access;
     private readonly Socket _listener;
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<ControlSession> _sessions = [];
+    private PeerAccess _access;
 
     public ControlServer(string path, ControlCommands commands, PeerAccess access)
     {
-        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         if (System.Text.Encoding.UTF8.GetByteCount(path) > MaxPath)
             throw new ConfigurationFault(
                 $"{path}: a socket's path has at most {MaxPath} bytes; name a shorter one with --socket");
@@ -44,10 +43,7 @@ internal sealed class ControlServer : IDisposable
             // Left by a crash: the data directory's lock says that no other process of this node is alive.
             File.Delete(path);
             _listener.Bind(new UnixDomainSocketEndPoint(path));
-            const UnixFileMode own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead
-                | UnixFileMode.OtherWrite;
-            File.SetUnixFileMode(path, access.IsForOthers ? own | others : own);
+            SetMode();
             _listener.Listen(MaxClients);
         }
         catch (Exception fault) when (
@@ -60,11 +56,36 @@ internal sealed class ControlServer : IDisposable
         _ = Task.Run(AcceptAsync);
     }
 
+    /// <summary>
+    /// Takes other rules. A client that may do less by them is sent away. The others keep their connection, with the
+    /// rights that it has.
+    /// </summary>
+    public void Take(PeerAccess access)
+    {
+        lock (_sessions)
+        {
+            _access = access;
+            SetMode();
+            foreach (var session in _sessions.Where(each => each.Access is not null).ToArray())
+                if (!(access.Of(session.User) >= session.Access))
+                    session.SendAway();
+        }
+    }
+
     public void Dispose()
     {
         _stopping.Cancel();
         _listener.Dispose();
         File.Delete(_path);
+    }
+
+    private void SetMode()
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        const UnixFileMode own = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        const UnixFileMode others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead
+            | UnixFileMode.OtherWrite;
+        File.SetUnixFileMode(_path, _access.IsForOthers ? own | others : own);
     }
 
     private async Task AcceptAsync()
@@ -74,9 +95,13 @@ internal sealed class ControlServer : IDisposable
             try
             {
                 var client = await _listener.AcceptAsync(_stopping.Token).ConfigureAwait(false);
-                var session = new ControlSession(client, _access.Of(client), _commands, _stopping.Token);
-                if (Admit(session)) _ = Task.Run(() => ServeAsync(session));
-                else session.SendAway();
+                var user = PeerAccess.UserOf(client);
+                lock (_sessions)
+                {
+                    var session = new ControlSession(client, user, _access.Of(user), _commands, _stopping.Token);
+                    if (Admit(session)) _ = Task.Run(() => ServeAsync(session));
+                    else session.SendAway();
+                }
             }
             catch (SocketException) when (!_stopping.IsCancellationRequested)
             {

@@ -13,7 +13,7 @@ namespace Ocf.Real;
 /// </summary>
 /// <param name="access">What its user may do; null for nothing.</param>
 internal sealed class ControlSession(
-    Socket client, ClientAccess? access, ControlCommands commands, CancellationToken stopping)
+    Socket client, PeerUser user, ClientAccess? access, ControlCommands commands, CancellationToken stopping)
 {
     public const int MaxLine = 4096;
 
@@ -24,6 +24,8 @@ internal sealed class ControlSession(
 
     private readonly CancellationTokenSource _ending = new();
     private ProgramCalls? _calls;
+
+    public PeerUser User => user;
 
     public ClientAccess? Access => access;
 

@@ -10,37 +10,44 @@ namespace Ocf.Real;
 /// <param name="gatherPicture">Asks the members what they run.</param>
 internal sealed class ForeseenSteps(RealNode node, Func<Task> gatherPicture)
 {
-    public async Task<ControlAnswer> OfOrderAsync(OperatorActionKind kind, NodeId target, int subject)
+    /// <summary>The index of the resource or group that an order is about; -1 if there is none of that id.</summary>
+    public static int IndexOf(OperatorActionKind kind, string id, ClusterConfiguration cluster) => kind.Subject switch
     {
-        await gatherPicture().ConfigureAwait(false);
-        var steps = await node.AskAsync(stack => stack.Of<IManager>().Foresee(kind, target, subject))
-            .ConfigureAwait(false);
-        return Foretell(steps is null ? null : Describe(node.Configuration, steps));
-    }
+        OperatorSubject.Node => 0,
+        OperatorSubject.Resource => cluster.FindResource(id),
+        _ => cluster.FindGroup(id),
+    };
+
+    public Task<ControlAnswer> OfOrderAsync(OperatorActionKind kind, NodeId target, string id) => AskAsync(stack =>
+        IndexOf(kind, id, node.Configuration) is >= 0 and var subject
+        && stack.Of<IManager>().Foresee(kind, target, subject) is { } steps
+            ? Describe(node.Configuration, steps)
+            : null);
 
     /// <param name="state">As the cluster keeps it; null if the ticket is revoked.</param>
     public async Task<ControlAnswer> OfTicketAsync(string ticket, string? state)
     {
         if (node.Configuration.Tickets.All(each => each.Ticket != ticket))
             return new ControlAnswer($"no constraint of the cluster names the ticket '{ticket}'");
-        await gatherPicture().ConfigureAwait(false);
         var next = state is null
             ? null
             : new Resources.Scheduling.TicketState(ticket, Granted: true, Standby: state != AttributeName.Granted);
-        var foreseen = await node.AskAsync(stack => stack.Of<IManager>().Foresee(ticket, next)).ConfigureAwait(false);
-        if (foreseen is not var (cutOff, steps)) return Foretell(null);
-        var words = new List<string>();
-        foreach (var member in cutOff) words.Add($"fence {node.Configuration.NameOf(member)}");
-        return Foretell([.. words, .. Describe(node.Configuration, steps)]);
+        return await AskAsync(stack =>
+        {
+            if (stack.Of<IManager>().Foresee(ticket, next) is not var (cutOff, steps)) return null;
+            var words = new List<string>();
+            foreach (var member in cutOff) words.Add($"fence {node.Configuration.NameOf(member)}");
+            return [.. words, .. Describe(node.Configuration, steps)];
+        }).ConfigureAwait(false);
     }
 
     public async Task<ControlAnswer> OfLossAsync(string name)
     {
         if (node.Configuration.FindNode(name) is not { } lost || lost == node.Self)
             return new ControlAnswer($"there is no other node '{name}'");
-        await gatherPicture().ConfigureAwait(false);
-        var steps = await node.AskAsync(stack => stack.Of<IManager>().ForeseeLoss(lost)).ConfigureAwait(false);
-        return Foretell(steps is null ? null : Describe(node.Configuration, steps));
+        return await AskAsync(stack =>
+                stack.Of<IManager>().ForeseeLoss(lost) is { } steps ? Describe(node.Configuration, steps) : null)
+            .ConfigureAwait(false);
     }
 
     /// <param name="value">Null if the attribute is removed.</param>
@@ -50,18 +57,14 @@ internal sealed class ForeseenSteps(RealNode node, Func<Task> gatherPicture)
             : Task.FromResult(new ControlAnswer("there is no such node"));
 
     /// <param name="supposed">Attributes that count in the place of those that there are.</param>
-    public async Task<ControlAnswer> OfChangeAsync(
+    public Task<ControlAnswer> OfChangeAsync(
         ClusterConfiguration next, IReadOnlyList<string> stopped, params AttributeValue[] supposed)
     {
-        await gatherPicture().ConfigureAwait(false);
         var date = DateTimeOffset.UtcNow.ToUnixTimeSeconds();
-        var foreseen = await node
-            .AskAsync(stack => stack.Of<IManager>().Foresee(next, Suppose(stack.Of<IAttributes>().All), date, stopped))
-            .ConfigureAwait(false);
-        return Foretell(
-            foreseen is null
-                ? null
-                : [.. Describe(node.Configuration, foreseen.Before), .. Describe(next, foreseen.After)]);
+        return AskAsync(stack =>
+            stack.Of<IManager>().Foresee(next, Suppose(stack.Of<IAttributes>().All), date, stopped) is { } foreseen
+                ? [.. Describe(node.Configuration, foreseen.Before), .. Describe(next, foreseen.After)]
+                : null);
 
         AttributesChanged Suppose(AttributesChanged all) => all with { Changes = [.. all.Changes, .. supposed] };
     }
@@ -71,6 +74,13 @@ internal sealed class ForeseenSteps(RealNode node, Func<Task> gatherPicture)
         ? new ControlAnswer(
             "not known without quorum, or while a member does not answer", Outcome: OperatorOutcome.Unknown)
         : new ControlAnswer(Steps: steps);
+
+    /// <summary>Steps are put into words on the node's thread, because their indexes are good only there.</summary>
+    private async Task<ControlAnswer> AskAsync(Func<Stack, string[]?> foresee)
+    {
+        await gatherPicture().ConfigureAwait(false);
+        return Foretell(await node.AskAsync(foresee).ConfigureAwait(false));
+    }
 
     private static string[] Describe(ClusterConfiguration cluster, IReadOnlyList<PlannedAction> steps) =>
         [.. steps.Select(step =>

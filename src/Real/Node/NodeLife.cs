@@ -4,13 +4,16 @@ namespace Ocf.Real;
 
 /// <summary>How a life of a node ended.</summary>
 /// <param name="Next">The configuration with which the next life begins; null if the process is to end.</param>
-/// <param name="Ran">The cluster file at the end of the life, which may name other keys than at its start.</param>
-internal readonly record struct LifeEnd(int Code, NextConfiguration? Next, byte[]? Ran = null);
+internal readonly record struct LifeEnd(int Code, NextConfiguration? Next);
 
 /// <param name="File">The content of the cluster file.</param>
-internal sealed record NextConfiguration(byte[] File, AgreedText Agreed);
+internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
+{
+    /// <summary>The file to go on with if no life can begin with this one; null if there is none.</summary>
+    public byte[]? Fallback { get; init; }
+}
 
-/// <summary>One life of the node of this process, with one configuration.</summary>
+/// <summary>One life of the node of this process.</summary>
 internal sealed class NodeLife(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
 {
@@ -27,7 +30,8 @@ internal sealed class NodeLife(
         var key = options.LoadKey(settings, configuration);
         using var data = new DataDirectory(options.DataDirectory ?? $"/var/lib/ocf/{configuration.Name}/{name}");
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
-        if (agreed is null && files.ReadInsteadOf(file) is { } kept) return new LifeEnd(0, kept);
+        if (agreed is null && files.ReadInsteadOf(file) is { } kept)
+            return new LifeEnd(0, kept with { Fallback = file });
         configuration = configuration with { Agreed = agreed ?? files.Read(file) };
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
@@ -40,22 +44,14 @@ internal sealed class NodeLife(
         };
         using var node = new RealNode(configuration, self, place, events);
         await node.CheckAgentsAsync().ConfigureAwait(false);
-        foreach (var missing in node.Missing) log.Error("agents", missing);
         if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
         if (node.EndedLeftovers > 0)
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
-        var commands = new ControlCommands(node, events, file, read) { WriteCib = options.WriteCib };
+        var follower = new ConfigurationFollower(options, read, node, files, log, file, settings);
+        var commands = new ControlCommands(node, events, () => follower.Running, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, new PeerAccess(settings.Access));
-        events.Left += () => End(NodeExitCode.Left);
-        events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, commands.Running));
-        var follower = new ConfigurationFollower(
-            options, read, node, files, log, commands, next => _ended.TrySetResult(new LifeEnd(0, next)));
-        events.Reconfigured += change => _ = Task.Run(() => follower.FollowAsync(change));
-        node.Ended += (why, reason) =>
-        {
-            log.Error("end", reason);
-            End(why == NodeEnd.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
-        };
+        Listen(node, events, follower, log);
+        follower.AccessChanged += control.Take;
         if (agreed is { Text: not "" })
         {
             follower.Keep(new NextConfiguration(file, agreed));
@@ -71,12 +67,32 @@ internal sealed class NodeLife(
         var own = configuration.Nodes[self.Index];
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {own.Address}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
-        _ = Task.Run(() => CheckParametersAsync(node, log));
+        TellFaults(node, log);
         var end = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
         follower.Stop();
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node).ConfigureAwait(false);
-        return end with { Ran = commands.Running.File };
+        return end;
+    }
+
+    private void Listen(RealNode node, NodeEvents events, ConfigurationFollower follower, NodeLog log)
+    {
+        events.Left += () => End(NodeExitCode.Left);
+        events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, follower.Running));
+        events.Agreed += change => _ = Task.Run(() => follower.FollowAsync(change));
+        follower.TakenUp += () => TellFaults(node, log);
+        follower.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));
+        node.Ended += (why, reason) =>
+        {
+            log.Error("end", reason);
+            End(why == NodeEnd.Bug ? NodeExitCode.Bug : NodeExitCode.Store);
+        };
+    }
+
+    private void TellFaults(RealNode node, NodeLog log)
+    {
+        foreach (var missing in node.Missing) log.Error("agents", missing);
+        _ = Task.Run(() => CheckParametersAsync(node, log));
     }
 
     private async Task CheckParametersAsync(RealNode node, NodeLog log)

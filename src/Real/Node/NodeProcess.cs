@@ -3,8 +3,8 @@ using Ocf.Configuration;
 namespace Ocf.Real;
 
 /// <summary>
-/// The process <c>ocf node run</c>: one node, from its cluster file to its clean end. When the members agree on another
-/// configuration, the process starts its node again with that one, and the resources go on meanwhile.
+/// The process <c>ocf node run</c>: one node, from its cluster file to its clean end. When the members agree on a
+/// configuration that no life can take up, the process starts its node again, and the resources go on meanwhile.
 /// </summary>
 public static class NodeProcess
 {
@@ -33,8 +33,7 @@ public static class NodeProcess
                 {
                     var end = await life.RunAsync(file, settings, agreed).ConfigureAwait(false);
                     if (end.Next is not { } next) return end.Code;
-                    last = end.Ran ?? file;
-                    (file, agreed) = (next.File, next.Agreed);
+                    (file, agreed, last) = (next.File, next.Agreed, next.Fallback);
                 }
                 catch (ConfigurationFault fault) when (last is not null && agreed is not null)
                 {

@@ -9,11 +9,11 @@ namespace Ocf.Real;
 /// <summary>Takes a picture of a node's components. On the node's own thread, so that it shows one moment.</summary>
 internal sealed class StatusWriter(RealNode node)
 {
-    private readonly ClusterConfiguration _configuration = node.Configuration;
+    private ClusterConfiguration Cluster => node.Configuration;
 
     /// <param name="isAsked">Whether the members have just been asked for what they run.</param>
     /// <param name="explained">The group whose places are to be explained; null for none.</param>
-    public NodeStatus Take(Stack stack, bool isAsked, int? explained = null)
+    public NodeStatus Take(Stack stack, bool isAsked, string? explained = null)
     {
         var isRemote = stack.Context.IsRemote;
         var view = isRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
@@ -21,8 +21,8 @@ internal sealed class StatusWriter(RealNode node)
         var knowsAll = view is not null && manager.KnowsAll && (isAsked || manager.IsCoordinator);
         return new NodeStatus(
             NodeStatus.CurrentFormat,
-            _configuration.Name,
-            _configuration.NameOf(node.Self),
+            Cluster.Name,
+            Cluster.NameOf(node.Self),
             ConfiguredNodes(),
             view?.WithRemotes().IncarnationOf(node.Self) ?? 0,
             node.Clock.Now.Ticks / TimeSpan.TicksPerMillisecond,
@@ -34,16 +34,18 @@ internal sealed class StatusWriter(RealNode node)
             Names(manager.Standby),
             Fencing(stack) with { Devices = [.. stack.Of<IFenceDevices>().Health.Select(Device)] },
             Resources(stack, knowsAll ? view?.WithRemotes() : null),
-            [.. _configuration.Groups.Select(group => Group(manager, group, knowsAll))],
+            [.. Cluster.Groups.Select(group => Group(manager, group, knowsAll))],
             node.Missing,
             Counters())
         {
             Strangers = Strangers(stack),
             Maintenance = Names(manager.Maintenance),
-            Bans = [.. LocationStatus.BansOf(_configuration, manager.Decisions)],
-            Moves = [.. LocationStatus.MovesOf(_configuration, manager.Decisions)],
+            Bans = [.. LocationStatus.BansOf(Cluster, manager.Decisions)],
+            Moves = [.. LocationStatus.MovesOf(Cluster, manager.Decisions)],
             Sections = stack.Status,
-            Places = explained is { } group ? [.. manager.WeighPlaces(group).Select(Place)] : [],
+            Places = explained is not null && Cluster.FindGroupWith(explained) is >= 0 and var group
+                ? [.. manager.WeighPlaces(group).Select(Place)]
+                : [],
         };
     }
 
@@ -52,7 +54,7 @@ internal sealed class StatusWriter(RealNode node)
         value.ToString().ToLowerInvariant();
 
     private PlaceStatus Place(PlaceVerdict verdict) =>
-        new(_configuration.NameOf(verdict.Node), verdict.Text, verdict.Score);
+        new(Cluster.NameOf(verdict.Node), verdict.Text, verdict.Score);
 
     private static GroupStatus Group(IManager manager, ResourceGroup group, bool knowsAll) => new(
         group.Id, manager.IsDisabled(group.Index), knowsAll ? manager.WhyNotAsWanted(group.Index) : "")
@@ -67,14 +69,14 @@ internal sealed class StatusWriter(RealNode node)
     private List<ConfiguredNode> ConfiguredNodes()
     {
         var nodes = new List<ConfiguredNode>();
-        foreach (var each in _configuration.AllNodes)
-            nodes.Add(new(_configuration.NameOf(each), each.Index, _configuration.RemoteNodes.Contains(each)));
+        foreach (var each in Cluster.AllNodes)
+            nodes.Add(new(Cluster.NameOf(each), each.Index, Cluster.RemoteNodes.Contains(each)));
         return nodes;
     }
 
     private string[] Strangers(Stack stack)
     {
-        var text = new StrangerText(_configuration);
+        var text = new StrangerText(Cluster);
         return
         [
             .. stack.Of<IConfigurationComparison>().Differences.Select(text.Of),
@@ -85,15 +87,15 @@ internal sealed class StatusWriter(RealNode node)
     private string[] Names(NodeSet nodes)
     {
         var names = new List<string>();
-        foreach (var each in nodes) names.Add(_configuration.NameOf(each));
+        foreach (var each in nodes) names.Add(Cluster.NameOf(each));
         return [.. names];
     }
 
     private ViewStatus Of(View view) => new(
         view.Id.Epoch,
-        _configuration.NameOf(view.Id.Founder),
+        Cluster.NameOf(view.Id.Founder),
         [.. view.Members.Select(each =>
-            new MemberStatus(_configuration.NameOf(each.Node), each.Incarnation, each.Born))],
+            new MemberStatus(Cluster.NameOf(each.Node), each.Incarnation, each.Born))],
         view.LastSeen,
         view.Level)
     {
@@ -126,13 +128,13 @@ internal sealed class StatusWriter(RealNode node)
         var all = new List<LocalResourceStatus>();
         var manager = stack.Of<IManager>();
         var executor = stack.Of<IInstantiation>();
-        foreach (var group in _configuration.Groups)
+        foreach (var group in Cluster.Groups)
         {
             var name = group.Members.Count == 1 && group.Members[0].Id == group.Id ? "" : group.Id;
             foreach (var resource in group.Members)
             {
                 all.Add(new LocalResourceStatus(
-                    resource.Id, name, resource.Agent, _configuration.NameOf(node.Self),
+                    resource.Id, name, resource.Agent, Cluster.NameOf(node.Self),
                     Word(executor.StateOf(resource.Index)), executor.FailCountOf(resource.Index),
                     executor.ReasonOf(resource.Index))
                 {
@@ -145,7 +147,7 @@ internal sealed class StatusWriter(RealNode node)
                 {
                     var status = manager.StatusOf(other, resource.Index);
                     all.Add(new LocalResourceStatus(
-                        resource.Id, name, resource.Agent, _configuration.NameOf(other),
+                        resource.Id, name, resource.Agent, Cluster.NameOf(other),
                         Word(status.State), status.FailCount, status.Reason ?? "")
                     {
                         Degraded = status.IsDegraded,

@@ -53,4 +53,7 @@ internal enum Act
 
     /// <summary>Run one release of the program, and install another.</summary>
     Upgrade,
+
+    /// <summary>Apply another cluster file.</summary>
+    Reconfigure,
 }

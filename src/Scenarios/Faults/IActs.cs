@@ -78,6 +78,9 @@ internal interface IActs
     /// <summary>Installs the newest release of the program; the next start of the cluster process runs it.</summary>
     void Upgrade(NodeId node);
 
+    /// <summary>An operator applies the file of the scenario with that change.</summary>
+    void Reconfigure(ClusterChange change);
+
     /// <summary>Another number in each life of the cluster process, and after its end.</summary>
     int LifeOf(NodeId node);
 

@@ -10,6 +10,8 @@ namespace Ocf.Scenarios;
 /// <param name="left">How long the swarm still lasts: no fault outlives it.</param>
 public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> below, TimeSpan left)
 {
+    public ClusterConfiguration Cluster => cluster;
+
     public int Device => (int)below(cluster.Fencing.Count);
 
     public int Resource => (int)below(cluster.Resources.Count);

@@ -20,6 +20,9 @@ public sealed record ChaosKind(
     Func<Verb, bool> Is,
     Func<ChaosDraw, ChaosDeed> Draw)
 {
+    /// <summary>A swarm draws it only if its <c>mix</c> names it.</summary>
+    public bool IsOnRequest { get; init; }
+
     public bool CanHappenIn(ClusterConfiguration cluster) => Needs switch
     {
         ChaosNeeds.TwoNodes => cluster.AllNodes.Count > 1,

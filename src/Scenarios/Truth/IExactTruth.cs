@@ -27,6 +27,12 @@ public interface IExactTruth : ITruth
     /// </summary>
     int MissedNews(int resource);
 
+    /// <summary>The number of the change of the configuration that the node has taken up last.</summary>
+    int ChangeOn(NodeId node);
+
+    /// <summary>How often programs on the node have lost their connection, a lock or a session, in all lives.</summary>
+    int OustedOn(NodeId node);
+
     /// <summary>On how many nodes a resource runs whose agent has yet to take up a changed parameter.</summary>
     int Outdated(int resource);
 

@@ -11,7 +11,7 @@ internal sealed class MixReader(VerbReading reading)
     {
         var mix = new List<ChaosShare>();
         foreach (var kind in _kinds)
-            if ((kind.IsSafe || beyond) && kind.CanHappenIn(reading.Cluster))
+            if ((kind.IsSafe || beyond) && !kind.IsOnRequest && kind.CanHappenIn(reading.Cluster))
                 mix.Add(new ChaosShare(kind, kind.Weight));
         return mix;
     }

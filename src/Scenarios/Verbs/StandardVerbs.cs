@@ -41,5 +41,6 @@ public static class StandardVerbs
         Wait.Word,
         Chaos.Word,
         Stop.Word,
-        Attribute.Word);
+        Attribute.Word,
+        Reconfigure.Word);
 }

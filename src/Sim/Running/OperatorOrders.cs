@@ -25,6 +25,10 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         Give(new OperatorCommand(action, node, subject) { Until = until }, first, matter, ++matter.Turn);
     }
 
+    /// <summary>Whether the last order to disable or enable the group is known to be done.</summary>
+    public bool IsSwitched(int group) =>
+        _matters[(OperatorAction.Disable, group)].Open is [.., { Outcome: OperatorOutcome.Done }];
+
     private void Give(OperatorCommand order, NodeId? first, Matter matter, int turn) => script.When(
         () => matter.Turn != turn || FindListener(first) is not null,
         () =>

@@ -8,6 +8,7 @@ namespace Ocf.Sim;
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
     private readonly OperatorOrders _orders = new(world, facts, script);
+    private ConfigurationOperator? _changes;
 
     public Cables Cables => world.Network.Cables;
 
@@ -106,6 +107,9 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         Machine(node).Schedule(0, NodeInput.Message, node.Index, command);
 
     public void Upgrade(NodeId node) => Machine(node).Program.Installed = LevelRange.Ours;
+
+    public void Reconfigure(ClusterChange change) =>
+        (_changes ??= new ConfigurationOperator(world, _orders, script)).Apply(change);
 
     public int LifeOf(NodeId node) => Machine(node).Life;
 

@@ -25,7 +25,13 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public GivenCommand Give(SimNode listener, OperatorAction action, NodeId node, int subject, long until = 0)
     {
-        var command = new OperatorCommand(action, node, subject) { Patience = Patience, Until = until };
+        var id = OperatorActionKind.Of(action).Subject switch
+        {
+            OperatorSubject.Node => null,
+            OperatorSubject.Resource => world.Configuration.Resources[subject].Id,
+            _ => world.Configuration.Groups[subject].Id,
+        };
+        var command = new OperatorCommand(action, node, subject) { Subject = id, Patience = Patience, Until = until };
         var given = new GivenCommand(command, listener, listener.Life);
         _open.Add(command, given);
         Confirmed.OnGiven(given);

@@ -61,6 +61,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     public void Ask(int component, AgentCall call)
     {
+        if (_world.IndexOf(call.Definition) is var index && index != call.Resource)
+            call = call with { Definition = _world.Configuration.Resources[index] };
         var run = new AgentRun(component, call, TakeFault(call))
         {
             Journey = call is { Action: AgentAction.MigrateTo, Peer: { } peer }

@@ -164,7 +164,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
         if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = false;
-        Programs = new SimPrograms();
+        Programs = new SimPrograms { Ousted = Programs.Ousted };
         var ports = new Ports(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs);
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");

@@ -57,7 +57,7 @@ internal sealed class SimPower
         public void Ask(int component, PowerCall call)
         {
             var isOfWatchdog = call.Action is PowerAction.KeepOn or PowerAction.On or PowerAction.Off;
-            if (power._world.Configuration.Fencing[call.Device].IsWatchdog && isOfWatchdog)
+            if (call.Device.IsWatchdog && isOfWatchdog)
             {
                 Invariant.That(call.Target == node);
                 power._world.Nodes[node.Index].Watchdog.Do(component, call);
@@ -65,7 +65,10 @@ internal sealed class SimPower
             }
 
             var session = new PowerSession(power._world.Nodes[node.Index], component, call);
-            power._devices[call.Device].Ask(session);
+            // The node may run a file with the devices in another order.
+            var index = 0;
+            while (power._world.Configuration.Fencing[index].Id != call.Device.Id) index++;
+            power._devices[index].Ask(session);
         }
     }
 }

@@ -1,5 +1,7 @@
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Locks;
 
 namespace Ocf.Sim;
 
@@ -14,6 +16,9 @@ internal sealed class SimPrograms : IClients
     private ulong _last;
 
     public IEnumerable<SimConnection> Connections => _connections.Values;
+
+    /// <summary>How often a program on this machine has lost its connection, a lock or a session.</summary>
+    public int Ousted { get; set; }
 
     public ClientCall Connect(ISimProgram program)
     {
@@ -39,6 +44,7 @@ internal sealed class SimPrograms : IClients
     {
         ISimProgram[] left = [.. _programs.Values];
         _programs.Clear();
+        Ousted += left.Length + _connections.Count;
         foreach (var program in left) program.Ended();
         foreach (var connection in _connections.Values) connection.End();
     }
@@ -46,6 +52,7 @@ internal sealed class SimPrograms : IClients
     void IClients.Tell(Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
+        if (isLast && IsLoss(answer) && _programs.ContainsKey(call.Session)) Ousted++;
         if (_programs.TryGetValue(call.Session, out var program)) program.Told(answer, isLast);
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Tell(answered, standing);
     }
@@ -54,7 +61,12 @@ internal sealed class SimPrograms : IClients
     {
         if (_programs.Remove(call.Session, out var program)) program.Ended();
         else if (_connections.TryGetValue(call.Session, out var connection)) connection.Lose(call.Number);
+        if (program is not null) Ousted++;
     }
+
+    private static bool IsLoss(ClientAnswer answer) =>
+        answer is LockTold { Outcome: LockOutcome.Lost } or ProgramRefused { Reason: RefusalReason.Lost }
+            or HoldTold { State: HoldState.Ended };
 }
 
 /// <summary>A program on a simulated node.</summary>

@@ -35,7 +35,7 @@ internal sealed class SimService(World world, SimNode node, Resource resource) :
     public void Ended()
     {
         if (_call != 0 && resource.Watch.IsPassive)
-            node.Schedule(0, NodeInput.Command, 0, new ResourceProcessEnded(resource.Index, _call));
+            node.Schedule(0, NodeInput.Command, 0, new ResourceProcessEnded(resource.Id, _call));
         _call = 0;
     }
 

@@ -24,7 +24,7 @@ internal sealed class World : IHostObserver
         WorldOptions options,
         ITraceWindow? window = null)
     {
-        Configuration = configuration;
+        (Configuration, Files) = (configuration, [configuration]);
         Locks = new LockLedger(configuration);
         _buildStack = buildStack;
         Format = format;
@@ -40,7 +40,14 @@ internal sealed class World : IHostObserver
         Nodes = new SimNodes(configuration.AllNodes, node => new SimNode(this, node));
     }
 
-    public ClusterConfiguration Configuration { get; }
+    /// <summary>
+    /// That of the scenario, with the votes and timeouts that were agreed on last. The truth knows resources and
+    /// devices by their index in it, whichever file a node runs.
+    /// </summary>
+    public ClusterConfiguration Configuration { get; private set; }
+
+    /// <summary>The cluster files of the run, by the number of their change.</summary>
+    public List<ClusterConfiguration> Files { get; }
 
     public IWireFormat Format { get; }
 
@@ -92,10 +99,19 @@ internal sealed class World : IHostObserver
 
     public Stack BuildStack(NodeId node)
     {
-        var stack = _buildStack(Configuration, node);
+        var stack = _buildStack(Nodes[node.Index].Program.File, node);
         if (_roles.Length == 0) _roles = [.. stack.Kinds.Select(kind => kind.Role)];
         return stack;
     }
+
+    public void JudgeBy(ClusterConfiguration agreed)
+    {
+        if (agreed.Agreed.Number > Configuration.Agreed.Number)
+            Configuration = Configuration with { Agreed = agreed.Agreed, Nodes = agreed.Nodes, Timing = agreed.Timing };
+    }
+
+    /// <summary>The index in the truth of a resource that a node knows by another file.</summary>
+    public int IndexOf(Resource resource) => Configuration.FindResource(resource.Id, resource.Index);
 
     /// <summary>Gives all nodes power at once; their daemons start one soon after the other.</summary>
     public void Begin()
@@ -148,7 +164,9 @@ internal sealed class World : IHostObserver
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
-        else if (raised is FailureNoticed failure) Truth.Failed(failure.Resource, node);
+        else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
+            Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node);
+        else if (raised is ConfigurationAgreed change) Nodes[node.Index].Program.Follow(change);
         Truth.Beliefs.Raised(node, raised);
     }
 }

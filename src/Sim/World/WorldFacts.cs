@@ -152,7 +152,13 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public int Outdated(int resource) => world.Truth.Outdated(resource);
 
     public bool IsChanging(int group, NodeId coordinator) =>
-        world.Nodes[coordinator.Index].Stack?.Of<IManager>().IsChanging(group) == true;
+        world.Nodes[coordinator.Index].Stack is { } stack
+        && stack.Context.Configuration.FindGroup(Cluster.Groups[group].Id) is >= 0 and var known
+        && stack.Of<IManager>().IsChanging(known);
+
+    public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;
+
+    public int OustedOn(NodeId node) => world.Nodes[node.Index].Programs.Ousted;
 
     public int UnreadOn(NodeId node) =>
         world.Nodes[node.Index].Programs.Connections.Select(each => each.Waiting).DefaultIfEmpty().Max();

@@ -20,7 +20,7 @@ public sealed class ChangeRulesTests
             var expected = Enumerable.Range(0, 1 << 7).Any(by =>
                 old.Where((_, node) => (by >> node & 1) == 1).Sum() * 2 > old.Sum()
                 && next.Where((_, node) => (by >> node & 1) == 0).Sum() * 2 > next.Sum());
-            Assert.Equal(expected, ChangeRules.CanSplit(Cluster(old), Cluster(next)));
+            Assert.Equal(expected, VoteChange.CanSplit(Cluster(old), Cluster(next)));
             found[expected ? 1 : 0]++;
         }
 
@@ -35,8 +35,8 @@ public sealed class ChangeRulesTests
         for (var nodes = 1; nodes < 64; nodes++)
         {
             int[] few = [.. Enumerable.Repeat(1, nodes)];
-            Assert.False(ChangeRules.CanSplit(Cluster(few), Cluster([.. few, 1])));
-            Assert.False(ChangeRules.CanSplit(Cluster([.. few, 1]), Cluster(few)));
+            Assert.False(VoteChange.CanSplit(Cluster(few), Cluster([.. few, 1])));
+            Assert.False(VoteChange.CanSplit(Cluster([.. few, 1]), Cluster(few)));
         }
     }
 

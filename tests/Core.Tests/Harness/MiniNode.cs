@@ -166,8 +166,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     void IAgentRunner.Ask(int component, AgentCall call)
     {
         // A node may list the resources in another order than the world does.
-        var resource = _host?.Stack.Context.Configuration.Resources[call.Resource].Id ?? "";
-        var known = call with { Resource = cluster.Configuration.FindResource(resource) };
+        var index = cluster.Configuration.FindResource(call.Definition.Id);
+        var known = call with { Definition = call.Definition with { Index = index } };
         cluster.Agents.Begin(id, known);
         WhileAlive(AgentWorld.Span, host => host.OnReply(component, cluster.Agents.End(id, known)));
         CountEffect();

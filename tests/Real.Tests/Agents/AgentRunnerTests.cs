@@ -212,7 +212,8 @@ public sealed class AgentRunnerTests : IDisposable
         var answered = new TaskCompletionSource<AgentReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         var runner = RunnerOf(
             [ResourceOf(agent)], root ?? _folder.Path, children ?? _children, (_, reply) => answered.SetResult(reply));
-        var call = new AgentCall(1, 0, action, TimeSpan.FromSeconds(interval), TimeSpan.FromMilliseconds(timeout));
+        var call = new AgentCall(
+            1, ResourceOf(agent), action, TimeSpan.FromSeconds(interval), TimeSpan.FromMilliseconds(timeout));
         runner.Ask(0, call);
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
     }

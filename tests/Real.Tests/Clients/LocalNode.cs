@@ -28,11 +28,14 @@ internal sealed class LocalNode : IDisposable
         var key = ClusterKey.FromSecret(new byte[32], "c");
         var place = new RealNodePlace(_folder.At("data"), [new(System.Net.IPAddress.Loopback, 0)], key);
         _node = new RealNode(cluster, new NodeId(0), place, events);
-        var commands = new ControlCommands(_node, events, [], (_, _) => new NodeSettings(cluster, "", "", new(), []));
+        var commands = new ControlCommands(
+            _node, events, () => new([], cluster.Agreed), (_, _) => new NodeSettings(cluster, "", "", new(), []));
         _server = new ControlServer(Socket, commands, new PeerAccess(access ?? new AccessOptions()));
         _node.Start();
         return this;
     }
+
+    public void Change(AccessOptions access) => _server?.Take(new PeerAccess(access));
 
     /// <summary>The process dies.</summary>
     public void Crash()

@@ -67,7 +67,7 @@ public sealed partial class ReadmeProgramTests : IDisposable
         await program.WaitForExitAsync();
     }
 
-    /// <summary>X9: the kernel says which user a program runs as.</summary>
+    /// <summary>X9: the kernel says which user a program runs as. CF10: rights end with their rule.</summary>
     [Theory]
     [InlineData("nogroup", "only")]
     [InlineData("", null)]
@@ -92,6 +92,8 @@ public sealed partial class ReadmeProgramTests : IDisposable
         do line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
         while (line == "no members");
         Assert.Equal(says, line);
+        local.Change(new AccessOptions());
+        while (line == "only") line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
         program.Kill();
         await program.WaitForExitAsync();
         if (says is null) Assert.Contains("this user may not", await program.StandardError.ReadToEndAsync());

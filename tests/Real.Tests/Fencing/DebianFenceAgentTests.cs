@@ -205,7 +205,7 @@ public sealed class DebianFenceAgentTests : IDisposable
             ClusterProperties.Default, [device], []);
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
-        runner.Ask(0, new PowerCall(1, 0, new NodeId(0), action, device.Timeout));
+        runner.Ask(0, new PowerCall(1, device, new NodeId(0), action, device.Timeout));
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(60));
     }
 

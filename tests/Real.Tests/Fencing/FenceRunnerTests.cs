@@ -89,7 +89,7 @@ public sealed class FenceRunnerTests : IDisposable
             TimingOptions.Default, ClusterProperties.Default, [Device(agent, parameters)], []);
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
-        runner.Ask(0, new PowerCall(1, 0, new NodeId(1), action, TimeSpan.FromSeconds(1)));
+        runner.Ask(0, new PowerCall(1, cluster.Fencing[0], new NodeId(1), action, TimeSpan.FromSeconds(1)));
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
     }
 }

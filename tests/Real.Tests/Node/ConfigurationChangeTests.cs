@@ -46,7 +46,9 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await StartAsync("a b c", Text("a b c", "web"));
         await File.WriteAllTextAsync(Folder.At("next"), Text("a b c d", "web"));
         await StartNodeAsync("d", Text("a b c d", "web"));
-        Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        Assert.Matches(
+            "(?s)\nall nodes start again, [^\n]*: nodes.d.number\n.*change 1 is in force\n$",
+            await RunAsync("config", "apply", Folder.At("next")));
         await UntilMembersAsync("a b c d");
 
         // A node that is away during a change comes back with the old file, and the others keep that one out.
@@ -110,16 +112,34 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await heard.ReadAsync(stop).FirstAsync(stop); // A program is a member from its first event on.
         await using var said = await new Cluster(Folder.At("a.sock")).JoinAsync("counting", cancellation: stop);
         var replaced = ReplaceKeyAsync(text);
-        await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
-        for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += replaced.IsCompleted ? 1 : 0)
-        {
-            await said.SendAsync($"{number}");
-            Assert.True(await messages.MoveNextAsync());
-            Assert.Equal($"{number}", messages.Current.Text);
-            await Task.Delay(10, stop);
-        }
-
+        await CountAsync(said, heard, replaced, stop);
         Assert.Equal(await replaced, await RunAsync("config", "show"));
+    }
+
+    [Fact]
+    public async Task A_program_keeps_its_lock_and_its_messages_through_a_change()
+    {
+        await StartAsync("a b c", Text("a b c", "web").Replace("properties:", "timing: {token: 4s}\nproperties:"));
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        var (a, c, stop) = (new Cluster(Folder.At("a.sock")), new Cluster(Folder.At("c.sock")), limit.Token);
+        await using var held = await c.Locks.AcquireAsync("database", cancellation: stop);
+        await using var heard = await c.JoinAsync("counting", cancellation: stop);
+        await heard.ReadAsync(stop).FirstAsync(stop);
+        await using var said = await a.JoinAsync("counting", cancellation: stop);
+        var next = Text("a b c", "db web", network: 64).Replace("  a: {", "  a: {votes: 2, ")
+            .Replace("id: pdu", "id: other").Replace("properties:", "timing: {token: 5s}\nproperties:");
+        await File.WriteAllTextAsync(Folder.At("next"), next + "access: {read: root}\n", stop);
+        var applied = RunAsync("config", "apply", Folder.At("next"));
+        await CountAsync(said, heard, applied, stop);
+        Assert.DoesNotContain("start again", await applied);
+        await UntilStartedAsync("web", "db");
+        Assert.False(held.Lost.IsCancellationRequested);
+        var rival = a.Locks.AcquireAsync("database", cancellation: stop);
+        await Patience.UntilAsync(() => held.Wanted.IsCancellationRequested, "the lock is wanted");
+        Assert.False(rival.IsCompleted);
+        await held.ReleaseAsync();
+        await (await rival).DisposeAsync();
+        Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
     }
 
     /// <summary>A new node hears of all changes at once, also of those without it.</summary>
@@ -221,5 +241,18 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
         Assert.EndsWith("change 8 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
+    }
+
+    /// <summary>One program counts until the change is over, and the other one must hear each number.</summary>
+    private static async Task CountAsync(Group said, Group heard, Task change, CancellationToken stop)
+    {
+        await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
+        for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += change.IsCompleted ? 1 : 0)
+        {
+            await said.SendAsync($"{number}");
+            Assert.True(await messages.MoveNextAsync());
+            Assert.Equal($"{number}", messages.Current.Text);
+            await Task.Delay(10, stop);
+        }
     }
 }

@@ -4,6 +4,8 @@ namespace Ocf.Tests;
 
 public sealed class ChaosTests
 {
+    private static IEnumerable<ChaosKind> Unasked => StandardVerbs.All.Faults.Where(kind => !kind.IsOnRequest);
+
     [Fact]
     public void Without_a_mix_every_safe_kind_is_in_it()
     {
@@ -11,7 +13,7 @@ public sealed class ChaosTests
         var chaos = Assert.IsType<Chaos>(step.Verb);
         Assert.Equal(SpanDistribution.Fixed(TimeSpan.FromSeconds(60)), step.For);
         Assert.Equal((TimeSpan.FromSeconds(5), ChaosEnd.HealAll), (chaos.MeanGap, chaos.Then));
-        Assert.Equal(StandardVerbs.All.Faults.Where(kind => kind.IsSafe), chaos.Mix.Select(share => share.Kind));
+        Assert.Equal(Unasked.Where(kind => kind.IsSafe), chaos.Mix.Select(share => share.Kind));
         Assert.DoesNotContain(chaos.Mix, share => share.Kind.Name == "switch-lie");
     }
 
@@ -19,7 +21,7 @@ public sealed class ChaosTests
     public void What_is_beyond_the_budget_is_asked_for()
     {
         var chaos = Assert.IsType<Chaos>(Sample.Verb("chaos: {beyond: true, for: 9s, then: heal-core}"));
-        Assert.Equal(StandardVerbs.All.Faults, chaos.Mix.Select(share => share.Kind));
+        Assert.Equal(Unasked, chaos.Mix.Select(share => share.Kind));
         Assert.Equal(ChaosEnd.HealCore, chaos.Then);
         chaos = Assert.IsType<Chaos>(Sample.Verb("chaos: {mix: [crash, switch-lie], for: 9s, then: nothing}"));
         Assert.Equal(["crash", "switch-lie"], chaos.Mix.Select(share => share.Kind.Name));

@@ -49,6 +49,8 @@ public sealed class ScenarioWriterTests
         - {after: 1s, unmanage: web, for: 9s}
         - {after: 1s, grant: {ticket: site-a, node: any}, for: 9s}
         - {after: 1s, upgrade: any}
+        - {after: 1s, reconfigure: {prefer: {resource: web, node: bob}, reversed: true, monitor: 1s}, for: 9s}
+        - {after: 1s, reconfigure: {token: 3s, votes: [2, 1, 1]}}
         - {after: 1s, attribute: {node: alice, name: rack-4}}
         - {after: 1s, attribute: {node: any, name: warm, value: "7", until-boot: true}, for: 9s}
         - {after: 1s, rolling: {order: [bob], each: [{restart: $node}, {wait: {until: "members == all", for: 2s}}]}}

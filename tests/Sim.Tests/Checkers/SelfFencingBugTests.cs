@@ -48,7 +48,7 @@ public sealed class SelfFencingBugTests
             site.Sound.Step(input, effects);
             if (input.Event is not LeaseDue) return;
             var device = site.Cluster.Fencing[0];
-            effects.Ask(new PowerCall(-1, 0, site.Self, PowerAction.KeepOn, WatchdogTimes.Of(device).Fires));
+            effects.Ask(new PowerCall(-1, device, site.Self, PowerAction.KeepOn, WatchdogTimes.Of(device).Fires));
             effects.After(WatchdogTimes.Of(device).Period, new LeaseDue(0));
         }
     }

@@ -41,7 +41,7 @@ public sealed class UnfencingBugTests
                 """),
         Planting.Hears<StorageChanged>("instantiation", changed => changed with
         {
-            CutBy = [.. changed.CutBy.Select(device => device with { Index = 1 - device.Index })],
+            CutBy = [.. changed.CutBy.Select(device => device with { Id = device.Id == "san" ? "lun" : "san" })],
         }),
         "S1", "S2");
 
@@ -52,7 +52,8 @@ public sealed class UnfencingBugTests
         {
             site.Sound.Step(input, effects);
             if (input.Event is PowerReply { Outcome: PowerOutcome.Off })
-                effects.Ask(new PowerCall(-1, 0, site.Self, PowerAction.On, site.Cluster.Fencing[0].Timeout));
+                effects.Ask(new PowerCall(
+                    -1, site.Cluster.Fencing[0], site.Self, PowerAction.On, site.Cluster.Fencing[0].Timeout));
         }
     }
 }

@@ -37,7 +37,9 @@ public sealed class ChaosRunTests
         Assert.Equal(60, chosen.Count);
         Assert.InRange(cores, 10, 59);
         foreach (var row in result.Coverage.Rows.Where(row => row.Group == "fault"))
-            Assert.Equal(StandardVerbs.All.Faults.First(kind => kind.Name == row.Name)?.IsSafe, row.Count > 0);
+            Assert.Equal(
+                StandardVerbs.All.Faults.First(kind => kind.Name == row.Name) is { IsSafe: true, IsOnRequest: false },
+                row.Count > 0);
     }
 
     [Theory]

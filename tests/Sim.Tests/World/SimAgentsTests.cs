@@ -192,7 +192,8 @@ public sealed class SimAgentsTests
 
     private static void Ask(ToyWorld toys, AgentAction action)
     {
-        var call = new AgentCall(1, 0, action, TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        var call = new AgentCall(
+            1, toys.World.Configuration.Resources[0], action, TimeSpan.Zero, TimeSpan.FromSeconds(5));
         toys.Poke(0, new Do(effects => effects.Ask(call)));
     }
 

@@ -164,7 +164,7 @@ public sealed class SimPowerTests
 
     private static void Shoot(ToyWorld toys, int by, int target, PowerAction action = PowerAction.Off)
     {
-        var call = new PowerCall(1, 0, new NodeId((byte)target), action, Patience);
+        var call = new PowerCall(1, toys.World.Configuration.Fencing[0], new NodeId((byte)target), action, Patience);
         toys.Poke(by, new Do(effects => effects.Ask(call)));
     }
 

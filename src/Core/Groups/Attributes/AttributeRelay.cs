@@ -39,7 +39,7 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         Hears =
         [
             typeof(QuorumDecided), typeof(ClusterEntriesChanged), typeof(ComponentCommand),
-            typeof(ComponentCommandDone),
+            typeof(ComponentCommandDone), typeof(Reconfigured),
         ],
         Raises =
         [

@@ -23,6 +23,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private string _boot = "";
     private bool _isBootTold;
     private bool _isQuorate;
+    private bool _isCurrent;
 
     public static ComponentKind Kind { get; } = new("attributes", "replicated", 16)
     {
@@ -30,7 +31,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         RunsOnRemoteNodes = true,
         Create = node => new NodeAttributes(node.Self, node.Configuration),
         Messages = [SetAttribute.Wire, AttributeSet.Wire],
-        Hears = [typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided)],
+        Hears =
+        [
+            typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
+        ],
         Raises = [typeof(ComponentCommand), typeof(AttributesChanged)],
         Commands = [typeof(SetAttribute)],
     };
@@ -68,6 +72,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case QuorumDecided decided:
                 _isQuorate = decided.Quorate;
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
+                break;
+            case Reconfigured reconfigured:
+                // Other attributes may decide now where resources run.
+                configuration = reconfigured.Next;
+                if (_isBootTold) effects.Raise(All with { IsCurrent = _isCurrent });
                 break;
             case DelayOver over:
                 if (_changes.TakeDelayed(over.Key) is { } delayed) Give(delayed, effects);
@@ -162,7 +171,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             effects.Raise(new ComponentCommand(StateCommand.Of(renewal)));
         }
 
-        _isBootTold = true;
+        (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
     }

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -28,6 +29,9 @@ internal sealed class RemoteAttributes(TimingOptions timing) : IComponent
             case QuorumDecided decided:
                 (_view, _received, _parts) = (decided.Quorate ? decided.View : null, 0, []);
                 if (_view is not null) Ask(_view, effects);
+                break;
+            case Reconfigured changed:
+                timing = changed.Next.Timing;
                 break;
             case RelayDue due when due.View == _view?.Id:
                 Ask(_view, effects);

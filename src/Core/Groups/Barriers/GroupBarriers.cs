@@ -21,6 +21,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         Messages = [JoinBarrier.Wire, EnterBarrier.Wire, BarrierTold.Wire],
         Raises = [typeof(SessionRequest)],
         Commands = [typeof(JoinBarrier), typeof(EnterBarrier)],
+        KeepsForLife = (_, path) => path == "properties.fencing-enabled",
     };
 
     public void Step(in Input input, Effects effects)

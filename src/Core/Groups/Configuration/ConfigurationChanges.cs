@@ -11,10 +11,11 @@ namespace Ocf.Groups;
 /// a quorum by the old configuration has it before any node acts by the new one.
 /// </summary>
 /// <remarks>
-/// A node that was away cannot read the state: members with other votes keep it out. Such a node asks each member that
-/// it hears for the change. A new node cannot ask, for it has yet to learn what its cluster understands: the
-/// administrator gives it the present file. A remote node has no state, so it asks at every difference and in every
-/// view, and the members tell it each change: new keys make no difference that it could see.
+/// A node that was away cannot read the state: members with other votes keep it out, and with another token it may find
+/// no contact. Such a node asks each node that differs for the change. A node on an empty disk cannot ask, for it has
+/// yet to learn what its cluster understands, so the members offer it the change. A remote node has no state, so it
+/// asks at every difference and in every view, and the members tell it each change: new keys make no difference that it
+/// could see.
 /// </remarks>
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
     : IComponent, IDescribed
@@ -25,16 +26,22 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>The protocol level of the messages.</summary>
     private const int Level = 2;
 
+    /// <summary>A change is long, and a new node may wait for minutes with the file that is to add it.</summary>
+    private static readonly TimeSpan BetweenOffers = TimeSpan.FromSeconds(5);
+
     private AgreedText _newest = configuration.Agreed;
+    private NodeSet _members;
     private NodeSet _remotes;
-    private bool _canAsk;
+    private NodeSet _cannotAsk;
+    private Instant _nextOffer;
+    private bool _mayTalk;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
     {
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
         Messages = [ChangeWanted.Wire, ChangeGiven.Wire],
-        Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled)],
+        Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured)],
         Raises = [typeof(ConfigurationAgreed)],
     };
 
@@ -53,25 +60,30 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         switch (input.Event)
         {
             case Started started:
-                _canAsk = started.Level >= Level;
+                _mayTalk = started.Level >= Level;
                 break;
             case ViewInstalled installed:
-                _canAsk = installed.View.Level >= Level;
+                _mayTalk = installed.View.Level >= Level;
                 if (isRemote) effects.Send(installed.View.Coordinator, new ChangeWanted(_newest.Number));
-                else _remotes = installed.View.Remotes;
+                else (_members, _remotes) = (installed.View.Nodes, installed.View.Remotes);
                 break;
             case ClusterEntriesChanged changed:
                 foreach (var (key, value, _) in changed.Entries)
                     if (value is not null)
                         Learn(NumberOf(key), value, effects);
                 break;
-            case PeerDiffers { Release: "" } differs when _canAsk && (differs.IsKeptOut || isRemote):
+            case PeerDiffers { LowLevel: > 0 and < Level } differs when _mayTalk:
+                Offer(input.Now, differs.Node, effects);
+                break;
+            case PeerDiffers { Release: "" } differs
+                when _mayTalk && (differs.IsKeptOut || differs.IsPassing || !_members.Contains(differs.Node)):
                 effects.Send(differs.Node, new ChangeWanted(_newest.Number));
                 break;
-            case ChangeWanted wanted:
-                // The change with which this life began, too: a later one may be one that no node can run.
-                Give(input.From, configuration.Agreed, wanted.After, effects);
-                Give(input.From, _newest, Math.Max(wanted.After, configuration.Agreed.Number), effects);
+            case Reconfigured reconfigured:
+                configuration = reconfigured.Next;
+                break;
+            case ChangeWanted wanted when _mayTalk:
+                GiveBoth(input.From, wanted.After, effects);
                 break;
             case ChangeGiven given:
                 Learn(given.Number, given.Text, effects);
@@ -85,6 +97,23 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private static void Give(NodeId to, AgreedText change, ulong after, Effects effects)
     {
         if (change.Text != "" && change.Number > after) effects.Send(to, new ChangeGiven(change.Number, change.Text));
+    }
+
+    /// <summary>The change that this node runs, too: a later one may be one that no node can run.</summary>
+    private void GiveBoth(NodeId to, ulong after, Effects effects)
+    {
+        Invariant.That(_mayTalk);
+        Give(to, configuration.Agreed, after, effects);
+        Give(to, _newest, Math.Max(after, configuration.Agreed.Number), effects);
+    }
+
+    private void Offer(Instant now, NodeId to, Effects effects)
+    {
+        Invariant.That(configuration.AllNodes.Contains(to));
+        _cannotAsk += to;
+        if (now < _nextOffer) return;
+        foreach (var node in _cannotAsk) GiveBoth(node, 0, effects);
+        (_cannotAsk, _nextOffer) = (NodeSet.Empty, now + BetweenOffers);
     }
 
     private void Learn(ulong number, string text, Effects effects)

@@ -22,11 +22,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private const int Unconfirmed = 16;
 
     private readonly NodeId _self;
-    private readonly ClusterConfiguration _configuration;
     private readonly GroupTable _table = new();
     private readonly OwnItems _own;
     private readonly GroupPrograms _programs;
     private readonly SpeechKeys _keys;
+    private ClusterConfiguration _configuration;
     private ItemStream _stream = new(default);
     private OrderChange? _change;
     private View? _view;
@@ -54,7 +54,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire, AskGroupService.Wire, GroupServiceTold.Wire,
             MessageAbandoned.Wire,
         ],
-        Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
+        Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded), typeof(Reconfigured)],
         Raises = [typeof(GroupNodesChanged), typeof(GroupSizeChanged)],
         Tells = [typeof(OrderBegun), typeof(ItemsSent), typeof(ItemDelivered)],
         Commands =
@@ -157,6 +157,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// <summary>Between two views.</summary>
     private void OnChange(in Input input, Effects effects)
     {
+        if (input.Event is Reconfigured changed) _configuration = changed.Next;
         if (_change is null) return;
         Invariant.That(_view is null && _sequencer is null);
         var view = _change.View.Id;

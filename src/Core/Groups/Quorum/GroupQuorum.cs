@@ -18,12 +18,12 @@ public sealed class GroupQuorum : IComponent
 
     private readonly NodeId _self;
     private readonly ForgottenGroups _forgotten;
-    private readonly ClusterConfiguration _configuration;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, GroupVote> _votes = new(StringComparer.Ordinal);
 
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
+    private ClusterConfiguration _configuration;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -38,7 +38,7 @@ public sealed class GroupQuorum : IComponent
         Create = node => new GroupQuorum(node.Self, node.Configuration),
         Messages = [PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire],
         Records = [PrimaryRecord.Wire, UnheardRecord.Wire],
-        Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided)],
+        Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
         Tells = [typeof(GroupPrimaryFormed)],
     };
@@ -62,6 +62,9 @@ public sealed class GroupQuorum : IComponent
                 break;
             case ViewInstalled { View: { Level: >= Level } view }:
                 _forgotten.OnViewInstalled(view, effects);
+                break;
+            case VotesChanged votes:
+                TakeVotes(votes.Configuration, effects);
                 break;
             case GroupNamesWanted wanted:
                 effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
@@ -143,6 +146,16 @@ public sealed class GroupQuorum : IComponent
         Decide(group, true, effects);
         // Last, so that the members do not wait for the disk a second time.
         _votes[group].KeepFormed(effects);
+    }
+
+    /// <summary>All members of a view count by the same votes, also for a group whose members stay.</summary>
+    private void TakeVotes(ClusterConfiguration next, Effects effects)
+    {
+        Invariant.That(next.MemberNodes == _configuration.MemberNodes);
+        _configuration = next;
+        foreach (var (name, group) in _groups)
+            if (group.Rules.Quorum == GroupQuorumRule.Majority)
+                Decide(name, HasMajority(group), effects);
     }
 
     private bool HasMajority(GroupNodesChanged group)

@@ -11,13 +11,19 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class CommitRule(ClusterConfiguration configuration)
 {
-    private readonly MajorityRule _majority = new(configuration.Nodes);
+    private MajorityRule _majority = new(configuration.Nodes);
 
     /// <summary>The nodes outside the view that are confirmed off, or have left.</summary>
     public NodeSet KnownOff { get; set; }
 
     /// <summary>Whether one of two nodes may go on alone.</summary>
     public bool IsTwoNode => configuration.Quorum.TwoNode;
+
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(next.Quorum.TwoNode == IsTwoNode);
+        _majority = new MajorityRule(next.Nodes);
+    }
 
     /// <summary>Whether what these members of a view hold is agreed on.</summary>
     public bool IsAgreed(NodeSet holders, View view)

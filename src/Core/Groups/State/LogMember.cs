@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -57,6 +58,14 @@ internal sealed class LogMember(
 
     /// <summary>Up to that position this node knows the log to be agreed on.</summary>
     public ulong Agreed => Leading?.Agreed ?? _agreed;
+
+    /// <summary>Timeouts count at once, and votes with the view that has them.</summary>
+    public void OnChanged(Event changed)
+    {
+        Invariant.That(changed is Reconfigured or VotesChanged);
+        if (changed is Reconfigured { Next: var next }) configuration = next;
+        if (changed is VotesChanged votes) _rule.Take(votes.Configuration);
+    }
 
     public void Restore(IReadOnlyList<Record> records, Effects effects)
     {

@@ -66,6 +66,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
+            typeof(Reconfigured), typeof(VotesChanged),
         ],
         Raises =
         [
@@ -185,6 +186,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 break;
             case ComponentCommand asked:
                 _components.Take(asked, effects);
+                break;
+            case Reconfigured or VotesChanged:
+                _member.OnChanged(happened);
                 break;
             case DecisionsWanted wanted:
                 _decisions.OnWanted(wanted);

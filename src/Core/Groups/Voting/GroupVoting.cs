@@ -25,6 +25,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             JoinVoting.Wire, ProposeVote.Wire, CastVote.Wire, VotersTold.Wire, VoteAsked.Wire, VoteTaken.Wire,
             VoteDecided.Wire,
         ],
+        Hears = [typeof(Reconfigured)],
         Raises = [typeof(SessionRequest)],
         Commands = [typeof(JoinVoting), typeof(ProposeVote), typeof(CastVote)],
     };
@@ -35,6 +36,9 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         {
             case ClientRequest request when Objection(request) is { } why:
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+                break;
+            case Reconfigured changed:
+                configuration = changed.Next;
                 break;
             case JoinVoting join:
                 OnJoin(join, effects);

@@ -22,7 +22,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         RunsOnRemoteNodes = true,
         Create = node => new Link(node.Self, node.Configuration.AllNodes, node.Configuration.Timing),
         Messages = [Data.Wire, Acknowledge.Wire],
-        Hears = [typeof(Outgoing), typeof(ContactsChanged)],
+        Hears = [typeof(Outgoing), typeof(ContactsChanged), typeof(Reconfigured)],
         Raises = [typeof(Arrived), typeof(PeerStuck)],
     };
 
@@ -52,6 +52,9 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 break;
             case ContactsChanged changed:
                 OnContactsChanged(changed);
+                break;
+            case Reconfigured changed:
+                timing = changed.Next.Timing;
                 break;
             case Started started:
                 Invariant.That(_incarnation == 0 && started.Incarnation > 0);

@@ -32,7 +32,10 @@ public sealed record ConfigurationDiffers(NodeId Node, bool IsKeptOut, string Di
     : Event;
 
 /// <summary>
-/// The members have agreed on another configuration. The node is to start again with it; a component cannot change
-/// under the others.
+/// The members have agreed on another configuration. The world of the node reads it, and answers with
+/// <see cref="Hosting.Reconfigured"/> or <see cref="RestartAnnounced"/>.
 /// </summary>
 public sealed record ConfigurationAgreed(ulong Number, string Text) : Event;
+
+/// <summary>All nodes start again in a token, for a change that they cannot take up within their lives.</summary>
+public sealed record RestartAnnounced : Event;

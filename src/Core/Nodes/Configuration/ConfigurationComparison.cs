@@ -21,7 +21,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationComparison(node.Configuration),
         Messages = [SettingsWanted.Wire, SettingsTold.Wire],
-        Hears = [typeof(PeerDiffers), typeof(ContactsChanged)],
+        Hears = [typeof(PeerDiffers), typeof(ContactsChanged), typeof(PeerReconfigured), typeof(Reconfigured)],
         Tells = [typeof(ConfigurationDiffers)],
         HearsLate = true,
     };
@@ -39,8 +39,15 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     {
         switch (input.Event)
         {
-            case PeerDiffers differs:
+            case PeerDiffers { IsPassing: false } differs:
                 OnPeerDiffers(differs, effects);
+                break;
+            case PeerReconfigured peer:
+                _comparisons[peer.Node.Index] = null;
+                break;
+            case Reconfigured changed:
+                configuration = changed.Next;
+                Array.Clear(_comparisons);
                 break;
             case SettingsWanted wanted:
                 OnSettingsWanted(input.From, wanted, effects);

@@ -45,6 +45,8 @@ internal struct BeatHistory
     /// <summary>This node beats: what comes from now on counts for its next beat.</summary>
     public void Pass() => _came <<= 2;
 
+    public void ForgetLosses() => _came = Good._came;
+
     /// <summary>The peer is silent: that is not the loss of single heartbeats. What came before still counts.</summary>
     public void ForgetSilence()
     {

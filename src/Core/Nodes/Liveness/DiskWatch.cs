@@ -20,6 +20,8 @@ internal sealed class DiskWatch(TimingOptions timing)
 
     public bool IsSlow { get; private set; }
 
+    public void Take(TimingOptions next) => timing = next;
+
     /// <summary>True if it is time for a write. Called with each heartbeat, since a disk may never answer.</summary>
     public bool TryAsk(Instant now)
     {

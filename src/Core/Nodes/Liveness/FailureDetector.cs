@@ -10,7 +10,8 @@ namespace Ocf.Nodes;
 internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? detectors)
 {
     private readonly PeerState[] _peers = new PeerState[others.IndexLimit];
-    private readonly TimeSpan _shortest = timing.Heartbeat + timing.Heartbeat / 4;
+
+    public Pace Pace { get; } = new(timing);
 
     /// <summary>The peers that count as heard.</summary>
     public NodeSet Hears { get; set; }
@@ -41,10 +42,12 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     public ProcessorWatch Processor { get; } = new(timing);
 
+    private TimeSpan Shortest => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
+
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
 
     /// <summary>How long a peer may be silent: a heartbeat and a bit after a hint that no more will come.</summary>
-    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed || this[peer].IsCutOff ? _shortest : UsualLimitOf(peer);
+    public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed || this[peer].IsCutOff ? Shortest : UsualLimitOf(peer);
 
     /// <summary>False if a later heartbeat has overtaken this one, so that it says nothing new.</summary>
     public bool Hear(Instant now, NodeId from, Heartbeat heartbeat)
@@ -53,7 +56,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         Invariant.That(peer.Incarnation == heartbeat.Incarnation);
         var (wasHeard, before) = (peer.IsHeard, peer.LastHeard);
         Invariant.That(wasHeard || peer.Detector is null); // Each life of a peer is learnt anew.
-        if (!peer.Hear(now, heartbeat.Round, timing.Token)) return false;
+        if (!peer.Hear(now, heartbeat.Round, Pace.Token)) return false;
         peer.HasSlowProcessor = heartbeat.HasSlowProcessor;
         if (wasHeard) peer.Detector?.Hear(before < now ? now - before : TimeSpan.Zero);
         else peer.Detector = detectors?.Invoke(from);
@@ -70,8 +73,14 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     /// <summary>Counts one beat of this node.</summary>
     public void JudgeLinks(Instant now)
     {
+        if (Pace.IsUneven)
+        {
+            AwaitEvenPace(now);
+            return;
+        }
+
         foreach (var peer in others)
-            if (this[peer].IsBad(now, timing.Token) is { } isBad)
+            if (this[peer].IsBad(now, Pace.Token) is { } isBad)
                 Lossy = isBad ? Lossy + peer : Lossy - peer;
         Invariant.That(others.Contains(Lossy));
     }
@@ -81,7 +90,7 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     {
         Invariant.That(others.Contains(Hears) && !Hears.Overlaps(Returning));
         foreach (var peer in Returning)
-            if (now - this[peer].LastHeard > timing.Token)
+            if (now - this[peer].LastHeard > Pace.Token)
                 Returning -= peer;
         var (silent, late) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var peer in Hears)
@@ -114,11 +123,27 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
 
     /// <summary>How much of the time between a missed heartbeat and the limit has passed, in percent.</summary>
     public int SuspicionOf(NodeId peer, TimeSpan silence) => (int)Math.Clamp(
-        100 * (silence - timing.Heartbeat).Ticks / (LimitOf(peer) - timing.Heartbeat).Ticks, 0, 100);
+        100 * (silence - Pace.Heartbeat).Ticks / (LimitOf(peer) - Pace.Heartbeat).Ticks, 0, 100);
+
+    /// <summary>
+    /// What the detectors have learnt is of the old pace. No link counts as lossy meanwhile, because none could show
+    /// that it is good again.
+    /// </summary>
+    private void AwaitEvenPace(Instant now)
+    {
+        Invariant.That(Pace.IsUneven);
+        Pace.GoOn(now);
+        (Processor.Heartbeat, Lossy) = (Pace.Heartbeat, NodeSet.Empty);
+        foreach (var peer in others)
+        {
+            this[peer].ForgetLosses();
+            this[peer].Detector = !Pace.IsUneven && this[peer].IsHeard ? detectors?.Invoke(peer) : null;
+        }
+    }
 
     /// <summary>What a link has shown before says little once either end is under load.</summary>
     private TimeSpan UsualLimitOf(NodeId peer) =>
         this[peer].Detector is { } detector && !this[peer].HasSlowProcessor && !Processor.WasLate
-            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, _shortest.Ticks, timing.Token.Ticks))
-            : timing.Token;
+            ? new TimeSpan(Math.Clamp(detector.Limit.Ticks, Shortest.Ticks, Pace.Token.Ticks))
+            : Pace.Token;
 }

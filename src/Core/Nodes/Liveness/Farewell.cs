@@ -15,6 +15,8 @@ internal sealed class Farewell(NodeSet others, TimingOptions timing)
 
     public bool HasBegun { get; private set; }
 
+    public void Take(TimingOptions next) => timing = next;
+
     /// <param name="peers">Those in contact with this node.</param>
     public void Begin(Instant now, NodeSet peers, ulong incarnation, Effects effects)
     {

@@ -5,26 +5,72 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>Whether a node with that configuration and release can be a member beside this one.</summary>
+/// <remarks>
+/// Nodes take up a change at different moments, and stay in contact meanwhile. A life that was fit once still has the
+/// same nodes and components, because these cannot change within a life. No safety rests on how long other differences
+/// are borne: a view needs equal votes, and a plan needs equal resources.
+/// </remarks>
 /// <param name="configuration">The hash of the <see cref="SettingList"/> of this node.</param>
-internal sealed class Fitness(ulong configuration)
+internal sealed class Fitness(ulong configuration, TimingOptions timing)
 {
+    private Instant _changingUntil;
+    private NodeSet _keptOut;
+
     /// <summary>The protocol levels that this node speaks.</summary>
     public LevelRange Speaks { get; set; }
 
+    /// <summary>The hash of the <see cref="SettingList"/> of this node.</summary>
+    public ulong Configuration => configuration;
+
+    /// <returns>By when the other nodes must have taken it up too.</returns>
+    public Instant Take(Instant now, ClusterConfiguration next)
+    {
+        BearDifferences(now);
+        (configuration, timing) = (SettingList.Of(next).Hash, next.Timing);
+        BearDifferences(now);
+        Invariant.That(_changingUntil > now);
+        return _changingUntil;
+    }
+
+    /// <param name="last">The last heartbeat of that node that was fit.</param>
     /// <param name="level">The one that is in force here.</param>
-    public bool IsFit(NodeId from, Heartbeat heartbeat, int level, Effects effects)
+    public bool IsFit(Instant now, NodeId from, Heartbeat heartbeat, Heartbeat last, int level, Effects effects)
     {
         Invariant.That(Speaks.Contains(level));
+        var wasFit = last.Incarnation == heartbeat.Incarnation;
+        if (wasFit && heartbeat.Configuration != last.Configuration)
+        {
+            BearDifferences(now);
+            effects.Raise(new PeerReconfigured(from));
+        }
+
         if (heartbeat.Configuration != configuration)
         {
-            var isKeptOut = !SettingList.AgreeOnVital(heartbeat.Configuration, configuration);
-            effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, isKeptOut));
+            var isPassing = wasFit && now < _changingUntil;
+            var isKeptOut = !isPassing && !SettingList.AgreeOnVital(heartbeat.Configuration, configuration);
+            effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, isKeptOut)
+            {
+                IsPassing = isPassing, LowLevel = heartbeat.Newest > heartbeat.Level ? heartbeat.Level : 0,
+            });
+            if (isKeptOut) _keptOut += from;
             if (isKeptOut) return false;
+        }
+
+        if (_keptOut.Contains(from))
+        {
+            _keptOut -= from;
+            effects.Raise(new PeerReconfigured(from));
         }
 
         if (WhyUnfit(heartbeat, level) is not { Length: > 0 } reason) return true;
         effects.Raise(new PeerDiffers(from, heartbeat.Incarnation, true, reason));
         return false;
+    }
+
+    private void BearDifferences(Instant now)
+    {
+        Invariant.That(timing.Token > TimeSpan.Zero);
+        if (now + timing.TakeUp > _changingUntil) _changingUntil = now + timing.TakeUp;
     }
 
     /// <summary>A node that does not speak the level in force cannot be a member, and says so itself.</summary>

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -20,7 +21,7 @@ public sealed class HeartbeatLiveness(
     private readonly DiskWatch _disk = new(timing);
     private readonly RoundTrips _trips = new(self, members - self);
     private readonly Farewell _farewell = new(members - self, timing);
-    private readonly Fitness _fitness = new(configuration);
+    private readonly Fitness _fitness = new(configuration, timing);
     private ulong _incarnation;
     private BeaconSet _beacon = new(0, 0, NodeSet.Empty, false);
     private BeaconSet? _told;
@@ -30,7 +31,7 @@ public sealed class HeartbeatLiveness(
     /// <summary>
     /// Both sides of a cut may fence. A lost carrier then hastens nothing: the node with the fault would win that race.
     /// </summary>
-    public bool MayActAlone { get; init; }
+    public bool MayActAlone { get; set; }
 
     /// <summary>The peers that this node hears at present.</summary>
     public NodeSet Hears => _peers.Hears;
@@ -86,6 +87,9 @@ public sealed class HeartbeatLiveness(
             case Departing:
                 _farewell.Begin(input.Now, new Connectivity(self, [.. _heard]).Reachable - self, _incarnation, effects);
                 break;
+            case Reconfigured changed:
+                OnReconfigured(input.Now, changed.Next, effects);
+                break;
             case Started started:
                 _incarnation = started.Incarnation;
                 _fitness.Speaks = started.Speaks;
@@ -107,6 +111,16 @@ public sealed class HeartbeatLiveness(
         state.Add("departed", _farewell.HasBegun);
     }
 
+    private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
+    {
+        Invariant.That(next.AllNodes == members);
+        _peers.Pace.Take(now, next.Timing, _fitness.Take(now, next));
+        _disk.Take(next.Timing);
+        _farewell.Take(next.Timing);
+        (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
+        Beat(now, effects);
+    }
+
     private void OnHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
     {
         if (!_others.Contains(from)) return;
@@ -118,7 +132,7 @@ public sealed class HeartbeatLiveness(
 
         ref var peer = ref _peers[from];
         if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
-        if (!_fitness.IsFit(from, heartbeat, _beacon.Level, effects)) return;
+        if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
         // No node with this configuration says that: lives begin with one.
         if (heartbeat.Incarnation == 0 || !members.Contains(heartbeat.Hears)) return;
         if (heartbeat.Incarnation > peer.Incarnation)
@@ -138,7 +152,7 @@ public sealed class HeartbeatLiveness(
     private void OnReturn(Instant now, NodeId from, Effects effects)
     {
         Invariant.That(!Hears.Contains(from));
-        if (!_peers[from].HasHeld(now, timing.Token, !_beacon.IsMajority))
+        if (!_peers[from].HasHeld(now, _peers.Pace.Token, !_beacon.IsMajority))
         {
             if (_peers.Returning.Contains(from)) return;
             _peers.Returning += from;
@@ -167,7 +181,7 @@ public sealed class HeartbeatLiveness(
         ArmBeat(now, effects);
 
         // Late by more than a beat: this node was stalled, and what its peers said meanwhile still waits to be read.
-        if (late > timing.Heartbeat) Excuse(late);
+        if (late > _peers.Pace.Heartbeat) Excuse(late);
 
         var (doubts, wasSlow) = (Doubts, _peers.Processor.IsSlow);
         _peers.Processor.OnAlarm(late);
@@ -198,8 +212,8 @@ public sealed class HeartbeatLiveness(
     private void ArmSilence(Instant now, Effects effects)
     {
         Invariant.That(!Hears.Contains(self));
-        var wait = _peers.NextDeadline(now + timing.Heartbeat) - now + new TimeSpan(1);
-        if (wait <= timing.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
+        var wait = _peers.NextDeadline(now + _peers.Pace.Heartbeat) - now + new TimeSpan(1);
+        if (wait <= _peers.Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
     /// <summary>
@@ -237,8 +251,8 @@ public sealed class HeartbeatLiveness(
     private void ArmBeat(Instant now, Effects effects)
     {
         Invariant.That(!_farewell.HasBegun);
-        _beatAt = now + timing.Heartbeat;
-        effects.After(timing.Heartbeat, BeatDue.Instance);
+        _beatAt = now + _peers.Pace.Heartbeat;
+        effects.After(_peers.Pace.Heartbeat, BeatDue.Instance);
     }
 
     private void Excuse(TimeSpan late)
@@ -257,8 +271,8 @@ public sealed class HeartbeatLiveness(
         if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
             || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
-                _incarnation, configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest, _fitness.Speaks.Newest,
-                _beacon.Level, round, Doubts, _beacon.Refuses, isSlow);
+                _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
+                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

@@ -37,7 +37,7 @@ public sealed partial record Heartbeat(
     /// <summary>Whether only the round and its echo differ.</summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
         && Beacon == other.Beacon && Newest == other.Newest && Doubts == other.Doubts && Refuses == other.Refuses
-        && HasSlowProcessor == other.HasSlowProcessor;
+        && HasSlowProcessor == other.HasSlowProcessor && Configuration == other.Configuration;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>
@@ -102,7 +102,17 @@ public sealed record ConnectivityChanged(Connectivity Connectivity) : ContactsCh
 /// </summary>
 /// <param name="IsKeptOut">It differs in what all nodes must agree on, so it does not count as heard.</param>
 /// <param name="Release">Why its release does not fit, in a clause; empty where it is the configuration.</param>
-public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut, string Release = "") : Event;
+public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut, string Release = "") : Event
+{
+    /// <summary>One of the two nodes has just taken up a change, and the other one is about to.</summary>
+    public bool IsPassing { get; init; }
+
+    /// <summary>The protocol level in force at a peer that speaks a newer one too; else zero.</summary>
+    public int LowLevel { get; init; }
+}
+
+/// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>
+public sealed record PeerReconfigured(NodeId Node) : Event;
 
 /// <summary>A node has left in good order: that life of it runs nothing any more.</summary>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;

@@ -14,10 +14,16 @@ public static class LivenessKinds
         Create = node => Make(node, null),
         Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
         Hears =
-            [typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered)],
+        [
+            typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
+            typeof(Reconfigured),
+        ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =
-            [typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerLeft), typeof(DiskAsked), typeof(PeerJudged)],
+        [
+            typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
+            typeof(DiskAsked), typeof(PeerJudged),
+        ],
         Tells = [typeof(GoodbyeSaid)],
         HearsLate = true,
     };
@@ -35,7 +41,9 @@ public static class LivenessKinds
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
         node.Configuration.NameOf, detectors)
     {
-        MayActAlone = node.Configuration.Quorum.TwoNode
-            || node.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore,
+        MayActAlone = LetsActAlone(node.Configuration),
     };
+
+    internal static bool LetsActAlone(ClusterConfiguration configuration) =>
+        configuration.Quorum.TwoNode || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 }

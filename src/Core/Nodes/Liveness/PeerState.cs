@@ -78,6 +78,8 @@ internal struct PeerState
         return true;
     }
 
+    public void ForgetLosses() => _beats.ForgetLosses();
+
     /// <summary>Whether the peer has been silent for half of that time; in half a token two beats are due.</summary>
     public readonly bool IsLate(Instant now, TimeSpan limit) => 2 * (now - LastHeard).Ticks > limit.Ticks;
 

@@ -19,8 +19,10 @@ internal sealed class ProcessorWatch(TimingOptions timing)
     /// <summary>Some of the last twenty alarms was late.</summary>
     public bool WasLate => _late != 0;
 
+    public TimeSpan Heartbeat { get; set; } = timing.Heartbeat;
+
     /// <summary>An alarm that is later than this says that the node was not running.</summary>
-    public TimeSpan Tolerance { get; } = timing.Heartbeat / 4;
+    public TimeSpan Tolerance => new(Heartbeat.Ticks / 4);
 
     public void OnAlarm(TimeSpan late)
     {

@@ -34,7 +34,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(members.Contains(state.Self));
         Invariant.That(Proposal is null && !state.IsListeningOrDeparted);
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
-        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level));
+        var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
+        Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
+        state.Votes.Promise(Proposal.Propose);
         promise.Give(Proposal.Propose, state.Self, effects);
         state.Tell(promise.Level, effects);
         SendAccept(NodeSet.Of(state.Self), effects);
@@ -102,6 +104,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (state.IsListeningOrDeparted) return;
         if (!propose.Members.Contains(state.Self) || !propose.Members.Contains(from)) return;
         if (!state.Configured.Contains(propose.Members) || !state.Speaks.Contains(propose.Level)) return;
+        // One of the two is about to take up a change; the proposer asks again soon.
+        if (!state.Votes.Knows(propose)) return;
         Invariant.That(from != state.Self);
         promise.Hear(propose.Epoch);
         if (promise.IsFor(propose, from) && state.Phase == MembershipPhase.Promised)
@@ -122,6 +126,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         }
 
         Proposal = null;
+        state.Votes.Promise(propose);
         promise.Give(propose, from, effects);
         Invariant.That(promise.IsFor(propose, from)); // Else a repetition of it would be rejected.
         state.Tell(promise.Level, effects);
@@ -233,6 +238,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         promise.Learn(view);
         Invariant.That(Proposal is null);
         _rejections = 0;
+        if (state.Votes.Install() is { } votes)
+        {
+            state.Contacts.CountBy(votes);
+            effects.Raise(new VotesChanged(votes));
+        }
+
         state.Tell(promise.Level, effects);
         effects.Raise(new ViewInstalled(view));
         return true;

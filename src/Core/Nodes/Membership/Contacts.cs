@@ -14,8 +14,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     private readonly NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
-    private readonly int[] _votes = [.. configuration.Nodes.Select(node => node.Votes)];
-    private readonly int _allVotes = configuration.Nodes.Sum(node => node.Votes);
+    private Votes _votes = new(configuration);
     private List<Break> _breaks = [];
     private List<Break> _earlierBreaks = [];
     private NodeSet _nodes = NodeSet.Of(self);
@@ -142,14 +141,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return now - _latest.Since < configuration.Timing.Consensus;
     }
 
-    public bool HaveMostVotes(NodeSet nodes) => 2 * VotesOf(nodes) > _allVotes;
+    public void Take(ClusterConfiguration next) => configuration = next;
 
-    private int VotesOf(NodeSet nodes)
-    {
-        var votes = 0;
-        foreach (var node in nodes) votes += _votes[node.Index];
-        return votes;
-    }
+    public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes);
+
+    public bool HaveMostVotes(NodeSet nodes) => 2 * _votes.Of(nodes) > _votes.All;
 
     private void Choose(NodeSet among, ref NodeSet group)
     {
@@ -161,7 +157,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             var sound = candidates - _lossy;
             foreach (var node in sound.IsEmpty ? candidates : sound)
             {
-                var count = VotesOf((_of[node.Index] & among) + node);
+                var count = _votes.Of((_of[node.Index] & among) + node);
                 if (count > most || (count == most && _precedence.IsBefore(node, best))) (best, most) = (node, count);
             }
 
@@ -275,7 +271,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
         if (!HaveMostVotes(members - _lossy)) _lossy = NodeSet.Empty;
         var others = (members & (picture.HeardBy(configuration.AllNodes) + self)) - bad;
-        if (2 * VotesOf(others) <= VotesOf(members)) return NodeSet.Empty;
+        if (2 * _votes.Of(others) <= _votes.Of(members)) return NodeSet.Empty;
         if (isSpent) return bad;
         foreach (var node in bad & members)
             if (IsInContactWithAll(node, others, picture))

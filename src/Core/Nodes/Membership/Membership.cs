@@ -24,19 +24,20 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
-            typeof(RemotesWanted), typeof(NodesBarred), typeof(ConfigurationAgreed),
+            typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
         ],
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
-            typeof(NodesKeptOut),
+            typeof(NodesKeptOut), typeof(VotesChanged),
         ],
+        Commands = [typeof(RestartAnnounced)],
     };
 
     private readonly MembershipState _state;
     private readonly Promise _promise;
     private readonly Agreement _agreement;
-    private readonly Changeover _changeover;
+    private readonly Changeover _changeover = new();
     private (NodeId Leader, Instant Since)? _awaited;
     private Instant? _dueSince;
     private Instant? _looksAt;
@@ -46,7 +47,6 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _state = new MembershipState(self, configuration);
         _promise = new Promise(configuration.AllNodes);
         _agreement = new Agreement(_state, _promise);
-        _changeover = new Changeover(configuration);
     }
 
     public MembershipPhase Phase => _state.Phase;
@@ -112,9 +112,12 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 var keptOut = _state.KeptOut;
                 _state.Barred = barred.Nodes;
                 return _state.KeptOut != keptOut;
-            case ConfigurationAgreed:
-                _changeover.OnAgreed(input.Now, effects);
+            case RestartAnnounced:
+                _changeover.OnAnnounced(input.Now, _state.Timing, effects);
                 return false;
+            case Reconfigured changed:
+                _state.Take(changed.Next);
+                return true;
             case LookDue:
                 return true;
             case Message:
@@ -139,8 +142,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 _state.Phase = MembershipPhase.Departed;
                 return false;
             case Started started:
-                OnStarted(started, effects);
-                _changeover.OnStarted(input.Now, effects);
+                OnStarted(input.Now, started, effects);
                 return false;
             default:
                 return false;
@@ -172,13 +174,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
         }
     }
 
-    private void OnStarted(Started started, Effects effects)
+    private void OnStarted(Instant now, Started started, Effects effects)
     {
         Invariant.That(View is null);
         _state.Incarnation = started.Incarnation;
         _state.Speaks = started.Speaks;
         _promise.Restore(started);
         effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
+        _changeover.OnStarted(now, _state.Configuration, effects);
     }
 
     /// <summary>Compares the group that this node should be in with its view, and does what is missing.</summary>
@@ -191,7 +194,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (_agreement.Proposal is { } proposal)
         {
             // A node less, or another life of one: it will never be completed. A node more joins the next.
-            var canComplete = group.Contains(proposal.Propose.Members) && AreLivesCurrent(proposal.Propose);
+            var canComplete = group.Contains(proposal.Propose.Members) && _state.AreCurrent(proposal.Propose);
             if (canComplete && _state.Contacts.Leader(group) == _state.Self) return;
             _agreement.GiveUp(effects);
         }
@@ -228,8 +231,10 @@ public sealed class Membership : IMembership, IDescribed, IReported
     /// <summary>The coordinator has a slow disk. The next view has it as the youngest member.</summary>
     private bool IsHandOverDue => View is { } view && _state.Contacts.Dispensable.Contains(view.Coordinator);
 
-    /// <summary>Messages were lost in this view, and all members can talk to each other again.</summary>
-    private bool IsRenewalDue => (_state.IsSpent || _state.HasMemberAhead()) && _state.Contacts.WithOpenBreaks.IsEmpty;
+    /// <summary>Messages were lost in this view, or it is outdated, and all members can talk to each other.</summary>
+    private bool IsRenewalDue =>
+        (_state.IsSpent || _state.IsOutdated || _state.HasMemberAhead() || _state.AreVotesDue)
+        && _state.Contacts.WithOpenBreaks.IsEmpty;
 
     private bool IsWithinGrace(Instant now, NodeSet group, bool isLeftOver, Effects effects)
     {
@@ -283,13 +288,5 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         Invariant.That(!nodes.Contains(_state.Self));
         foreach (var node in nodes) _state.Refusals.Add(node, now, effects);
-    }
-
-    private bool AreLivesCurrent(Propose propose)
-    {
-        foreach (var member in propose.Members)
-            if (propose.LifeOf(member) != _state.LifeOf(member))
-                return false;
-        return true;
     }
 }

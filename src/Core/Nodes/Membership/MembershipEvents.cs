@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -5,13 +6,18 @@ namespace Ocf.Nodes;
 /// <summary>"Let us be the members of the next view." Sent by the lowest node of the partition that it sees.</summary>
 /// <param name="Lives">By node index: the life of each member and remote node that is meant, else zero.</param>
 /// <param name="Level">The protocol level that is to be in force.</param>
+/// <param name="Votes">A hash of the votes of all nodes. The members of a view count its quorum alike.</param>
 [Wire(3, 0)]
 public sealed partial record Propose(
     ulong Epoch,
     NodeSet Members,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Lives,
-    [Max(int.MaxValue)] int Level = 1) : Message
+    [Max(int.MaxValue)] int Level = 1,
+    [Since(Propose.VotesLevel)] ulong Votes = 0) : Message
 {
+    /// <summary>Since that protocol level votes can change within the life of a node.</summary>
+    public const int VotesLevel = 2;
+
     /// <summary>The life of that member which is meant, or zero.</summary>
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
 }
@@ -74,6 +80,9 @@ public sealed partial record LevelRecord([Max(int.MaxValue)] int Level) : Record
 
 /// <summary>The members have agreed, and this node is one of them.</summary>
 public sealed record ViewInstalled(View View) : Event;
+
+/// <summary>The view that is installed in this instant is judged by the votes of that configuration.</summary>
+public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
 /// <summary>
 /// Told by quorum: enough members of that view remember what earlier views agreed on, and have told the newcomers.

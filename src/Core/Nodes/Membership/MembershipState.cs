@@ -12,8 +12,16 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private (ulong, int, NodeSet) _told;
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
+    private ClusterConfiguration? _next;
 
     public NodeId Self => self;
+
+    public ClusterConfiguration Configuration => configuration;
+
+    public VotesInForce Votes { get; } = new(configuration);
+
+    /// <summary>All members have taken up other votes than those of the view.</summary>
+    public bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
 
     public NodeSet Configured => configuration.MemberNodes;
 
@@ -36,6 +44,12 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// with another view even if the member is back.
     /// </summary>
     public bool IsSpent { get; set; }
+
+    /// <summary>
+    /// The configuration has changed in this view. Unlike a spent view, that is no reason to leave out a member with
+    /// bad links (a-change-evicts-no-member-with-bad-links).
+    /// </summary>
+    public bool IsOutdated { get; private set; }
 
     public Refusals Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
@@ -73,6 +87,32 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         // Remote nodes have no say in which nodes are members.
         Connectivity = configuration.RemoteNodes.IsEmpty ? connectivity : connectivity.Among(Configured);
         IsSpent |= View is { } view && !connectivity.Reachable.Contains(view.Nodes);
+        if (_next is not null) TakeTimeouts();
+    }
+
+    /// <summary>The layers above use one configuration in each view, so they need another view.</summary>
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(next.MemberNodes == Configured);
+        Invariant.That(next.Quorum.TwoNode == configuration.Quorum.TwoNode);
+        (_next, IsOutdated) = (next, View is not null);
+        Votes.Take(next);
+        TakeTimeouts();
+    }
+
+    /// <summary>
+    /// New timeouts count when all members in contact have them. A member that waited for a view less long than its
+    /// proposer waits for answers would refuse that proposer.
+    /// </summary>
+    private void TakeTimeouts()
+    {
+        Invariant.That(_next is not null);
+        if (View is { } view && Connectivity is { } picture)
+            foreach (var peer in (view.Nodes & picture.Reachable) - self)
+                if (picture.Said[peer.Index].Configuration != SettingList.Of(_next).Hash)
+                    return;
+        Contacts.Take(_next);
+        (configuration, Refusals.First, _next) = (_next, _next.Timing.Consensus, null);
     }
 
     public void Take(RemotesWanted wanted)
@@ -105,7 +145,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(view.Contains(self) && view.IncarnationOf(self) == Incarnation);
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0);
         View = view;
-        Phase = MembershipPhase.Stable;
+        (Phase, IsOutdated) = (MembershipPhase.Stable, false);
         IsSpent = Connectivity?.Reachable.Contains(view.Nodes) == false;
         Refusals.Forgive(view.Nodes);
     }
@@ -123,6 +163,15 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
     public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.Said[node.Index].Incarnation ?? 0;
+
+    /// <summary>Whether the proposal means the present life of each member.</summary>
+    public bool AreCurrent(Propose propose)
+    {
+        foreach (var member in propose.Members)
+            if (propose.LifeOf(member) != LifeOf(member))
+                return false;
+        return true;
+    }
 
     /// <summary>Whether these are the nodes of the view, in their present lives.</summary>
     public bool IsView(NodeSet group)
@@ -189,7 +238,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(Speaks.Contains(level));
         Invariant.That((Beacon & ViewId.Spent) == 0); // No founder has that bit.
-        var telling = (Beacon | (IsSpent ? ViewId.Spent : 0), level, Refused);
+        var telling = (Beacon | (IsSpent || IsOutdated ? ViewId.Spent : 0), level, Refused);
         if (telling == _told) return;
         _told = telling;
         var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);

@@ -53,7 +53,7 @@ internal sealed class Proposal(Propose propose)
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         Invariant.That(ordered.Count == propose.Members.Count);
         var id = new ViewId(Epoch, founder);
-        return new View(id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen));
+        return new View(id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes);
     }
 
     /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>

@@ -15,10 +15,13 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
 
     public NodeSet Nodes { get; private set; }
 
+    /// <summary>How long a node is refused the first time.</summary>
+    public TimeSpan First { get; set; } = first;
+
     public void Add(NodeId node, Instant now, Effects effects)
     {
         Invariant.That(configured.Contains(node));
-        var span = new TimeSpan(first.Ticks << Math.Min(_count[node.Index]++, MaxDoublings));
+        var span = new TimeSpan(First.Ticks << Math.Min(_count[node.Index]++, MaxDoublings));
         _until[node.Index] = now + span;
         Nodes += node;
         effects.After(span, LookDue.Instance);

@@ -60,6 +60,7 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// The remote nodes that are to run resources in this view, each in its life in <paramref name="LastSeen"/>. They are
 /// no members.
 /// </param>
+/// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
 [Wire]
 public sealed partial record View(
     ViewId Id,
@@ -67,7 +68,8 @@ public sealed partial record View(
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong After = 0,
-    [Since(2)] NodeSet Remotes = default) : IWireChecked
+    [Since(2)] NodeSet Remotes = default,
+    [Since(Propose.VotesLevel)] ulong Votes = 0) : IWireChecked
 {
     public NodeSet Nodes { get; } = NodesOf(Members);
 
@@ -95,7 +97,7 @@ public sealed partial record View(
         if (Nodes.Contains(Remotes)) return this;
         var all = new List<Member>(Members);
         foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
-        return new View(Id, all, LastSeen, Level, After, Remotes);
+        return new View(Id, all, LastSeen, Level, After, Remotes, Votes);
     }
 
     /// <summary>The life of that node which is a member, or zero.</summary>

@@ -28,8 +28,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         waitForAll: true);
 
     private readonly NodeSet _configured;
-    private readonly IQuorumRule _rule;
-    private readonly bool _waitForAll;
+    private IQuorumRule _rule;
+    private bool _waitForAll;
     private NodeSet _knownOff;
     private ViewId _allSeenIn;
     private QuorumDecided? _decided;
@@ -63,6 +63,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 _knownOff = NodeSet.Empty;
                 Decide(effects);
                 Announce(effects);
+                break;
+            case VotesChanged changed when _rule is MajorityRule:
+                _rule = new MajorityRule(changed.Configuration.Nodes);
+                break;
+            case Reconfigured { Next.Quorum: var options }:
+                // A node that has had no need to wait does not begin to. One that stops has quorum in the next view.
+                _waitForAll = options.TwoNode || options.WaitForAll;
+                IsWaiting &= _waitForAll;
                 break;
             case AllSeen seen:
                 // It may overtake the Install of the view that it speaks of.
@@ -98,7 +106,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
             rule(node.Configuration),
             waitForAll || node.Configuration.Quorum.WaitForAll),
         Messages = [AllSeen.Wire],
-        Hears = [typeof(ViewInstalled), typeof(NodesKnownOff)],
+        Hears = [typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged)],
         Raises = [typeof(QuorumDecided), typeof(PastIsKnown)],
         Refuses = refuses,
     };

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -30,6 +31,10 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         {
             case ConnectivityChanged changed:
                 _picture = changed.Connectivity;
+                break;
+            case Reconfigured { Next: var next }:
+                (configuration, _refusals.First) = (next, next.Timing.Consensus);
+                _reach.Take(next);
                 break;
             case PeerStuck stuck:
                 _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;

@@ -30,7 +30,11 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
             : new AttachedNodes(node.Self, node.Configuration),
         Messages = [Attach.Wire],
         Records = [AttachedRecord.Wire],
-        Hears = [typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked)],
+        Hears =
+        [
+            typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked),
+            typeof(Reconfigured),
+        ],
         Raises =
         [
             typeof(RemotesWanted), typeof(BeaconSet), typeof(DiskAnswered), typeof(ViewInstalled),
@@ -68,6 +72,11 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 Look(isStuck: false, effects);
                 break;
             case PeerStuck stuck when stuck.Node == View?.Coordinator:
+                Look(isStuck: true, effects);
+                break;
+            case Reconfigured changed:
+                // The layers above use one configuration in each view, so they need another view.
+                configuration = changed.Next;
                 Look(isStuck: true, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:

@@ -16,9 +16,11 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     /// </summary>
     private const int TokensBetween = 60;
 
-    private readonly MajorityRule _majority = new(configuration.Nodes);
+    private MajorityRule _majority = new(configuration.Nodes);
     private Instant? _lacksSince;
     private Instant _mayYieldAt;
+
+    public void Take(ClusterConfiguration next) => (configuration, _majority) = (next, new MajorityRule(next.Nodes));
 
     /// <summary>
     /// The members that are to be the youngest in the next view, the coordinator among them; none if it is to stay. The

@@ -18,12 +18,15 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Create = node => new MembershipWatch(node.Self, node.Configuration),
         Messages = [WatchMembership.Wire, MembershipTold.Wire],
-        Hears = [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(Departing), typeof(CallEnded)],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(NodesKnownOff), typeof(Departing), typeof(CallEnded), typeof(VotesChanged),
+        ],
         Commands = [typeof(WatchMembership), typeof(CallEnded)],
     };
 
-    private readonly MajorityRule _majority = new(configuration.Nodes);
     private readonly List<ClientCall> _watchers = [];
+    private MajorityRule _majority = new(configuration.Nodes);
     private MembershipTold _current = new(configuration.NameOf(self), 0, false, []);
     private QuorumDecided? _decided;
     private NodeSet _knownOff;
@@ -50,6 +53,9 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 Invariant.That(decided.View.Contains(self) && decided.View.Id.Packed >= _current.View);
                 _decided = decided;
                 Tell(effects);
+                break;
+            case VotesChanged changed:
+                _majority = new MajorityRule(changed.Configuration.Nodes);
                 break;
             case NodesKnownOff off:
                 _knownOff = off.Nodes;

@@ -19,7 +19,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private readonly FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
     private readonly FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
-    private readonly NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
+    private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
     private TimeSpan _delay;
@@ -50,6 +50,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(incarnation <= ulong.MaxValue >> IdBits); // Else two lives would use the same ids.
         _incarnation = incarnation;
     }
+
+    public void Take(ClusterConfiguration next) => (configuration, _doubters) = (next, new NodeSet[next.Fencing.Count]);
 
     public void Take(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
 

@@ -21,6 +21,8 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     private readonly SortedDictionary<long, Call> _calls = [];
     private long _nextCall;
 
+    public void Take(ClusterConfiguration next) => configuration = next;
+
     /// <summary>Begins, or gives the result at once if it cannot; null if it is under way.</summary>
     public FenceResult? Begin(Instant now, FenceExecute order, NodeId coordinator, Effects effects)
     {
@@ -100,7 +102,7 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
         foreach (var device in running.Level.Devices)
             if (device.Reboots)
                 effects.Ask(
-                    new PowerCall(++_nextCall, device.Index, running.Order.Target, PowerAction.On, device.Timeout));
+                    new PowerCall(++_nextCall, device, running.Order.Target, PowerAction.On, device.Timeout));
     }
 
     /// <summary>
@@ -144,7 +146,7 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
             _calls.Add(id, new Call(running, device, isToWait));
             // The first part may have begun before all members were in the view.
             var steps = action == PowerAction.Off ? WatchdogTimes.Steps + 1 : 0;
-            var call = new PowerCall(id, device.Index, running.Order.Target, action, device.Timeout);
+            var call = new PowerCall(id, device, running.Order.Target, action, device.Timeout);
             if (isToWait) call = call with { Action = PowerAction.Condemn, Life = running.Order.Life };
             if (device.IsWatchdog && !isToWait) effects.After(TimeSpan.Zero, new ResetDue(id, steps));
             else effects.Ask(call, staleAfter);

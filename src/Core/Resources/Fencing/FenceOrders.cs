@@ -15,6 +15,8 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
     private ulong _last;
     private bool _isArmed;
 
+    public void Take(ClusterConfiguration next) => configuration = next;
+
     /// <returns>The entry for the history if the operator's word was taken.</returns>
     public FenceEntry? OnFenceNode(FenceNode request, Effects effects)
     {

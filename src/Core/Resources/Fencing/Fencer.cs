@@ -30,7 +30,7 @@ public sealed class Fencer : IFencing, IDescribed
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
-            typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept),
+            typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
         ],
         Raises =
         [
@@ -42,13 +42,13 @@ public sealed class Fencer : IFencing, IDescribed
     };
 
     private readonly NodeId _self;
-    private readonly ClusterConfiguration _configuration;
     private readonly OffKnowledge _off;
     private readonly FenceAttempts _attempts;
     private readonly FenceRate _rate;
     private readonly FenceExecution _execution;
     private readonly FenceOrders _orders;
     private readonly FenceBacklog _backlog = new();
+    private ClusterConfiguration _configuration;
     private ulong _life;
 
     public Fencer(NodeId self, ClusterConfiguration configuration)
@@ -102,6 +102,9 @@ public sealed class Fencer : IFencing, IDescribed
                 break;
             case NodeLeaving:
                 _off.IsLeaving = true;
+                break;
+            case Reconfigured changed:
+                OnReconfigured(changed.Next);
                 break;
             case Started started:
                 OnStarted(started);
@@ -209,6 +212,17 @@ public sealed class Fencer : IFencing, IDescribed
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord past)
                 _backlog.Restore(past);
+    }
+
+    /// <summary>An attempt that is under way here ends with the devices with which it began.</summary>
+    private void OnReconfigured(ClusterConfiguration next)
+    {
+        Invariant.That(next.AllNodes == _configuration.AllNodes);
+        _configuration = next;
+        _off.Take(next);
+        _attempts.Take(next);
+        _execution.Take(next);
+        _orders.Take(next);
     }
 
     private void NoteRate(Instant now, NodeId node, Effects effects)

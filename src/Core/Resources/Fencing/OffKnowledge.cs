@@ -56,6 +56,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
     }
 
+    public void Take(ClusterConfiguration next) => configuration = next;
+
     public void Restore(IReadOnlyList<Record> records)
     {
         Invariant.That(View is null);

@@ -11,12 +11,44 @@ internal sealed class AgentCalls(LocalResources resources)
 {
     private int _nextProbe;
     private long _calls;
+    private long _lastId;
 
     /// <summary>Finds out, a few at a time, what runs here from an earlier life of this node's process.</summary>
     public void ProbeNext(Effects effects)
     {
-        while (_nextProbe < resources.Count && resources[_nextProbe].State != ResourceState.Unknown) _nextProbe++;
+        while (_nextProbe < resources.Count && resources[_nextProbe] is not { State: ResourceState.Unknown, CallId: 0 })
+            _nextProbe++;
         if (_nextProbe < resources.Count) Probe(resources[_nextProbe++], effects);
+    }
+
+    /// <summary>The resources have other indexes now, and those that are new or doubted are probed.</summary>
+    public void OnRearranged(Effects effects)
+    {
+        (_nextProbe, _calls) = (0, _lastId / Math.Max(1, resources.Count));
+        var probes = 0;
+        for (var i = 0; i < resources.Count; i++)
+        {
+            TakeDefinition(resources[i], effects);
+            if (resources[i] is { State: ResourceState.Unknown, CallId: not 0 }) probes++;
+        }
+
+        for (; probes < Executor.ProbesAtOnce; probes++) ProbeNext(effects);
+        Invariant.That(resources.Count == 0 || (_calls + 1) * resources.Count > _lastId); // No id is used twice.
+    }
+
+    /// <summary>Does what a new definition asks for, unless the agent is busy. True if a probe is due.</summary>
+    public bool TakeDefinition(LocalResource resource, Effects effects)
+    {
+        resource.TakeOtherWatch(effects);
+        if (resource is not { IsDoubted: true, CallId: 0 }) return false;
+        Invariant.That(!resource.State.IsChanging());
+        resource.IsDoubted = false;
+        // What may come from another node is probed when the coordinator knows that nothing can come any more.
+        var isDue = resource.State != ResourceState.Expected
+            && resource is not { IsUnprobed: true, State: ResourceState.Stopped };
+        if (isDue && resource.State != ResourceState.Unknown) resources.Enter(resource, ResourceState.Unknown, effects);
+        else resources.Report(resource, effects);
+        return isDue;
     }
 
     public void Probe(LocalResource resource, Effects effects)
@@ -104,9 +136,8 @@ internal sealed class AgentCalls(LocalResources resources)
     /// <summary>
     /// A disk held a start or promotion back, and its view may be over: the agent was not called.
     /// </summary>
-    public void OnHeld(AgentCall call, Effects effects)
+    public void OnHeld(LocalResource resource, AgentCall call, Effects effects)
     {
-        var resource = resources[call.Resource];
         Invariant.That(resource.CallId == call.Id);
         resource.CallId = 0;
         var before = call.Action switch
@@ -120,8 +151,8 @@ internal sealed class AgentCalls(LocalResources resources)
 
     public void OnProbeAgainDue(ProbeAgainDue due, Effects effects)
     {
-        var resource = resources[due.Resource];
-        if (due.Generation == resource.Generation && resource.CallId == 0) Probe(resource, effects);
+        if (resources.Numbered(due.Resource) is { CallId: 0 } resource && due.Generation == resource.Generation)
+            Probe(resource, effects);
     }
 
     private void OnStartEnded(LocalResource resource, AgentReply reply, Effects effects)
@@ -185,7 +216,7 @@ internal sealed class AgentCalls(LocalResources resources)
 
         LocalResources.CountFailure(resource, AgentAction.Stop, reply, AgentVerdict.BanFor(reply), effects);
         resources.Enter(resource, ResourceState.StopFailed, effects);
-        effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Definition.Index, resource.Generation));
+        effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
     }
 
     private void OnProbeEnded(LocalResource resource, AgentReply reply, Effects effects)
@@ -197,7 +228,7 @@ internal sealed class AgentCalls(LocalResources resources)
             // It may run from an earlier life of this process: no node may start it before the agent has said that not.
             resource.Blame(AgentAction.Monitor, reply, ResourceBan.Here);
             resources.Report(resource, effects);
-            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Definition.Index, resource.Generation));
+            effects.After(Executor.TryAgainPause, new ProbeAgainDue(resource.Number, resource.Generation));
         }
         else if (AgentVerdict.IsRunning(reply))
         {
@@ -248,10 +279,8 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
-        resource.CallId = ++_calls * resources.Count + resource.Definition.Index;
-        resource.CallAction = action;
-        if (action != AgentAction.Monitor) resource.LastChange = resource.CallId;
-        var call = new AgentCall(resource.CallId, resource.Definition.Index, action, interval, timeout)
+        resource.BeginCall(_lastId = ++_calls * resources.Count + resource.Definition.Index, action);
+        var call = new AgentCall(resource.CallId, resource.Definition, action, interval, timeout)
         {
             Token = resource.Token,
             Depth = depth,

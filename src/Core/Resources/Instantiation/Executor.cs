@@ -30,13 +30,17 @@ public sealed class Executor : IInstantiation, IDescribed
         Records = [ExpectedRecord.Wire],
         Hears =
         [
-            typeof(QuorumDecided), typeof(NodeLeaving), typeof(ConfigurationAgreed), typeof(LeaseChanged),
+            typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
-            typeof(CallEnded),
+            typeof(CallEnded), typeof(Reconfigured),
         ],
         Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged)],
         Tells = [typeof(FailureNoticed)],
-        Commands = [typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded)],
+        Commands =
+        [
+            typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded),
+            typeof(RestartAnnounced),
+        ],
     };
 
     /// <summary>Probes under way at once when a node starts, so that a thousand agents do not start with it.</summary>
@@ -98,15 +102,16 @@ public sealed class Executor : IInstantiation, IDescribed
                 _resources.Take(decided.WithRemotes(), effects);
                 _alone.OnQuorumDecided(effects);
                 break;
-            case AgentReply reply when _resources.Awaiting(reply) is { } resource:
+            case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:
                 OnReply(input.Now, resource, reply, effects);
                 break;
             case WatchAlarm or ResourceProcessEnded or ClientRequest or CallEnded:
                 _watch.Step(input, effects);
                 break;
-            case HeldTooLong { Held: AgentCall call }:
-                _calls.OnHeld(call, effects);
-                _watch.GoOn(_resources[call.Resource], effects);
+            case HeldTooLong { Held: AgentCall call } when _resources.Awaiting(call.Id) is { } resource:
+                _calls.OnHeld(resource, call, effects);
+                if (_calls.TakeDefinition(resource, effects)) _calls.Probe(resource, effects);
+                _watch.GoOn(resource, effects);
                 break;
             case NodeLeaving leaving:
                 _alone.OnNodeLeaving(leaving, effects);
@@ -124,8 +129,11 @@ public sealed class Executor : IInstantiation, IDescribed
             case FailuresRecalled recalled:
                 _resources.Recall(recalled, effects);
                 break;
-            case ConfigurationAgreed:
-                _alone.OnConfigurationAgreed(effects);
+            case RestartAnnounced:
+                _alone.OnRestartAnnounced(effects);
+                break;
+            case Reconfigured changed:
+                OnReconfigured(changed.Next, effects);
                 break;
             case Message:
                 StepOrders(input, effects);
@@ -189,13 +197,33 @@ public sealed class Executor : IInstantiation, IDescribed
         effects.After(_alone.Patience, new AloneTooLong());
     }
 
+    /// <summary>No agent that is at work is disturbed. The coordinator of the next view hears of everything.</summary>
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
+    {
+        _resources.Take(next);
+        Invariant.That(_resources.Count == next.Resources.Count);
+        _watch.ForgetDeleted(effects);
+        for (var i = 0; i < _resources.Count; i++)
+        {
+            // Its failure-timeout has changed.
+            if (_resources[i] is not { FailCount: > 0 } failed || failed.Failure == failed.KeptFailure) continue;
+            LocalResources.ArmExpiry(failed, effects);
+            _resources.Report(failed, effects);
+        }
+
+        _calls.OnRearranged(effects);
+        _alone.OnCallEnded(effects);
+    }
+
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
         _watch.Trace(now, resource, reply, effects);
         _calls.OnReply(resource, reply, effects);
         _alone.OnCallEnded(effects);
-        _reloads.OnCallEnded(reply, effects); // It judges the answer, so it comes before what begins the next call.
-        _notices.OnCallEnded(reply.Id, effects);
+        // It judges the answer, so it comes before what begins the next call.
+        _reloads.OnCallEnded(resource, reply, effects);
+        if (_calls.TakeDefinition(resource, effects)) _calls.Probe(resource, effects);
+        _notices.OnCallEnded(resource, effects);
         _orders.OnCallEnded(resource, effects);
         _watch.GoOn(resource, effects);
         Invariant.That(resource.CallId != reply.Id);

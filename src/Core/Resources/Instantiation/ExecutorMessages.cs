@@ -44,11 +44,16 @@ public sealed partial record ResourceReport(
 /// datagram, in order. An action that an earlier coordinator began shows as Starting or Stopping, so it is not ordered
 /// twice.
 /// </summary>
+/// <param name="Settings">
+/// The hash of the configuration of the sender. A report counts only where the vital settings are the same, because
+/// nodes take up a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
+/// </param>
 [Wire(7, 7)]
 public sealed partial record NodeReport(
     ViewId View,
     [Max(NodeReport.MaxResources)] int First,
-    [Max(NodeReport.MaxStatuses)] IReadOnlyList<NamedStatus> Statuses) : Message
+    [Max(NodeReport.MaxStatuses)] IReadOnlyList<NamedStatus> Statuses,
+    [Since(2)] ulong Settings = 0) : Message
 {
     /// <summary>As many as fit a datagram, however long their reasons are.</summary>
     public const int MaxStatuses = 120;

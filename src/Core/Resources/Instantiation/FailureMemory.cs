@@ -8,8 +8,8 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Keeps in the replicated state what has failed on this node (paper 4.4.2), for its next life: a restart of the
-/// process, as with each change of the configuration, makes no broken node fit. A boot of the machine may, so what
-/// failed is forgotten then, as is every attribute of that kind.
+/// process makes no broken node fit. A boot of the machine may, so what failed is forgotten then, as is every attribute
+/// of that kind.
 /// </summary>
 /// <remarks>
 /// It is no part of the executor, which would have to wait for the disk before it stops what has failed.
@@ -26,7 +26,7 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
     {
         RunsOnRemoteNodes = true,
         Create = node => new FailureMemory(node.Configuration.NameOf(node.Self), node.Configuration),
-        Hears = [typeof(FailuresChanged), typeof(AttributesChanged)],
+        Hears = [typeof(FailuresChanged), typeof(AttributesChanged), typeof(Reconfigured)],
         Raises = [typeof(ComponentCommand), typeof(FailuresRecalled)],
     };
 
@@ -39,6 +39,11 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
                 break;
             case FailuresChanged changed:
                 Keep(changed, effects);
+                break;
+            case Reconfigured reconfigured:
+                configuration = reconfigured.Next;
+                foreach (var id in _kept.Where(each => configuration.FindResource(each) < 0).ToArray())
+                    Keep(new FailuresChanged(id, 0, ResourceBan.None, OnFail.Ignore, "", null), effects);
                 break;
             case AttributesChanged { IsCurrent: true } changed when !_hasRecalled:
                 Recall(changed, effects);

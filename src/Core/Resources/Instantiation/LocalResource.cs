@@ -7,9 +7,18 @@ namespace Ocf.Resources;
 /// <summary>
 /// What the executor remembers about one resource on its own node. At most one agent call is ever under way.
 /// </summary>
-internal sealed class LocalResource(Resource definition, NodeId self)
+/// <param name="number">Names the resource in alarms. No other resource of this life has it.</param>
+internal sealed class LocalResource(Resource definition, NodeId self, int number)
 {
-    public Resource Definition { get; } = definition;
+    private long _lastCall;
+    private bool _hasOtherWatch;
+
+    public Resource Definition { get; private set; } = definition;
+
+    public int Number => number;
+
+    /// <summary>Its state is of an earlier definition, so it is probed as soon as its agent is free.</summary>
+    public bool IsDoubted { get; set; }
 
     public ResourceState State { get; set; } = ResourceState.Unknown;
 
@@ -31,7 +40,7 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
     public long CallId { get; set; }
 
-    public AgentAction CallAction { get; set; }
+    public AgentAction CallAction { get; private set; }
 
     /// <summary>Grows with every change of state, so that alarms of an older state are known as stale.</summary>
     public long Generation { get; set; }
@@ -77,12 +86,12 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     public ulong StartToken { get; private set; }
 
     /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
-    public long LastChange { get; set; }
+    public long LastChange { get; private set; }
 
     /// <summary>An order that waits for the end of a monitor of the stopped resource.</summary>
     public (NodeId From, RunAction Order)? Waiting { get; set; }
 
-    public MonitorSchedule Monitors { get; } = new(definition, self);
+    public MonitorSchedule Monitors { get; } = new(definition, self, number);
 
     /// <summary>Null unless an instance runs, or is being started, promoted or demoted.</summary>
     public InstanceHealth? Health { get; private set; }
@@ -94,6 +103,46 @@ internal sealed class LocalResource(Resource definition, NodeId self)
     public string Remark =>
         Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
 
+    public void BeginCall(long id, AgentAction action)
+    {
+        Invariant.That(CallId == 0 && id > _lastCall);
+        (CallId, _lastCall, CallAction) = (id, id, action);
+        if (action != AgentAction.Monitor) LastChange = id;
+    }
+
+    /// <summary>
+    /// Takes the definition of another configuration. A running instance is not probed for other parameters, because
+    /// its agent is about to take them up.
+    /// </summary>
+    /// <param name="isDoubted">The state may be wrong for a reason that the definition does not show.</param>
+    public void Redefine(Resource next, bool isUnprobed, bool isDoubted)
+    {
+        var last = Definition;
+        Invariant.That(next.Id == last.Id);
+        var runs = State.IsRunning() || State is ResourceState.Promoting or ResourceState.Demoting;
+        var hasOtherParameters = next.Parameters.Count != last.Parameters.Count
+            || !next.Parameters.All(last.Parameters.Contains);
+        IsDoubted |= isDoubted || (IsUnprobed && !isUnprobed) || (hasOtherParameters && !runs)
+            || (next.Agent, next.Process.User, next.IsPromotable) != (last.Agent, last.Process.User, last.IsPromotable);
+        _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
+            || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isUnprobed;
+        // The alarm of the old timeout becomes stale.
+        if (next.FailureTimeout != last.FailureTimeout && FailCount > 0) Failure++;
+        (Definition, IsUnprobed) = (next, isUnprobed);
+    }
+
+    /// <summary>A monitor that is under way is judged by the options with which it began.</summary>
+    public void TakeOtherWatch(Effects effects)
+    {
+        if (!_hasOtherWatch || CallId != 0) return;
+        Invariant.That(!State.IsChanging());
+        _hasOtherWatch = false;
+        Monitors.Take(Definition);
+        LastChange = _lastCall + 1; // What the machine has watched so far may be another process or file.
+        Health?.Take(Definition);
+        if (State.IsRunning() || State == ResourceState.Stopped) Become(State, effects);
+    }
+
     /// <summary>Takes another state, and is watched as that state asks.</summary>
     public void Become(ResourceState state, Effects effects)
     {
@@ -104,15 +153,15 @@ internal sealed class LocalResource(Resource definition, NodeId self)
         {
             ResourceState.Started => MonitorRole.Unpromoted,
             ResourceState.Promoted => MonitorRole.Promoted,
-            ResourceState.Stopped => MonitorRole.Stopped,
+            ResourceState.Stopped when !IsUnprobed => MonitorRole.Stopped,
             _ => null,
         };
-        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown, effects);
+        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown || before == state, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
         if (state == ResourceState.Starting) StartToken = Token;
         var lives = state.IsRunning()
             || state is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
-        Health = lives ? Health ?? new InstanceHealth(Definition) : null;
+        Health = lives ? Health ?? new InstanceHealth(Definition, number) : null;
         if (state.IsRunning()) Health?.Begin(Generation, before == ResourceState.Starting, effects);
     }
 
@@ -184,8 +233,9 @@ internal sealed class LocalResource(Resource definition, NodeId self)
         return new FailuresChanged(Definition.Id, FailCount, Ban, lasts ? Demands : OnFail.Ignore, Reason, Failed);
     }
 
-    public ResourceStatus StatusIn(ViewId view) =>
-        new(State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded, Failed);
+    public ResourceStatus StatusIn(ViewId view) => new(
+        IsDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded,
+        Failed);
 
     /// <summary>Zero if that view's coordinator has given none.</summary>
     public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;

@@ -9,31 +9,15 @@ namespace Ocf.Resources;
 /// The state of every resource on this node, and how the coordinator of the view is told of it (paper 4.4.1). A change
 /// is reported in the step in which it happens.
 /// </summary>
-internal sealed class LocalResources
+internal sealed class LocalResources(ClusterConfiguration configuration, NodeId self)
+    : KnownResources(configuration, self)
 {
-    private readonly LocalResource[] _resources;
-    private readonly int[] _groupOf;
-    private readonly NodeId _self;
     private IReadOnlyList<FencingDevice> _cutBy = [];
+    private ulong _settings = SettingList.Of(configuration).Hash;
     private ulong _heard;
 
-    public LocalResources(ClusterConfiguration configuration, NodeId self)
-    {
-        (Configuration, _self) = (configuration, self);
-        _resources = [.. configuration.Resources.Select(resource => new LocalResource(resource, self))];
-        _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group.Index))];
-        foreach (var group in configuration.Groups.Where(each => configuration.UnprobedBy(each).Contains(self)))
-            foreach (var member in group.Members)
-                (_resources[member.Index].IsUnprobed, _resources[member.Index].State) = (true, ResourceState.Stopped);
-        var isLeftAlone = configuration.Properties.MaintenanceMode;
-        Care = new CareChanged([.. configuration.Groups.Select(group => group.IsLookedAfter)], isLeftAlone);
-        for (var i = 0; i < _resources.Length; i++) Invariant.That(_resources[i].Definition.Index == i);
-        Invariant.That(_groupOf.Length == _resources.Length);
-    }
-
-    public ClusterConfiguration Configuration { get; }
-
-    public int Count => _resources.Length;
+    // The configuration has changed in this view. No order is taken and nothing is reported until the next one.
+    private bool _isOutdated;
 
     /// <summary>Null until the first view of this life.</summary>
     public View? View { get; private set; }
@@ -53,25 +37,13 @@ internal sealed class LocalResources
     public bool IsLeaving { get; set; }
 
     /// <summary>What operators want to be left alone.</summary>
-    public CareChanged Care { get; set; }
+    public CareChanged Care { get; set; } =
+        new([.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
 
-    public bool IsWatched(int resource) =>
-        !Care.IsUnderMaintenance && !Configuration.Groups[_groupOf[resource]].IsUnderMaintenance;
+    public bool IsWatched(int resource) => !Care.IsUnderMaintenance && !GroupOf(resource).IsUnderMaintenance;
 
     /// <summary>Stops under way.</summary>
     public int Stopping { get; private set; }
-
-    public LocalResource this[int resource] => _resources[resource];
-
-    /// <summary>Null if this node's configuration has no such resource.</summary>
-    public LocalResource? Find(string id) =>
-        Configuration.FindResource(id) is >= 0 and var index ? _resources[index] : null;
-
-    /// <summary>Null if the answer is late, or to no call of this life.</summary>
-    public LocalResource? Awaiting(AgentReply reply) =>
-        Count > 0 && _resources[reply.Id % Count] is var resource && resource.CallId == reply.Id ? resource : null;
-
-    public ResourceGroup GroupOf(int resource) => Configuration.Groups[_groupOf[resource]];
 
     /// <summary>What was to come when the last life of this node's process ended may come still.</summary>
     public void Restore(ExpectedRecord expected)
@@ -89,7 +61,7 @@ internal sealed class LocalResources
     public void Forget()
     {
         Invariant.That(View is null);
-        foreach (var each in _resources) each.MayBeForgotten = each.Definition.AllowsMigration && !each.IsUnprobed;
+        foreach (var each in All) each.MayBeForgotten = each.Definition.AllowsMigration && !each.IsUnprobed;
     }
 
     /// <summary>Where a resource that does not run here stands: it may come still.</summary>
@@ -103,17 +75,30 @@ internal sealed class LocalResources
     {
         var isNew = View is null || View.Id != decided.View.Id;
         Invariant.That(View is null || decided.View.Id.CompareTo(View.Id) >= 0);
-        Invariant.That(decided.View.Contains(_self));
+        Invariant.That(decided.View.Contains(Self));
         // Everything is reported once in a view, to the coordinator that it has then.
         Invariant.That(isNew || decided.View.Coordinator == View?.Coordinator);
         View = decided.View;
         IsQuorate = decided.Quorate || Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         if (!isNew) return;
-        _heard = 0;
-        foreach (var resource in _resources)
+        (_heard, _isOutdated) = (0, false);
+        foreach (var resource in All)
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
+    }
+
+    /// <summary>What operators want to be left alone stays so until the manager has said it anew.</summary>
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(Care.IsManaged.Count == Configuration.Groups.Count);
+        Care = new CareChanged(
+            [.. next.Groups.Select(group => group.IsLookedAfter
+                && (Configuration.FindGroup(group.Id) is not (>= 0 and var known) || Care.IsManaged[known]))],
+            Care.IsUnderMaintenance || next.Properties.MaintenanceMode);
+        Rearrange(next);
+        (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
+        Stopping = All.Count(each => each.State == ResourceState.Stopping);
     }
 
     /// <summary>The coordinator may try again what was refused before.</summary>
@@ -132,7 +117,7 @@ internal sealed class LocalResources
     }
 
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
-        View is not null && View.Id == view && View.Coordinator == from;
+        View is not null && View.Id == view && View.Coordinator == from && !_isOutdated;
 
     /// <summary>After a gap no more is taken. The view is renewed then, and the operator's node asks again.</summary>
     public bool TryTake(NodeId from, IResourceWish wish)
@@ -146,7 +131,7 @@ internal sealed class LocalResources
 
     public void OnFailureExpired(FailureExpired expired, Effects effects)
     {
-        var resource = _resources[expired.Resource];
+        if (Numbered(expired.Resource) is not { } resource) return;
         Invariant.That(expired.Failure <= resource.Failure);
         if (expired.Failure != resource.Failure || resource.Demands == OnFail.Block) return;
         Invariant.That(resource.FailCount > 0);
@@ -178,7 +163,7 @@ internal sealed class LocalResources
 
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {
-        foreach (var resource in _resources)
+        foreach (var resource in All)
             if (areMeant(resource.Definition) && resource.State != ResourceState.Stopped
                 && resource is not { State: ResourceState.Expected, MayBeForgotten: true })
                 return false;
@@ -214,7 +199,7 @@ internal sealed class LocalResources
 
     private ExpectedRecord Expected() => new(
     [
-        .. from resource in _resources
+        .. from resource in All
            where resource.State == ResourceState.Expected || resource.MayBeForgotten
            select resource.Definition.Id,
     ]);
@@ -232,16 +217,16 @@ internal sealed class LocalResources
     {
         if (resource.KeptFailure != resource.Failure) effects.Raise(resource.Keep());
         resource.ToldConcern = resource.Health?.Concern;
-        if (View is null) return;
+        if (View is null || _isOutdated) return;
         Invariant.That(!refused || resource.ActionView == View.Id); // The coordinator knows a refusal by its action.
         var status = StatusOf(resource, View.Id);
         effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _heard));
     }
 
     /// <summary>A level that was carried out in part may have left the resource a second path.</summary>
-    private bool IsCutOff(Resource resource) => Configuration.LevelsOf(_self).Any(
+    private bool IsCutOff(Resource resource) => Configuration.LevelsOf(Self).Any(
         level => level.PathsOf(resource) is { Count: > 0 } paths
-            && paths.All(path => _cutBy.Any(device => device.Index == path.Index)));
+            && paths.All(path => _cutBy.Any(device => device.Id == path.Id)));
 
     private bool HasStorage(LocalResource resource) =>
         Storage == StorageAccess.Open || !resource.Definition.RequiresUnfencing;
@@ -275,26 +260,27 @@ internal sealed class LocalResources
         Invariant.That(resource.Failure > 0);
         var timeout = resource.Definition.FailureTimeout;
         if (timeout > TimeSpan.Zero && resource.FailCount > 0)
-            effects.After(timeout, new FailureExpired(resource.Definition.Index, resource.Failure));
+            effects.After(timeout, new FailureExpired(resource.Number, resource.Failure));
     }
 
     public void ReportAll(NodeId to, Effects effects)
     {
         Invariant.That(View is not null && View.Contains(to));
+        if (_isOutdated) return;
         var first = 0;
         do
         {
-            var statuses = new NamedStatus[Math.Min(_resources.Length - first, NodeReport.MaxStatuses)];
+            var statuses = new NamedStatus[Math.Min(Count - first, NodeReport.MaxStatuses)];
             for (var i = 0; i < statuses.Length; i++)
             {
-                var resource = _resources[first + i];
+                var resource = this[first + i];
                 statuses[i] = new NamedStatus(resource.Definition.Id, StatusOf(resource, View.Id));
             }
 
-            effects.Send(to, new NodeReport(View.Id, first, statuses));
+            effects.Send(to, new NodeReport(View.Id, first, statuses, _settings));
             first += statuses.Length;
         }
-        while (first < _resources.Length);
-        Invariant.That(first == _resources.Length); // The coordinator waits for the last one.
+        while (first < Count);
+        Invariant.That(first == Count); // The coordinator waits for the last one.
     }
 }

@@ -18,9 +18,8 @@ internal sealed class PeerNotices(LocalResources resources, AgentCalls calls)
     }
 
     /// <summary>A call of an agent has ended: the one that told it, or one that had to end first.</summary>
-    public void OnCallEnded(long call, Effects effects)
+    public void OnCallEnded(LocalResource resource, Effects effects)
     {
-        var resource = resources[(int)(call % resources.Count)];
         if (resource.Notice is null || resource.CallId != 0) return;
         Invariant.That(!resource.State.IsChanging());
         // A new coordinator may have given another one while the agent was told of the last.

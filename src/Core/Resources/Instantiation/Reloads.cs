@@ -20,9 +20,8 @@ internal sealed class Reloads(LocalResources resources, AgentCalls calls)
     }
 
     /// <summary>A call of an agent has ended: the reload, or one that had to end first.</summary>
-    public void OnCallEnded(AgentReply reply, Effects effects)
+    public void OnCallEnded(LocalResource resource, AgentReply reply, Effects effects)
     {
-        var resource = resources[(int)(reply.Id % resources.Count)];
         Invariant.That(resource.CallId != reply.Id);
         if (resource.ReloadId == reply.Id) End(resource, reply, effects);
         if (resource is { IsToReload: true, CallId: 0 }) GoOn(resource, effects);

@@ -17,29 +17,31 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     private ulong _lastInstance;
     private (Instant Now, long Date) _started;
 
-    private ResourceTraces Traces => _traces ??= new ResourceTraces(resources.Count);
+    private ResourceTraces Traces => _traces ??= new ResourceTraces();
 
     public void Begin(Instant now, Started started) =>
         (_started, _lastInstance) = ((now, started.Date), started.Incarnation << InstanceBits);
 
-    public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Definition.Index);
+    public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Number);
+
+    public void ForgetDeleted(Effects effects) => _traces?.Forget(each => resources.Numbered(each) is null, effects);
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
-            case WatchAlarm alarm:
-                OnAlarm(input.Now, resources[alarm.Resource], alarm, effects);
+            case WatchAlarm alarm when resources.Numbered(alarm.Resource) is { } resource:
+                OnAlarm(input.Now, resource, alarm, effects);
                 break;
-            case ResourceProcessEnded ended:
-                OnProcessEnded(input.Now, resources[ended.Resource], ended, effects);
+            case ResourceProcessEnded ended when resources.Find(ended.Resource) is { } resource:
+                OnProcessEnded(input.Now, resource, ended, effects);
                 break;
             case ReportHealth report:
                 var instance = NameInstance(report.Resource);
                 effects.Answer(report.Call, new HealthNoted(OnReport(input.Now, report, effects), instance));
                 break;
             case TraceResource trace when resources.Find(trace.Resource) is { } resource:
-                Traces.Tell(resource.Definition.Index, trace, effects);
+                Traces.Tell(resource.Number, trace, effects);
                 break;
             case TraceResource trace:
                 effects.Answer(trace.Call, new ResourceTraced(false, []));
@@ -64,7 +66,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
             : AgentVerdict.Describe(resource.CallAction, reply);
         var depth = isMonitor && resource.State.IsRunning() ? resource.Monitors[resource.Monitors.Current].Depth : 0;
         if (depth > 0) text += $" (depth {depth.ToString(CultureInfo.InvariantCulture)})";
-        Traces.Add(resource.Definition.Index, new TraceEntry(DateOf(now), !isWell, text, reply.Output), effects);
+        Traces.Add(resource.Number, new TraceEntry(DateOf(now), !isWell, text, reply.Output), effects);
     }
 
     /// <summary>Tells what has changed, and does what had to wait for the agent.</summary>
@@ -76,7 +78,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         if (resource is { CallId: 0, Health: { Failure: { } failure } health })
         {
             health.Failure = null;
-            effects.Raise(failure);
+            effects.Raise(failure with { Resource = resource.Definition.Index });
             var ban = failure.LeavesNode ? ResourceBan.Here : ResourceBan.None;
             MonitorResults.Fail(resources, resource, failure.Reason, failed: null, ban, effects);
             alone.OnCallEnded(effects);
@@ -99,7 +101,7 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
         // Agents take a monitor without an interval for a probe, and only then is an absent resource no error to them.
         calls.Call(resource, AgentAction.Monitor, isStopped ? TimeSpan.Zero : interval, timeout, effects, depth: depth);
-        Invariant.That(resource.CallId > resource.LastChange);
+        Invariant.That(resource.CallId >= resource.LastChange);
     }
 
     private void OnAlarm(Instant now, LocalResource resource, WatchAlarm alarm, Effects effects)
@@ -114,8 +116,9 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
                 break;
             case NoReportDue due when due.Generation == resource.Generation:
                 Invariant.That(resource.Health is not null);
-                if (resource.Health.NoteSilence(due, !resources.IsWatched(due.Resource), effects))
-                    Notice(now, new FailureNoticed(due.Resource, "its heartbeat has stopped"), effects);
+                var index = resource.Definition.Index;
+                if (resource.Health.NoteSilence(due, !resources.IsWatched(index), effects))
+                    Notice(now, new FailureNoticed(index, "its heartbeat has stopped"), effects);
                 break;
         }
 
@@ -125,8 +128,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     /// <summary>An agent may end the process on purpose when it stops, demotes or reloads the resource.</summary>
     private void OnProcessEnded(Instant now, LocalResource resource, ResourceProcessEnded ended, Effects effects)
     {
-        Invariant.That(resource.Definition.Watch.IsPassive);
-        if (ended.Call < resource.LastChange || !resource.State.IsRunning()
+        Invariant.That(ended.Resource == resource.Definition.Id);
+        if (ended.Call < resource.LastChange || !resource.State.IsRunning() || !resource.Definition.Watch.IsPassive
             || !resources.IsWatched(resource.Definition.Index)) return;
         Notice(now, new FailureNoticed(resource.Definition.Index, ended.Reason), effects);
         GoOn(resource, effects);
@@ -157,11 +160,11 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
     private void Notice(Instant now, FailureNoticed failure, Effects effects)
     {
-        var health = resources[failure.Resource].Health;
+        var (number, health) = (resources[failure.Resource].Number, resources[failure.Resource].Health);
         Invariant.That(health is not null);
         Invariant.That(resources.IsWatched(failure.Resource));
         health.Failure ??= failure;
-        Traces.Add(failure.Resource, new TraceEntry(DateOf(now), true, failure.Reason, failure.Evidence), effects);
+        Traces.Add(number, new TraceEntry(DateOf(now), true, failure.Reason, failure.Evidence), effects);
     }
 
     private long DateOf(Instant now) =>

@@ -59,7 +59,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         else if (StopsAlone) StopAll(again: true, effects);
     }
 
-    public void OnConfigurationAgreed(Effects effects)
+    public void OnRestartAnnounced(Effects effects)
     {
         if (StopsEverything) return;
         _startsAgain = true;
@@ -92,10 +92,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
     {
-        var group = resources.GroupOf(due.Resource);
-        if (due.Generation != resources[due.Resource].Generation || !MustStop(group)) return;
-        Invariant.That(resources[due.Resource].State == ResourceState.StopFailed);
-        StopNextOf(group, true, effects);
+        if (resources.Numbered(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
+        Invariant.That(resource.State == ResourceState.StopFailed);
+        if (resources.GroupOf(resource.Definition.Index) is var group && MustStop(group))
+            StopNextOf(group, true, effects);
     }
 
     public void OnNodeLeaving(NodeLeaving leaving, Effects effects)

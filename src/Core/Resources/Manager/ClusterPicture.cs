@@ -36,6 +36,13 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         _plan = null;
     }
 
+    public void OnReconfigured()
+    {
+        _own.OnReconfigured();
+        _plan = null;
+        Invariant.That(!IsWhole);
+    }
+
     public void OnWanted(Effects effects)
     {
         if (view.Current is null || view.IsHead)

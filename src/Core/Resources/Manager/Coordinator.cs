@@ -12,35 +12,29 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class Coordinator
 {
-    private readonly ClusterConfiguration _configuration;
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
     private readonly LastTargets _lastTargets;
-    private readonly LostNodes _lost;
-    private readonly WhatIsSaid _said;
+    private readonly AskAgain _askAgain;
+    private LostNodes _lost;
+    private WhatIsSaid _said;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
-    private ViewId _askAgainFor;
-    private bool _askAgainArmed;
     private NodeSet _condemned;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
     {
-        _configuration = view.Configuration;
-        _view = view;
-        _decisions = decisions;
+        (_view, _decisions, _askAgain) = (view, decisions, new AskAgain(view));
         Reports = new MemberReports(view);
         Actions = new OrderedActions(view);
         Missing = new MissingNodes(view);
-        if (_configuration.Properties.SickNodeHandover is { Ticks: > 0 } handover)
-            Sick = new SickNodes(_configuration.AllNodes, handover);
         _lost = new LostNodes(view);
-        _said = new WhatIsSaid(_configuration);
-        Dates = new DateRules(_configuration);
+        _said = new WhatIsSaid(Configuration);
+        Dates = new DateRules(Configuration);
         Peers = new PeerRounds(view, Reports, Actions);
         Departure = new Departure(view, Reports, Actions);
         Requests = new OperatorRequests(view, Reports, decisions, Spread);
-        _lastTargets = new LastTargets(_configuration.Groups.Count);
-        Plan = new Plan(_configuration.Groups.Count);
+        _lastTargets = new LastTargets(Configuration.Groups.Count);
+        Plan = new Plan(Configuration.Groups.Count);
         Plan.Block(Obstacle.Of(ObstacleKind.NotCoordinator));
     }
 
@@ -50,7 +44,7 @@ internal sealed class Coordinator
 
     public MissingNodes Missing { get; }
 
-    public SickNodes? Sick { get; }
+    public SickNodes? Sick => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     public Departure Departure { get; }
 
@@ -66,7 +60,7 @@ internal sealed class Coordinator
     public PlacementLocks Locks => _said.Locks;
 
     /// <summary>The last plan; what it says of groups is true on the coordinator only.</summary>
-    public Plan Plan { get; }
+    public Plan Plan { get; private set; }
 
     /// <summary>Nodes that this coordinator wants fenced.</summary>
     public NodeSet FencingWanted { get; private set; }
@@ -74,6 +68,23 @@ internal sealed class Coordinator
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
         && Plan.IsSettled;
+
+    private ClusterConfiguration Configuration => _view.Configuration;
+
+    /// <summary>As at the beginning of a view, but no report counts. A lost node may run any resource again.</summary>
+    public void OnReconfigured(ClusterConfiguration former, Reconfigured changed, Effects effects)
+    {
+        Reports.OnReconfigured();
+        Actions.OnReconfigured();
+        Peers.OnReconfigured(former);
+        Requests.Forget();
+        Dates.OnReconfigured(changed, effects);
+        _lastTargets.OnReconfigured(former, Configuration);
+        (_lost, _said, Plan) = (new(_view), new(Configuration, _said), new(Configuration.Groups.Count));
+        Missing.IsRegrouping = true;
+        Replan(effects);
+        Invariant.That(Actions.Count == 0 && !IsStable);
+    }
 
     public void Begin(View view, Effects effects)
     {
@@ -89,7 +100,7 @@ internal sealed class Coordinator
         effects.Send(view.Coordinator, Report(view.Id));
         if (!_view.IsHead) return;
         MemberReports.AskFor(view.Nodes, view, effects);
-        ArmAskAgain(effects);
+        _askAgain.Arm(effects);
     }
 
     public void OnFencingChanged(FencingChanged changed, Effects effects)
@@ -115,13 +126,13 @@ internal sealed class Coordinator
     public void OnResourceReport(NodeId from, ResourceReport report, Effects effects)
     {
         if (!_view.IsReportFor(from, report.View) || !Reports.HasAllResourcesOf(from)) return;
-        if (_configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
+        if (Configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
         var before = Reports.Table[from, resource];
         Absorb(from, resource, report.Status, report.Refused);
         Invariant.That(Reports.Table.In(resource, report.Status.State).Contains(from));
         if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
         else Replan(effects);
-        Invariant.That(Actions.Count == 0 || _askAgainArmed); // Else an order that is lost would be waited for.
+        Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Else an order that is lost would be waited for.
         Requests.OnReport(from, resource, report, effects);
     }
 
@@ -137,16 +148,13 @@ internal sealed class Coordinator
 
     public void OnAskAgainDue(AskAgainDue due, Effects effects)
     {
-        if (due.View != _askAgainFor) return;
-        Invariant.That(_askAgainArmed);
-        _askAgainArmed = false;
-        if (_view.Current is not { } view || view.Id != due.View || !_view.IsHead) return;
+        if (_askAgain.Take(due) is not { } view) return;
         Invariant.That(view.Nodes.Contains(Reports.Reported));
         MemberReports.AskFor(view.Nodes - Reports.Reported, view, effects);
         if (Reports.AreComplete) Spread(effects);
         Actions.Repeat(effects);
         Replan(effects);
-        if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) ArmAskAgain(effects);
+        if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
     }
 
     public void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
@@ -179,7 +187,7 @@ internal sealed class Coordinator
     public void OnAttributesChanged(AttributesChanged changed, Effects effects)
     {
         var isNews = _said.Take(changed);
-        Invariant.That(_said.Facts.All.Count == _configuration.Nodes.Count);
+        Invariant.That(_said.Facts.All.Count == Configuration.Nodes.Count);
         Locks.ArmLimits(effects);
         if (isNews) Replan(effects);
     }
@@ -195,7 +203,7 @@ internal sealed class Coordinator
             return;
         }
 
-        if (_configuration.Properties.FencingEnabled && _fencing.View != view.Id)
+        if (Configuration.Properties.FencingEnabled && _fencing.View != view.Id)
         {
             // What was known in another view may be wrong in this one; neither recover nor fence on it.
             Plan.Clear();
@@ -226,7 +234,7 @@ internal sealed class Coordinator
                 History?.Add(action, Observe(Reports), Plan, effects);
         }
 
-        if (Actions.Count > 0) ArmAskAgain(effects);
+        if (Actions.Count > 0) _askAgain.Arm(effects);
 
         Departure.LetDrainedDepart(effects);
         if (IsStable) Requests.TellSettled(effects);
@@ -234,7 +242,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that a plan is made from.</summary>
     /// <param name="reports">What the members have reported, to this node as coordinator or for its clients.</param>
-    public Situation Observe(MemberReports reports) => new(_configuration, reports.Table)
+    public Situation Observe(MemberReports reports) => new(Configuration, reports.Table)
     {
         Members = _view.Members,
         Quorate = _view.IsQuorate,
@@ -277,24 +285,15 @@ internal sealed class Coordinator
     public void Spread(Effects effects)
     {
         Invariant.That(Reports.AreComplete);
-        if (_decisions.Spread(effects)) ArmAskAgain(effects);
+        if (_decisions.Spread(effects)) _askAgain.Arm(effects);
     }
 
     private void Want(NodeSet targets, in Situation situation, Effects effects)
     {
         var reason = FencingNeed.Describe(situation, targets);
-        Invariant.That(targets.IsEmpty || (_view.IsCoordinator && _configuration.Properties.FencingEnabled));
+        Invariant.That(targets.IsEmpty || (_view.IsCoordinator && Configuration.Properties.FencingEnabled));
         Invariant.That(targets.IsEmpty == (reason == "")); // The history tells an operator why a node was to go.
         FencingWanted = targets;
         effects.Raise(new FenceWanted(targets, reason) { Delay = FencingNeed.DelayOf(situation, targets) });
-    }
-
-    private void ArmAskAgain(Effects effects)
-    {
-        if (_view.Current is not { } view || (_askAgainArmed && _askAgainFor == view.Id)) return;
-        Invariant.That(_view.IsHead);
-        _askAgainArmed = true;
-        _askAgainFor = view.Id;
-        effects.After(_configuration.Timing.Token, new AskAgainDue(view.Id));
     }
 }

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -13,10 +14,9 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     /// <summary>A wall clock that was set is noticed within so many seconds.</summary>
     public const long RecheckSeconds = 10;
 
-    private readonly Rule[] _rules =
-        [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
-
+    private Rule[] _rules = RulesOf(configuration);
     private long _nextChange;
+    private long _changes;
 
     /// <summary>In seconds since 1970; zero if no rule asks.</summary>
     public long Date { get; private set; }
@@ -29,9 +29,22 @@ internal sealed class DateRules(ClusterConfiguration configuration)
         var isNews = date < Date || date >= _nextChange;
         if (isNews) (Date, _nextChange) = (date, NextChangeAfter(date));
         Invariant.That(_nextChange > date); // Or the alarm would ring for ever.
-        effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue());
+        effects.After(TimeSpan.FromSeconds(Math.Min(_nextChange, date + RecheckSeconds) - date), new DateDue(_changes));
         return isNews;
     }
+
+    public bool OnDue(DateDue due, Effects effects) => due.Changes == _changes && Take(due.Date, effects);
+
+    public void OnReconfigured(Reconfigured changed, Effects effects)
+    {
+        (_rules, Date, _nextChange) = (RulesOf(changed.Next), 0, 0);
+        _changes++;
+        Take(changed.Date, effects);
+        Invariant.That(_rules.Length > 0 || Date == 0);
+    }
+
+    private static Rule[] RulesOf(ClusterConfiguration configuration) =>
+        [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
 
     private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.After(date, rule)) ?? long.MaxValue;
 }

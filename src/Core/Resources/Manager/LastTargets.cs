@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -5,30 +6,36 @@ namespace Ocf.Resources;
 /// <summary>Where each group was last placed, so that a restart stays in place (paper 4.4.5).</summary>
 internal sealed class LastTargets(int groups)
 {
-    private readonly NodeId?[] _all = new NodeId?[groups];
+    private NodeId?[] _all = new NodeId?[groups];
 
     public IReadOnlyList<NodeId?> All => _all;
 
     /// <summary>
-    /// A change of the configuration restarts all nodes. The first place of a group is chosen when the nodes are back
-    /// and have probed: the nodes that are back first would get all that is new otherwise.
+    /// After a change of the configuration the first place of a group is chosen when all nodes have the change and have
+    /// probed: the quickest nodes would get all that is new otherwise.
     /// </summary>
     /// <returns>The nodes that a group without a place waits for.</returns>
     public static NodeSet Awaited(in Situation situation)
     {
         if (!situation.IsRegrouping) return NodeSet.Empty;
-        Invariant.That(!situation.DeadtimeOver); // Else a slow probe would delay a failover.
+        Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
         var nodes = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
         for (var i = 0; i < situation.Configuration.Resources.Count; i++)
             nodes |= situation.Table.In(i, ResourceState.Unknown);
         return situation.AreTicketsKnown ? nodes : nodes | situation.Members;
     }
 
+    public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)
+    {
+        Invariant.That(_all.Length == former.Groups.Count);
+        _all = [.. next.Groups.Select(group => former.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
+    }
+
     public void Take(in Situation situation, Plan plan)
     {
         Invariant.That(plan.Targets.Length == _all.Length);
         var isProvisional = !Awaited(situation).IsEmpty
-            || (situation.Configuration.Agreed.Number > 0 && !plan.AwaitedUnseen.IsEmpty);
+            || (situation.Configuration.Agreed.IsNew && !plan.AwaitedUnseen.IsEmpty);
         for (var i = 0; i < _all.Length; i++)
             if (!isProvisional || _all[i] is not null
                 || SchedulerStatus.IsActive(situation, situation.Configuration.Groups[i]))

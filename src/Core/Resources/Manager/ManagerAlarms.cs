@@ -10,7 +10,8 @@ public sealed record AskAgainDue(ViewId View) : Alarm;
 public sealed record DeadtimeOver : Alarm;
 
 /// <summary>A rule that asks for the date may say something else from now on.</summary>
-public sealed record DateDue : DatedAlarm;
+/// <param name="Changes">How often the configuration had changed in this life when the alarm was set.</param>
+public sealed record DateDue(long Changes) : DatedAlarm;
 
 /// <summary>A lifetime in the operator state of that number may be over.</summary>
 public sealed record LifetimeDue(ulong Epoch, ulong Change) : DatedAlarm;

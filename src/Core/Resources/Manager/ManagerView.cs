@@ -7,6 +7,11 @@ namespace Ocf.Resources;
 /// <summary>The view of this node's manager, and the part that the node plays in it.</summary>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
+    private ulong _settings = SettingList.Of(configuration).Hash;
+
+    // The view is of an earlier configuration. No report counts until the next one, so nothing is planned.
+    private bool _isOutdated;
+
     public ClusterConfiguration Configuration => configuration;
 
     public NodeId Self => self;
@@ -38,9 +43,22 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         Current = decided.View;
+        // An administrator who is told what all members run may change the votes once more.
+        if (isNew)
+            _isOutdated = Current.Level >= Propose.VotesLevel && Current.Votes != VoteChange.HashOf(configuration);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return isNew;
     }
+
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(next.AllNodes == configuration.AllNodes);
+        (configuration, _settings, _isOutdated) = (next, SettingList.Of(next).Hash, true);
+    }
+
+    /// <summary>Whether the sender of the report means the same resources as this node.</summary>
+    public bool Understands(NodeReport report) =>
+        !_isOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, _settings));
 
     /// <summary>Said by the coordinator of this node's own view.</summary>
     public bool IsFromCoordinator(NodeId from, ViewId view) =>

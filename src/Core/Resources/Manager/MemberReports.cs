@@ -14,7 +14,7 @@ internal sealed class MemberReports(ManagerView view)
     private NodeSet _membersReported;
 
     /// <summary>Which resource is in which state on which node.</summary>
-    public ResourceTable Table { get; } = new(view.Configuration);
+    public ResourceTable Table { get; private set; } = new(view.Configuration);
 
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public NodeSet Seen { get; private set; }
@@ -39,11 +39,20 @@ internal sealed class MemberReports(ManagerView view)
         Invariant.That(!AreComplete);
     }
 
+    /// <summary>What was reported is of the resources of the last configuration.</summary>
+    public void OnReconfigured()
+    {
+        Table = new ResourceTable(view.Configuration);
+        if (view.Current is { } current) Begin(current);
+        Invariant.That(Reported.IsEmpty);
+    }
+
     /// <summary>Whether that part of a report follows the last one, and may be taken.</summary>
     public bool IsNextPart(NodeId from, NodeReport report)
     {
         var follows = report.First == 0 || report.First == _reportedUpTo[from.Index];
-        return follows && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
+        return follows && view.Understands(report)
+            && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }
 
     /// <summary>

@@ -20,7 +20,7 @@ internal sealed class MissingNodes(ManagerView view)
     public bool IsDeadtimeOver { get; private set; }
 
     /// <summary>See <see cref="Situation.IsRegrouping"/>. It ends with the first quorate view that lasts.</summary>
-    public bool IsRegrouping { get; private set; } = view.Configuration.Agreed.Number > 0;
+    public bool IsRegrouping { get; set; } = view.Configuration.Agreed.IsNew;
 
     /// <summary>
     /// Nodes that have been out of the view for longer than a view that is only in between would last.
@@ -56,9 +56,9 @@ internal sealed class MissingNodes(ManagerView view)
     public void OnQuorate(Effects effects)
     {
         Invariant.That(view.IsQuorate);
+        IsRegrouping &= !_isPatienceOver;
         if (_deadtimeRuns) return;
         _deadtimeRuns = true;
-        IsRegrouping &= !_isPatienceOver;
         effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver());
     }
 

@@ -58,7 +58,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
         // What waits is said again until it is answered.
         Invariant.That(_waiting.Count == 0 || _forwardArmed);
-        var waiting = new WaitingCommand(++_lastRequestId, command);
+        var waiting = new WaitingCommand(++_lastRequestId, command, subject);
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
         effects.After(command.Patience, new CommandOverdue(waiting.Id));
@@ -151,6 +151,15 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That(_waiting.Count == 0);
     }
 
+    /// <summary>No coordinator would answer a command about what has been deleted.</summary>
+    public void OnReconfigured(Effects effects)
+    {
+        Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
+        foreach (var waiting in _waiting.ToArray())
+            if (!waiting.IsKept && !IsKnown(waiting.Command.Action, waiting.Command.Node, waiting.Subject))
+                GiveUp(waiting, "the configuration has no such resource or group any more", effects);
+    }
+
     private void OnOverdue(CommandOverdue overdue, Effects effects)
     {
         Invariant.That(overdue.Id <= _lastRequestId);
@@ -201,6 +210,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     private string SubjectOf(OperatorCommand command) => OperatorActionKind.Of(command.Action).Subject switch
     {
         OperatorSubject.Node => null,
+        _ when command.Subject is not null => command.Subject,
         OperatorSubject.Resource => view.Configuration.Resources.ElementAtOrDefault(command.Resource)?.Id,
         _ => view.Configuration.Groups.ElementAtOrDefault(command.Resource)?.Id,
     } ?? "";
@@ -228,9 +238,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     private void Send(NodeId to, WaitingCommand waiting, Effects effects)
     {
         Invariant.That(!waiting.IsKept);
-        var command = waiting.Command;
+        var (command, subject) = (waiting.Command, waiting.Subject);
         waiting.IsSent = true;
-        var subject = SubjectOf(command);
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
@@ -256,11 +265,13 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         else effects.Raise(new OperatorAnswer(command, outcome, why));
     }
 
-    private sealed class WaitingCommand(long id, OperatorCommand command)
+    private sealed class WaitingCommand(long id, OperatorCommand command, string subject)
     {
         public long Id => id;
 
         public OperatorCommand Command => command;
+
+        public string Subject => subject;
 
         public bool IsLeave => command.Action == OperatorAction.Leave;
 

@@ -14,10 +14,6 @@ namespace Ocf.Resources;
 internal sealed class OperatorDecisions
 {
     private readonly ManagerView _view;
-    private readonly bool[] _isWanted;
-    private readonly bool[] _isManaged;
-    private readonly NodeId?[] _preferred;
-    private readonly NodeSet[] _banned;
     private readonly DecisionLog _log;
     private readonly DecisionHolders _holders;
 
@@ -31,14 +27,14 @@ internal sealed class OperatorDecisions
     // This node has changed the state in this view, so the log can tell it nothing newer.
     private bool _hasDecided;
     private CareChanged _care;
+    private bool[] _isWanted = [];
+    private bool[] _isManaged = [];
+    private NodeId?[] _preferred = [];
+    private NodeSet[] _banned = [];
 
     public OperatorDecisions(ManagerView view)
     {
         (_view, _log, _holders) = (view, new DecisionLog(view), new DecisionHolders(view));
-        _isWanted = new bool[view.Configuration.Groups.Count];
-        _isManaged = new bool[view.Configuration.Groups.Count];
-        _preferred = new NodeId?[view.Configuration.Groups.Count];
-        _banned = new NodeSet[view.Configuration.Groups.Count];
         Index();
         _care = new CareChanged([.. _isManaged], view.Configuration.Properties.MaintenanceMode);
     }
@@ -89,6 +85,14 @@ internal sealed class OperatorDecisions
         _holders.Begin();
         (_isAhead, _hasDecided) = (false, false);
         Take(Own, effects);
+    }
+
+    /// <summary>The groups have other indexes, so the executor is told anew what to leave alone.</summary>
+    public void OnReconfigured(Effects effects)
+    {
+        Index();
+        Invariant.That(_isManaged.Length == _view.Configuration.Groups.Count);
+        TellCare(effects, isAsked: true);
     }
 
     public void OnLogged(DecisionsLogged logged, Effects effects)
@@ -242,19 +246,23 @@ internal sealed class OperatorDecisions
     }
 
     /// <summary>What is to be left alone this node must know also when it has lost all others.</summary>
-    private void TellCare(Effects effects)
+    private void TellCare(Effects effects, bool isAsked = false)
     {
         Invariant.That(_view.Configuration.AllNodes.Contains(_view.Self));
         var isLeftAlone = _view.Configuration.Properties.MaintenanceMode || State.Maintenance.Contains(_view.Self);
         // The executor waits for the write that causes what it hears, and so would every move
         // (a-move-waits-for-the-disk-of-the-coordinator-only).
-        if (isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)) return;
+        if (!isAsked && isLeftAlone == _care.IsUnderMaintenance && _isManaged.SequenceEqual(_care.IsManaged)) return;
         _care = new CareChanged([.. _isManaged], isLeftAlone);
         effects.Raise(_care);
     }
 
     private void Index()
     {
+        var groups = _view.Configuration.Groups.Count;
+        if (_isWanted.Length != groups)
+            (_isWanted, _isManaged, _preferred, _banned) =
+                (new bool[groups], new bool[groups], new NodeId?[groups], new NodeSet[groups]);
         foreach (var group in _view.Configuration.Groups)
         {
             _isWanted[group.Index] = State.IsWanted(group);

@@ -14,6 +14,12 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>Commands that one node keeps at a time; more are refused.</summary>
     public const int MaxWaiting = 64;
 
+    /// <summary>
+    /// The id of that resource or group, which counts instead of the index: the configuration may change while the
+    /// command is on its way. Null if the index is meant.
+    /// </summary>
+    public string? Subject { get; init; }
+
     /// <summary>The time within which it is answered.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
 

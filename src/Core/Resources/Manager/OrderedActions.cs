@@ -12,8 +12,8 @@ internal sealed class OrderedActions
 {
     private readonly ManagerView _view;
     private readonly int _width;
-    private readonly PendingAction?[] _pending;
     private readonly int[] _pendingOn;
+    private PendingAction?[] _pending;
     private long _lastActionId;
 
     public OrderedActions(ManagerView view)
@@ -35,6 +35,14 @@ internal sealed class OrderedActions
         Array.Clear(_pending);
         Array.Clear(_pendingOn);
         Count = 0;
+    }
+
+    /// <summary>Nothing more is ordered in this view, and the reports of the next one show what is under way.</summary>
+    public void OnReconfigured()
+    {
+        Invariant.That(_view.Configuration.Nodes.Count >= _view.Members.IndexLimit);
+        _pending = new PendingAction?[_view.Configuration.Resources.Count * _width];
+        Forget();
     }
 
     /// <summary>True if it was ordered; else a limit is reached, and the rest is planned again later.</summary>
@@ -96,7 +104,7 @@ internal sealed class OrderedActions
     public bool TakeBack(RunAction order)
     {
         var resource = _view.Configuration.FindResource(order.Resource);
-        Invariant.That(resource >= 0);
+        if (resource < 0) return false; // It has been deleted meanwhile.
         var place = resource * _width;
         while (place < (resource + 1) * _width && _pending[place]?.ActionId != order.ActionId) place++;
         if (order.View != _view.Current?.Id || place == (resource + 1) * _width) return false;

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -17,14 +18,13 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         (ResourceState.Starting, AgentAction.Start), (ResourceState.Promoting, AgentAction.Promote),
     ];
 
-    private readonly Round?[] _rounds = new Round?[view.Configuration.Resources.Count];
+    private Round?[] _rounds = new Round?[view.Configuration.Resources.Count];
 
     // By resource: the nodes that were lost, or had another life, since the agents were last told of such.
-    private readonly NodeSet[] _lost = new NodeSet[view.Configuration.Resources.Count];
+    private NodeSet[] _lost = new NodeSet[view.Configuration.Resources.Count];
 
     // The resources whose agents are told of their peers. No other one has a round.
-    private readonly int[] _notifying = view.Configuration.Resources
-        .Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index).ToArray();
+    private int[] _notifying = NotifyingIn(view.Configuration);
 
     private View? _last;
 
@@ -40,6 +40,18 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         for (var i = 0; i < _lost.Length; i++) _lost[i] |= gone;
         _last = begun;
     }
+
+    /// <param name="former">The configuration before.</param>
+    public void OnReconfigured(ClusterConfiguration former)
+    {
+        Invariant.That(_lost.Length == former.Resources.Count);
+        var resources = view.Configuration.Resources;
+        _lost = [.. resources.Select(each => former.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
+        (_rounds, _notifying) = (new Round?[resources.Count], NotifyingIn(view.Configuration));
+    }
+
+    private static int[] NotifyingIn(ClusterConfiguration configuration) =>
+        [.. configuration.Resources.Where(each => each.CloneOptions is { Notifies: true }).Select(each => each.Index)];
 
     /// <summary>See <see cref="OrderedActions.TakeBack"/>. Not all agents were told then, after all.</summary>
     public bool TakeBack(RunAction order)

@@ -8,14 +8,15 @@ namespace Ocf.Resources;
 /// Keeps each <see cref="PlacementLock"/> in the replicated state (paper 4.4.5). The coordinator writes and removes
 /// locks, and plans by those that the state has.
 /// </summary>
-internal sealed class PlacementLocks(ClusterConfiguration configuration)
+/// <param name="former">Those of the configuration before in this life, whose alarms may still ring.</param>
+internal sealed class PlacementLocks(ClusterConfiguration configuration, PlacementLocks? former)
 {
     private const string Scope = "placement-lock";
     private const string NoNode = "-";
 
     // By the id of the group; null while the cluster has had no lock.
     private SortedDictionary<string, Entry>? _entries;
-    private long _lastNumber;
+    private long _lastNumber = former?._lastNumber ?? 0;
 
     public IReadOnlyList<PlacementLock> All { get; private set; } = [];
 

@@ -17,10 +17,12 @@ internal sealed class QuorumLoss(ManagerView view)
     /// <summary>Several views may form in this time, and a change of the configuration may restart all nodes.</summary>
     private TimeSpan Patience => 2 * view.Configuration.Timing.Patience + view.Configuration.Timing.Consensus;
 
+    private bool IsPolicy => view.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
+
     public void OnQuorumDecided(Effects effects)
     {
-        Invariant.That(view.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence);
-        if (_wasQuorate && !view.IsQuorate) effects.After(Patience, new SelfFenceDue(++_loss, 0));
+        Invariant.That(view.Current is not null);
+        if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Patience, new SelfFenceDue(++_loss, 0));
         _wasQuorate = view.IsQuorate;
     }
 
@@ -28,7 +30,7 @@ internal sealed class QuorumLoss(ManagerView view)
     public void OnDue(SelfFenceDue due, Effects effects)
     {
         Invariant.That(due.Loss <= _loss);
-        if (due.Loss != _loss || view.IsQuorate) return;
+        if (due.Loss != _loss || view.IsQuorate || !IsPolicy) return;
         // A watchdog resets a node without quorum by itself.
         var level = view.Configuration.LevelsOf(view.Self)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))
@@ -36,7 +38,7 @@ internal sealed class QuorumLoss(ManagerView view)
         if (level is null) return;
         foreach (var device in level.Devices)
             effects.Ask(
-                new PowerCall(due.Loss, device.Index, view.Self, PowerAction.Off, device.Timeout),
+                new PowerCall(due.Loss, device, view.Self, PowerAction.Off, device.Timeout),
                 view.Configuration.Timing.Token);
         effects.After(level.Timeout, due with { Attempt = due.Attempt + 1 });
     }

@@ -34,7 +34,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
-            typeof(HistoryWanted), typeof(DecisionsLogged),
+            typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured),
         ],
         Raises =
         [
@@ -45,25 +45,25 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
     };
 
-    private readonly ClusterConfiguration _configuration;
     private readonly ManagerView _view;
     private readonly OperatorDecisions _decisions;
     private readonly OperatorCommands _commands;
     private readonly Coordinator _coordinator;
     private readonly ClusterPicture _picture;
     private readonly StatusCalls _status;
-    private readonly QuorumLoss? _quorumLoss;
+    private readonly ReportIntake _reports;
+    private readonly QuorumLoss _quorumLoss;
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
-        _configuration = configuration;
         _view = new ManagerView(configuration, self);
         _decisions = new OperatorDecisions(_view);
         _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
         _picture = new ClusterPicture(_view, _coordinator);
         _status = new StatusCalls(_view, _picture, this);
-        if (configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence) _quorumLoss = new QuorumLoss(_view);
+        _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
+        _quorumLoss = new QuorumLoss(_view);
     }
 
     public bool IsCoordinator => _view.IsCoordinator;
@@ -77,14 +77,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         {
             if (IsLeaving) yield return "is leaving the cluster";
             foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
-                yield return $"takes {_configuration.NameOf(node)} for sick, so resources prefer other nodes";
+                yield return $"takes {Configuration.NameOf(node)} for sick, so resources prefer other nodes";
         }
     }
 
     public NodeSet Standby => _decisions.State.Standby;
 
     public NodeSet Maintenance =>
-        _configuration.Properties.MaintenanceMode ? _configuration.AllNodes : _decisions.State.Maintenance;
+        Configuration.Properties.MaintenanceMode ? Configuration.AllNodes : _decisions.State.Maintenance;
 
     /// <summary>Commands of this node's clients that no coordinator has confirmed yet.</summary>
     public int WaitingCommands => _commands.Count;
@@ -106,14 +106,16 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
+    private ClusterConfiguration Configuration => _view.Configuration;
+
     public ResourceStatus StatusOf(NodeId node, int resource) => _picture.Reports.Table[node, resource];
 
     /// <summary>A sentence for an operator: what keeps the group from running in full. Empty if it runs.</summary>
-    public string WhyNotRunning(int group) => _picture.WhyNotRunning(_configuration.Groups[group]);
+    public string WhyNotRunning(int group) => _picture.WhyNotRunning(Configuration.Groups[group]);
 
-    public string WhyNotAsWanted(int group) => _picture.WhyNotAsWanted(_configuration.Groups[group]);
+    public string WhyNotAsWanted(int group) => _picture.WhyNotAsWanted(Configuration.Groups[group]);
 
-    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => _picture.WeighPlaces(_configuration.Groups[group]);
+    public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => _picture.WeighPlaces(Configuration.Groups[group]);
 
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
         _picture.Now is { } now ? Foresight.Of(now, _decisions.State, command, node, subject) : null;
@@ -136,7 +138,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         state.Add("fencing wanted", _coordinator.FencingWanted);
         state.Add("standby", Standby);
         if (!IsCoordinator) return;
-        foreach (var group in _configuration.Groups)
+        foreach (var group in Configuration.Groups)
         {
             state.Add($"{group.Id} is meant for", _coordinator.Plan.Targets[group.Index]);
             if (WhyNotRunning(group.Index) is var why and not "") state.Add($"{group.Id} does not run", why);
@@ -152,11 +154,11 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.Dates.Take(started.Date, effects);
                 break;
             case SelfFenceDue lost when !IsLeaving && !Maintenance.Contains(_view.Self):
-                _quorumLoss?.OnDue(lost, effects);
+                _quorumLoss.OnDue(lost, effects);
                 break;
             case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
             case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
-            case DateDue due when _coordinator.Dates.Take(due.Date, effects):
+            case DateDue due when _coordinator.Dates.OnDue(due, effects):
                 _coordinator.Replan(effects);
                 break;
             case QuorumDecided decided:
@@ -172,24 +174,18 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
-                StepReports(input, effects);
+                _reports.Step(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
             case LifetimeDue or DecisionsLogged:
                 StepOperator(input, effects);
                 break;
-            case HistoryWanted:
-                _coordinator.History ??= new ResourceHistory();
+            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus:
+                StepQuestions(input, effects);
                 break;
-            case HistoryDue due:
-                _coordinator.History?.OnDue(due, effects);
-                break;
-            case ClusterPictureWanted:
-                _picture.OnWanted(effects);
-                break;
-            case GetStatus request:
-                _status.OnRequest(input.Now, request.Call, effects);
+            case Reconfigured changed:
+                OnReconfigured(changed, effects);
                 break;
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
@@ -214,41 +210,40 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
         if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
         _coordinator.Departure.OnQuorumDecided(effects);
-        _quorumLoss?.OnQuorumDecided(effects);
+        _quorumLoss.OnQuorumDecided(effects);
         _coordinator.Missing.Count();
         _commands.Forward(effects);
         _coordinator.Replan(effects);
     }
 
-    private void StepReports(in Input input, Effects effects)
+    /// <summary>Commands, decisions and a departure go on. Plans wait for the next view.</summary>
+    private void OnReconfigured(Reconfigured changed, Effects effects)
+    {
+        var former = Configuration;
+        _view.Take(changed.Next);
+        _decisions.OnReconfigured(effects);
+        _coordinator.OnReconfigured(former, changed, effects);
+        _picture.OnReconfigured();
+        _commands.OnReconfigured(effects);
+        Invariant.That(!KnowsAll);
+    }
+
+    private void StepQuestions(in Input input, Effects effects)
     {
         switch (input.Event)
         {
-            case NodeReport report when !_view.IsHead:
-                _picture.OnNodeReport(input.From, report, effects);
+            case HistoryWanted:
+                _coordinator.History ??= new ResourceHistory();
                 break;
-            case MemberReport report when !_view.IsHead:
-                if (_view.IsFromCoordinator(input.From, report.View))
-                    _decisions.HearCoordinator(report.Operator, effects);
-                _picture.OnMemberReport(input.From, report, effects);
+            case HistoryDue due:
+                _coordinator.History?.OnDue(due, effects);
                 break;
-            case NodeReport report:
-                _coordinator.OnNodeReport(input.From, report, effects);
+            case GetStatus request:
+                _status.OnRequest(input.Now, request.Call, effects);
                 break;
-            case ResourceReport report:
-                _coordinator.OnResourceReport(input.From, report, effects);
-                break;
-            case MemberReport report:
-                _coordinator.OnMemberReport(input.From, report, effects);
-                break;
-            case MemberReportWanted wanted when _view.IsFromMember(input.From, wanted.View):
-                effects.Send(input.From, _coordinator.Report(wanted.View));
-                break;
-            case AskAgainDue due:
-                _coordinator.OnAskAgainDue(due, effects);
-                break;
-            case HeldTooLong { Held: RunAction order } when _coordinator.Peers.TakeBack(order):
-                _coordinator.Replan(effects);
+            default:
+                Invariant.That(input.Event is ClusterPictureWanted);
+                _picture.OnWanted(effects);
                 break;
         }
     }

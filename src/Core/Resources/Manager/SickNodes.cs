@@ -8,33 +8,35 @@ namespace Ocf.Resources;
 /// heartbeats have long told of a slow disk or processor, or of bad links to most peers. Every node keeps this set,
 /// because a sick coordinator is soon replaced.
 /// </summary>
-/// <param name="handover">For how long a node must show its symptoms.</param>
-internal sealed class SickNodes(NodeSet all, TimeSpan handover)
+internal sealed class SickNodes(ManagerView view)
 {
     /// <summary>
     /// A node must be without symptoms so many times as long. Its resources may have been the load that made it slow.
     /// </summary>
     private const int Convalescence = 10;
 
-    private readonly long[] _changes = new long[all.IndexLimit];
+    private readonly long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
 
-    public NodeSet Nodes { get; private set; }
+    public NodeSet Nodes { get => Handover > TimeSpan.Zero ? field : NodeSet.Empty; private set; }
+
+    /// <summary>For how long a node must show its symptoms; zero once the configuration has turned that off.</summary>
+    private TimeSpan Handover => view.Configuration.Properties.SickNodeHandover;
 
     public void OnHeard(Connectivity contacts, Effects effects)
     {
-        Invariant.That(handover > TimeSpan.Zero);
-        var found = contacts.SlowDisks | WithOtherSymptoms(contacts);
+        Invariant.That(contacts.Self == view.Self);
+        var found = Handover > TimeSpan.Zero ? contacts.SlowDisks | WithOtherSymptoms(contacts) : NodeSet.Empty;
         // Else resources would flee from the node that noticed first (no-resource-moves-when-all-disks-are-slow).
         if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
         foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
         {
-            var wait = found.Contains(node) ? handover : new TimeSpan(Convalescence * handover.Ticks);
+            var wait = found.Contains(node) ? Handover : new TimeSpan(Convalescence * Handover.Ticks);
             effects.After(wait, new ConditionLasted(node, ++_changes[node.Index]));
         }
 
         _withSymptoms = found;
-        Invariant.That(all.Contains(_withSymptoms));
+        Invariant.That(view.Configuration.AllNodes.Contains(_withSymptoms));
     }
 
     /// <summary>True if the set has changed.</summary>

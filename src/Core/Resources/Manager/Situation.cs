@@ -29,7 +29,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
     public required bool DeadtimeOver { get; init; }
 
-    /// <summary>The nodes may just have restarted for a change of the configuration.</summary>
+    /// <summary>The nodes are taking up a change of the configuration, or have just done so.</summary>
     public bool IsRegrouping { get; init; }
 
     /// <summary>

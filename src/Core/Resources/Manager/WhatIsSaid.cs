@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 /// <summary>
 /// What agents and operators say of nodes and of this cluster, as far as it decides where resources run.
 /// </summary>
-internal sealed class WhatIsSaid(ClusterConfiguration configuration)
+/// <param name="former">That of the configuration before in this life; null if there was none.</param>
+internal sealed class WhatIsSaid(ClusterConfiguration configuration, WhatIsSaid? former = null)
 {
     public PromotionScores Scores { get; } = new(configuration);
 
@@ -17,7 +18,7 @@ internal sealed class WhatIsSaid(ClusterConfiguration configuration)
 
     public EarlierFailures Failures { get; } = new(configuration);
 
-    public PlacementLocks Locks { get; } = new(configuration);
+    public PlacementLocks Locks { get; } = new(configuration, former?.Locks);
 
     /// <returns>False if nothing of this has changed.</returns>
     public bool Take(AttributesChanged changed)

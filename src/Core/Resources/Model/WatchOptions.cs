@@ -65,4 +65,7 @@ public sealed record WatchOptions
 
     /// <summary>The longest silence that has no consequence; zero if no heartbeat is expected.</summary>
     public TimeSpan HeartbeatLimit => HeartbeatWarning > TimeSpan.Zero ? HeartbeatWarning : HeartbeatTimeout;
+
+    internal bool IsSameAs(WatchOptions other) =>
+        Monitors.SequenceEqual(other.Monitors) && this == other with { Monitors = Monitors };
 }

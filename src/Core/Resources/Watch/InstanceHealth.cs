@@ -7,11 +7,12 @@ namespace Ocf.Resources;
 /// What speaks against one running instance of a resource, short of a failure (paper 4.4.2): bad results of monitors,
 /// reports of its program, and its silence. The next instance begins without any of that.
 /// </summary>
-internal sealed class InstanceHealth(Resource resource)
+/// <param name="number">Names the resource in alarms.</param>
+internal sealed class InstanceHealth(Resource resource, int number)
 {
     private const int LooksInLimit = 4;
 
-    private readonly (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
+    private (uint Bad, string? Concern)[] _monitors = new (uint, string?)[resource.Watch.Monitors.Count + 1];
     private string? _reported;
     private long _grace;
     private int _silentLooks;
@@ -37,10 +38,18 @@ internal sealed class InstanceHealth(Resource resource)
         Invariant.That(generation > _grace);
         Array.Clear(_monitors);
         _silentLooks = 0;
-        if (LookInterval > TimeSpan.Zero) effects.After(LookInterval, new NoReportDue(resource.Index, generation));
+        if (LookInterval > TimeSpan.Zero) effects.After(LookInterval, new NoReportDue(number, generation));
         if (!hasStarted || resource.Watch.StartGrace == TimeSpan.Zero) return;
         _grace = generation;
-        effects.After(resource.Watch.StartGrace, new StartGraceOver(resource.Index, generation));
+        effects.After(resource.Watch.StartGrace, new StartGraceOver(number, generation));
+    }
+
+    /// <summary>The instance is watched by other options from now on.</summary>
+    public void Take(Resource next)
+    {
+        Invariant.That(next.Id == resource.Id);
+        (resource, _monitors, _silentLooks) = (next, new (uint, string?)[next.Watch.Monitors.Count + 1], 0);
+        if (!next.Watch.TakesReports) _reported = null;
     }
 
     public void Take(StartGraceOver over)

@@ -8,7 +8,8 @@ namespace Ocf.Resources;
 /// never overlaps itself. Monitors that come due while the agent is busy wait, and take turns.
 /// </summary>
 /// <param name="self">Makes the jitter of the nodes differ.</param>
-internal sealed class MonitorSchedule(Resource resource, NodeId self)
+/// <param name="number">Names the resource in alarms.</param>
+internal sealed class MonitorSchedule(Resource resource, NodeId self, int number)
 {
     /// <summary>Its multiples spread evenly over all numbers (Knuth, TAOCP 6.4).</summary>
     private const uint GoldenRatio = 2654435769;
@@ -44,6 +45,9 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self)
         }
     }
 
+    /// <summary>Other monitors count from the next state on.</summary>
+    public void Take(Resource next) => (resource, Current, _due) = (next, 0, 0);
+
     public void Take(MonitorDue due)
     {
         Invariant.That(due.Generation <= _generation);
@@ -66,8 +70,8 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self)
     private void Arm(int monitor, TimeSpan spread, Effects effects)
     {
         Invariant.That(spread <= this[monitor].Interval);
-        var draw = unchecked(((uint)resource.Index + ++_draws * (uint)(self.Index + 1)) * GoldenRatio);
+        var draw = unchecked(((uint)number + ++_draws * (uint)(self.Index + 1)) * GoldenRatio);
         var early = new TimeSpan(spread.Ticks / 1024 * (draw >> 22));
-        effects.After(this[monitor].Interval - early, new MonitorDue(resource.Index, _generation, monitor));
+        effects.After(this[monitor].Interval - early, new MonitorDue(number, _generation, monitor));
     }
 }

@@ -6,9 +6,10 @@ namespace Ocf.Resources;
 /// The evidence of failures on this node (paper 4.4.2), and the programs that follow a resource. The first failure
 /// stays until a cleanup, because the later ones are often only its consequences.
 /// </summary>
-internal sealed class ResourceTraces(int resources)
+/// <remarks>Resources are named by their numbers, which a change of the configuration leaves as they are.</remarks>
+internal sealed class ResourceTraces
 {
-    private readonly List<TraceEntry>?[] _failures = new List<TraceEntry>?[resources];
+    private readonly SortedDictionary<int, List<TraceEntry>> _failures = [];
     private readonly List<(int Resource, ClientCall Call)> _followers = [];
 
     public bool IsFollowed => _followers.Count > 0;
@@ -20,7 +21,7 @@ internal sealed class ResourceTraces(int resources)
             if (follower.Resource == resource)
                 effects.Answer(follower.Call, new ResourceTraced(true, [entry]), isLast: false);
         if (!entry.IsFailure) return;
-        var failures = _failures[resource] ??= [];
+        if (!_failures.TryGetValue(resource, out var failures)) _failures.Add(resource, failures = []);
         if (failures.Count == ResourceTraced.MaxEntries) failures.RemoveAt(1);
         failures.Add(entry);
         Invariant.That(failures.Count <= ResourceTraced.MaxEntries);
@@ -29,11 +30,27 @@ internal sealed class ResourceTraces(int resources)
     public void Tell(int resource, TraceResource request, Effects effects)
     {
         Invariant.That(resource >= 0);
-        effects.Answer(request.Call, new ResourceTraced(true, [.. _failures[resource] ?? []]), !request.Follows);
+        TraceEntry[] failures = _failures.TryGetValue(resource, out var kept) ? [.. kept] : [];
+        effects.Answer(request.Call, new ResourceTraced(true, failures), !request.Follows);
         if (request.Follows) _followers.Add((resource, request.Call));
     }
 
     public void End(ClientCall call) => _followers.RemoveAll(follower => follower.Call == call);
 
-    public void Forget(int resource) => _failures[resource] = null;
+    public void Forget(int resource) => _failures.Remove(resource);
+
+    /// <summary>The programs that follow a deleted resource are told that there is no such resource.</summary>
+    public void Forget(Predicate<int> isDeleted, Effects effects)
+    {
+        foreach (var resource in _failures.Keys.ToArray())
+            if (isDeleted(resource))
+                Forget(resource);
+        foreach (var follower in _followers.FindAll(each => isDeleted(each.Resource)))
+        {
+            effects.Answer(follower.Call, new ResourceTraced(false, []));
+            End(follower.Call);
+        }
+
+        Invariant.That(!_followers.Exists(each => isDeleted(each.Resource)));
+    }
 }

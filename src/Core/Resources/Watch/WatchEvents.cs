@@ -3,6 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>An alarm of the watch over one resource.</summary>
+/// <param name="Resource">Its number in this life, which is its index until the configuration changes.</param>
 public abstract record WatchAlarm(int Resource) : Alarm;
 
 /// <summary>Time to check the health of a resource; stale once its state has changed.</summary>
@@ -17,7 +18,7 @@ public sealed record StartGraceOver(int Resource, long Generation) : WatchAlarm(
 
 /// <summary>Told by the machine: a process, control group, port or file that is watched is gone.</summary>
 /// <param name="Call">The last call of the agent after which it was there.</param>
-public sealed record ResourceProcessEnded(int Resource, long Call, string Reason = "its process has ended") : Event;
+public sealed record ResourceProcessEnded(string Resource, long Call, string Reason = "its process has ended") : Event;
 
 /// <summary>Told to observers: a resource has failed, and it was not its agent that said so.</summary>
 /// <param name="Evidence">What the reporting program added, such as a stack trace.</param>

@@ -20,6 +20,14 @@ public static class HostingTestbed
                 "losses",
                 "losses(alice): how many calls of programs on it ended because they did not read; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.LossesOn(node)),
+            Fact.OfNode(
+                "ousted",
+                "ousted(alice): how often a program on it lost its connection, lock or session; simulated nodes only",
+                static (facts, node) => (facts as IExactTruth)?.OustedOn(node)),
+            Fact.OfNode(
+                "change",
+                "change(alice): the last change of the configuration that it took up; simulated nodes only",
+                static (facts, node) => (facts as IExactTruth)?.ChangeOn(node)),
         ],
     };
 }

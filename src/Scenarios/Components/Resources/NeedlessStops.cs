@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -57,6 +58,9 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>
     private bool MayLoseQuorum(NodeId node)
     {
+        // Until all its members have new votes, a view counts by the old ones.
+        if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
+            && view.Votes != VoteChange.HashOf(truth.Cluster)) return true;
         var (well, uncounted) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var each in truth.Cluster.AllNodes)
         {

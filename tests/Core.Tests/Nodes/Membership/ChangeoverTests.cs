@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Nodes;
@@ -45,11 +46,13 @@ public sealed class ChangeoverTests
         _cluster.RunSeconds(5);
         _cluster.Views.Clear();
         _cluster.Nodes[1].Set(ConfigurationChanges.KeyOf(1), "file");
+        foreach (var node in _cluster.Nodes) node.Raise(new RestartAnnounced());
         var old = _cluster.Configuration;
         _cluster.Run(old.Timing.Token);
         _cluster.Configuration = old with
         {
-            Agreed = new AgreedText(1, "file"), Nodes = [.. old.Nodes.Select(node => node with { Votes = 2 })],
+            Agreed = new AgreedText(1, "file") { IsNew = true },
+            Nodes = [.. old.Nodes.Select(node => node with { Votes = 2 })],
         };
     }
 }

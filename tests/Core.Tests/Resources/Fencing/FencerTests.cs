@@ -164,7 +164,7 @@ public sealed class FencerTests
         foreach (var node in cluster.Nodes)
             node.Switch = call =>
             {
-                if (call.Action == PowerAction.Off) tried.Add((node.Id, call.Device));
+                if (call.Action == PowerAction.Off) tried.Add((node.Id, call.Device.Index));
                 return PowerOutcome.Failed;
             };
         Want(cluster, NodeSet.Of(Lost));
@@ -180,7 +180,7 @@ public sealed class FencerTests
         var calls = new List<(int, PowerAction)>();
         cluster.Nodes[0].Switch = call =>
         {
-            calls.Add((call.Device, call.Action));
+            calls.Add((call.Device.Index, call.Action));
             return PowerOutcome.Off;
         };
         Want(cluster, NodeSet.Of(Lost));
@@ -195,7 +195,7 @@ public sealed class FencerTests
     {
         var cluster = Split(TwoSupplies());
         foreach (var node in cluster.Nodes)
-            node.Switch = call => call.Device == 0 ? PowerOutcome.Off : PowerOutcome.Failed;
+            node.Switch = call => call.Device.Index == 0 ? PowerOutcome.Off : PowerOutcome.Failed;
         Want(cluster, NodeSet.Of(Lost));
         cluster.RunSeconds(10);
         var fencer = cluster.Nodes[0].Stack?.Fencer;

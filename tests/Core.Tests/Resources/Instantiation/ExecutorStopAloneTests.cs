@@ -102,7 +102,7 @@ public sealed class ExecutorStopAloneTests
     public void A_node_that_is_to_start_again_with_another_configuration_waits_for_that()
     {
         var bench = ExecutorBench.Running(TestResources.Cluster(3, 1));
-        bench.Tell(new ConfigurationAgreed(1, ""));
+        bench.Tell(new RestartAnnounced());
         bench.Tell(Lost);
         Assert.Empty(bench.Calls());
         bench.Tell(Assert.Single(bench.Take<NotStartedAgain>()));

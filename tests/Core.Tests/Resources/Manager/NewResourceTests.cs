@@ -15,7 +15,7 @@ public sealed class NewResourceTests
     {
         var properties = ClusterProperties.Default with { FencingEnabled = hasFencing };
         var before = ResourceCluster.Up(TestResources.Cluster(3, properties, 1, 1));
-        var next = TestResources.Cluster(3, properties, 1, 1, 1) with { Agreed = new AgreedText(1, "") };
+        var next = TestResources.Cluster(3, properties, 1, 1, 1) with { Agreed = new(1, "") { IsNew = true } };
         var foreseen = before.Coordinator().Foresee(next, new AttributesChanged([], IsWhole: true), 0, []);
         var named = Assert.Single(foreseen?.After ?? []).Node;
 

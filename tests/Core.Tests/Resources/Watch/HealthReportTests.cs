@@ -104,7 +104,7 @@ public sealed class HealthReportTests
     public void RW4_RW8_The_end_of_a_process_counts_only_against_its_own_instance()
     {
         var cluster = new WatchedCluster(new() { PidFile = "/run/r0.pid" });
-        var ended = new ResourceProcessEnded(0, cluster.Calls(AgentAction.Start)[0].Id);
+        var ended = new ResourceProcessEnded("r0", cluster.Calls(AgentAction.Start)[0].Id);
         cluster.Run(3).Home.Raise(ended);
         cluster.Run(0.3).Home.Raise(ended);
         Assert.Equal((1, 2), (cluster.Run(0.3).Failures, cluster.Calls(AgentAction.Start).Length));

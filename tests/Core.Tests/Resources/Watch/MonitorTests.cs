@@ -111,7 +111,7 @@ public sealed class MonitorTests
     {
         var watched = new WatchedCluster(OfStopped).Run(5);
         var (cluster, other) = (watched.Cluster, new NodeId((byte)((watched.Home.Id.Index + 1) % 3)));
-        cluster.Agents.Begin(other, new AgentCall(0, 0, AgentAction.Start, default, default));
+        cluster.Agents.Begin(other, watched.Calls(AgentAction.Start)[0]);
         cluster.Agents.Doubled.Clear();
         cluster.Run(3).AssertAllRun();
     }

@@ -21,8 +21,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     /// <summary>A view that has just formed has more urgent work for the devices.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
 
-    private readonly DeviceTable _table = new(configuration);
     private readonly SortedDictionary<long, Question> _open = [];
+    private DeviceTable _table = new(configuration);
     private long _lastCall;
     private View? _view;
     private bool _hasAskedAll;
@@ -32,7 +32,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         Interface = typeof(IFenceDevices),
         Create = node => new DeviceWatch(node.Self, node.Configuration),
         Messages = [DeviceSeen.Wire, TestDevices.Wire, DeviceTested.Wire],
-        Hears = [typeof(ViewInstalled)],
+        Hears = [typeof(ViewInstalled), typeof(Reconfigured)],
         Raises = [typeof(DeviceDoubted)],
         Commands = [typeof(TestDevices)],
     };
@@ -59,6 +59,10 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 break;
             case DeviceSeen seen:
                 _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
+                break;
+            case Reconfigured { Next: var next }:
+                // A device may have been mended, so all are asked in the next view.
+                (configuration, _table, _hasAskedAll) = (next, new DeviceTable(next), false);
                 break;
             case TestDevices test:
                 OnTest(test, effects);
@@ -92,7 +96,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         {
             if (turn-- > 0) continue;
             _open.Add(++_lastCall, new Question(device, target, call));
-            effects.Ask(new PowerCall(_lastCall, device.Index, target, PowerAction.Check, device.Timeout));
+            effects.Ask(new PowerCall(_lastCall, device, target, PowerAction.Check, device.Timeout));
             break;
         }
 

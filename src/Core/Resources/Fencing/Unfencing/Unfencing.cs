@@ -47,6 +47,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         Hears = [typeof(ViewInstalled), typeof(StorageUnused)],
         Raises = [typeof(StorageChanged)],
         Tells = [typeof(StorageLifeOver)],
+        KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
 
     public IEnumerable<string> Warnings =>
@@ -134,7 +135,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         var timeout = gate.Device.Timeout;
         if (gate.Access == StorageAccess.Asked && timeout > FirstPatience) timeout = FirstPatience;
         (gate.Call, gate.Action) = (++_lastCall, action);
-        effects.Ask(new PowerCall(gate.Call, gate.Device.Index, _self, action, timeout));
+        effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
 
     private void Tell(Effects effects)

@@ -50,6 +50,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         Records = [WatchedBoot.Wire],
         Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff)],
         Raises = [typeof(LeaseChanged)],
+
+        // A lease is granted by most votes, and the levels say which watchdog a node has.
+        KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
+            && (device.Owns(path) || path.Split('.') is ["fencing-topology", ..] or ["nodes", .., "votes"])),
     };
 
     public IEnumerable<string> Warnings
@@ -188,7 +192,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         Invariant.That(_watchdog is not null);
         var fires = WatchdogTimes.Of(_watchdog).Fires;
         _lastFeed = ++_lastCall;
-        effects.Ask(new PowerCall(_lastFeed, _watchdog.Index, _self, action, fires));
+        effects.Ask(new PowerCall(_lastFeed, _watchdog, _self, action, fires));
     }
 
     private void Hold(bool isHeld, Effects effects)

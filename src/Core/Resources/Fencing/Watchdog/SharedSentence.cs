@@ -48,7 +48,7 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         Invariant.That(call > _call);
         _call = call;
         var timeout = WatchdogTimes.Of(device).Fires;
-        effects.Ask(new PowerCall(call, device.Index, self, PowerAction.ReadSentence, timeout) { Life = _life });
+        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = _life });
     }
 
     /// <summary>True if this node may go on, false if it must end; null if this is no answer to that.</summary>

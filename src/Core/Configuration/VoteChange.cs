@@ -1,0 +1,41 @@
+namespace Ocf.Configuration;
+
+/// <summary>What a change of the configuration does to the votes of the nodes (paper 4.2.4).</summary>
+public static class VoteChange
+{
+    /// <summary>Whether some node has other votes, or has votes by one of the two only.</summary>
+    public static bool IsBetween(ClusterConfiguration now, ClusterConfiguration next) =>
+        !now.Nodes.Select(node => node.Votes).SequenceEqual(next.Nodes.Select(node => node.Votes));
+
+    /// <summary>A number for the votes of all nodes; zero where each member has one vote.</summary>
+    public static ulong HashOf(ClusterConfiguration configuration)
+    {
+        var hash = 0UL;
+        foreach (var node in configuration.MemberNodes)
+            hash = unchecked((hash ^ (ulong)(configuration.Nodes[node.Index].Votes - 1)) * 1099511628211UL);
+        return hash;
+    }
+
+    /// <summary>
+    /// Whether some nodes could have quorum by the old votes while the others have it by the new ones. The nodes do not
+    /// take up a change at the same instant, so both groups could act at once.
+    /// </summary>
+    public static bool CanSplit(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        var votes = Math.Max(now.Nodes.Count, next.Nodes.Count);
+        int Old(int index) => index < now.Nodes.Count ? now.Nodes[index].Votes : 0;
+        int New(int index) => index < next.Nodes.Count ? next.Nodes[index].Votes : 0;
+        var (allOld, allNew) = (Enumerable.Range(0, votes).Sum(Old), Enumerable.Range(0, votes).Sum(New));
+
+        // By the old votes of those that have yet to change: the most new votes that the others can have.
+        var most = new int[allOld + 1];
+        Array.Fill(most, int.MinValue);
+        most[0] = 0;
+        for (var i = 0; i < votes; i++)
+            for (var old = allOld; old >= 0; old--)
+                most[old] = Math.Max(
+                    most[old] == int.MinValue ? int.MinValue : most[old] + New(i),
+                    old >= Old(i) && Old(i) > 0 ? most[old - Old(i)] : int.MinValue);
+        return Enumerable.Range(0, allOld + 1).Any(old => old * 2 > allOld && most[old] * 2L > allNew);
+    }
+}

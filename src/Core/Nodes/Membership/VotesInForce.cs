@@ -1,0 +1,69 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// By which votes a view is judged (paper 4.2.4). All its members count alike, so the proposal says which votes are
+/// meant. A node that has taken up other votes still agrees to the old ones until a view has the new ones. Else a slow
+/// node would hold up the view after a crash (a-crash-while-votes-change-costs-no-quorum).
+/// </summary>
+/// <remarks>
+/// The old and the new votes give no two disjoint partitions quorum (<see cref="VoteChange.CanSplit"/>). A third set
+/// is refused until a view with quorum has the second, and the members of that view never agree to the first again.
+/// </remarks>
+internal sealed class VotesInForce(ClusterConfiguration first)
+{
+    private Choice _inForce = new(first, VoteChange.HashOf(first));
+    private Choice? _next;
+    private Choice? _promised;
+
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(next.MemberNodes == _inForce.Configuration.MemberNodes);
+        var hash = VoteChange.HashOf(next);
+        _next = hash == _inForce.Hash ? null : new Choice(next, hash);
+        if (_next is null) _inForce = new Choice(next, hash);
+    }
+
+    /// <summary>Whether the node has other votes than its view, and all these peers have taken them up too.</summary>
+    public bool AreDue(NodeSet peers, Connectivity? picture)
+    {
+        if (_next is not { } next) return false;
+        Invariant.That(next.Hash != _inForce.Hash);
+        var settings = SettingList.Of(next.Configuration).Hash;
+        foreach (var peer in peers)
+            if (!SettingList.AgreeOnVital(picture?.Said[peer.Index].Configuration ?? 0, settings))
+                return false;
+        return true;
+    }
+
+    /// <summary>The votes that this node proposes to these peers, as a hash.</summary>
+    public ulong For(NodeSet peers, Connectivity? picture) =>
+        _next is { } next && AreDue(peers, picture) ? next.Hash : _inForce.Hash;
+
+    /// <summary>At protocol level 1 nothing changes, so all nodes in contact have the same votes.</summary>
+    public bool Knows(Propose propose) =>
+        propose.Level < Propose.VotesLevel || propose.Votes == _inForce.Hash || propose.Votes == _next?.Hash;
+
+    public void Promise(Propose propose)
+    {
+        Invariant.That(Knows(propose));
+        _promised = propose.Level < Propose.VotesLevel || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
+    }
+
+    /// <summary>The promised view is installed.</summary>
+    /// <returns>The configuration with its votes, if those are others than before.</returns>
+    public ClusterConfiguration? Install()
+    {
+        Invariant.That(_promised is not null);
+        var (before, promised) = (_inForce, _promised.Value);
+        if (promised.Hash == before.Hash) return null;
+        // The node may have gone back to the old votes since its promise.
+        var newest = _next ?? before;
+        (_inForce, _next) = (promised, newest.Hash == promised.Hash ? null : newest);
+        return promised.Configuration;
+    }
+
+    private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash);
+}

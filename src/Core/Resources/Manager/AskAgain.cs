@@ -1,0 +1,29 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>The one alarm by which the head of a view repeats what has not been answered.</summary>
+internal sealed class AskAgain(ManagerView view)
+{
+    private ViewId _armedFor;
+
+    public bool IsArmed { get; private set; }
+
+    public void Arm(Effects effects)
+    {
+        if (view.Current is not { } current || (IsArmed && _armedFor == current.Id)) return;
+        Invariant.That(view.IsHead);
+        (IsArmed, _armedFor) = (true, current.Id);
+        effects.After(view.Configuration.Timing.Token, new AskAgainDue(current.Id));
+    }
+
+    /// <returns>The view that this node heads; null if the alarm is of another one.</returns>
+    public View? Take(AskAgainDue due)
+    {
+        if (due.View != _armedFor) return null;
+        Invariant.That(IsArmed);
+        IsArmed = false;
+        return due.View == view.Id && view.IsHead ? view.Current : null;
+    }
+}

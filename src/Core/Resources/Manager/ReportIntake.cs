@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>Gives what members report to the coordinator, or to the picture of a member that has asked.</summary>
+internal sealed class ReportIntake(
+    ManagerView view, OperatorDecisions decisions, Coordinator coordinator, ClusterPicture picture)
+{
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case NodeReport report when !view.IsHead:
+                picture.OnNodeReport(input.From, report, effects);
+                break;
+            case MemberReport report when !view.IsHead:
+                if (view.IsFromCoordinator(input.From, report.View))
+                    decisions.HearCoordinator(report.Operator, effects);
+                picture.OnMemberReport(input.From, report, effects);
+                break;
+            case NodeReport report:
+                coordinator.OnNodeReport(input.From, report, effects);
+                break;
+            case ResourceReport report:
+                coordinator.OnResourceReport(input.From, report, effects);
+                break;
+            case MemberReport report:
+                coordinator.OnMemberReport(input.From, report, effects);
+                break;
+            case MemberReportWanted wanted when view.IsFromMember(input.From, wanted.View):
+                effects.Send(input.From, coordinator.Report(wanted.View));
+                break;
+            case AskAgainDue due:
+                coordinator.OnAskAgainDue(due, effects);
+                break;
+            case HeldTooLong { Held: RunAction order } when coordinator.Peers.TakeBack(order):
+                coordinator.Replan(effects);
+                break;
+        }
+    }
+}

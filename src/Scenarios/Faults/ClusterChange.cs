@@ -1,0 +1,83 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// How a cluster file differs from that of its scenario. Groups are named by their index in the scenario, by which the
+/// checkers go on judging.
+/// </summary>
+public sealed record ClusterChange
+{
+    public int? Removed { get; init; }
+
+    public (int Group, NodeId Node)? Preferred { get; init; }
+
+    /// <summary>Resources and fence devices stand in the opposite order, so each has another index.</summary>
+    public bool IsReversed { get; init; }
+
+    /// <summary>The interval of the plain monitor of each resource; zero leaves it.</summary>
+    public TimeSpan Monitor { get; init; }
+
+    /// <summary>Zero leaves the timing as it is.</summary>
+    public TimeSpan Token { get; init; }
+
+    /// <summary>Of each member; empty leaves them.</summary>
+    public IReadOnlyList<int> Votes { get; init; } = [];
+
+    /// <summary>Whether nothing else in the file names the group.</summary>
+    internal static bool CanRemove(ClusterConfiguration cluster, int group) =>
+        cluster.Groups[group].Instance is null && cluster.Fencing.All(device => device.Resources.Count == 0)
+        && cluster.Locations.Count + cluster.Colocations.Count + cluster.Orders.Count + cluster.Tickets.Count == 0;
+
+    public ClusterConfiguration AppliedTo(ClusterConfiguration cluster)
+    {
+        var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
+        FencingDevice[] devices = [.. ordered.Select((each, i) => each with { Index = i })];
+        return cluster with
+        {
+            Nodes = NodesOf(cluster),
+            Timing = Token == default
+                ? cluster.Timing
+                : cluster.Timing with { Token = Token, Consensus = new TimeSpan(Token.Ticks / 5 * 6) },
+            Groups = GroupsOf(cluster),
+            Fencing = devices,
+            Topology =
+            [
+                .. cluster.Topology.Select(level => new FencingLevel(
+                    level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))])),
+            ],
+        };
+    }
+
+    private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)
+    {
+        var (nodes, place) = (cluster.Nodes.ToArray(), 0);
+        foreach (var node in Votes.Count > 0 ? cluster.MemberNodes : NodeSet.Empty)
+            nodes[node.Index] = nodes[node.Index] with { Votes = Votes[place++] };
+        return nodes;
+    }
+
+    private List<ResourceGroup> GroupsOf(ClusterConfiguration cluster)
+    {
+        var kept = cluster.Groups.Where(group => group.Index != Removed);
+        // The instances of a globally unique clone stay together, and in their order.
+        if (IsReversed) kept = kept.OrderByDescending(group => group.Index - (group.Instance?.Number ?? 0));
+        var (groups, resources) = (new List<ResourceGroup>(), 0);
+        foreach (var group in kept)
+            groups.Add(group with
+            {
+                Index = groups.Count,
+                Members = [.. group.Members.Select(member => WithMonitor(member) with { Index = resources++ })],
+                Scores = [.. group.Scores.Select((score, node) => IsPreferred(group, node) ? Score.Infinity : score)],
+            });
+        return groups;
+    }
+
+    private bool IsPreferred(ResourceGroup group, int node) =>
+        Preferred == (group.Index, new NodeId((byte)node)) && group.Scores[node] > Score.MinusInfinity;
+
+    private Resource WithMonitor(Resource resource) =>
+        Monitor > resource.Watch.Jitter ? resource with { Monitor = Monitor } : resource;
+}

@@ -1,0 +1,141 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>An operator applies another cluster file to the running cluster, as with <c>ocf config apply</c>.</summary>
+public sealed record Reconfigure(ClusterChange Change) : DirectVerb
+{
+    private const int MaxVotes = 100;
+
+    internal static VerbKind Word { get; } = new(
+        "reconfigure", VerbFamily.Operator,
+        """
+        description: >-
+          An operator applies a cluster file that differs from the scenario's in these ways, and the scenario's own
+          file at the end of for. The nodes take a change up at different moments. Votes by which two halves could
+          have quorum at once are refused.
+        type: object
+        additionalProperties: false
+        properties:
+          remove:
+            $ref: "#/definitions/id"
+            description: A group or resource that the file lacks. The operator stops it first.
+          prefer:
+            type: object
+            required: [resource, node]
+            additionalProperties: false
+            description: A location constraint with the score INFINITY.
+            properties:
+              resource: {$ref: "#/definitions/id", description: "A group, or a resource that belongs to no group."}
+              node: {$ref: "#/definitions/id", description: The node.}
+          reversed: {type: boolean, description: Resources and fence devices stand in the opposite order.}
+          monitor: {$ref: "#/definitions/duration", description: The interval of the monitor of each resource.}
+          token: {$ref: "#/definitions/duration", description: "The token, with a consensus of 1.2 times that."}
+          votes:
+            type: array
+            description: The votes of each member, in the order of the nodes.
+            items: {type: integer, minimum: 1, maximum: 100}
+        examples:
+          - {prefer: {resource: vip, node: n2}, token: 3s}
+        """,
+        Read)
+    {
+        For = UseOfFor.Allowed,
+        Faults =
+        [
+            new("reconfigure", "An operator applies another cluster file. Only a mix that names it has it.", 6,
+                ChaosNeeds.Resources, true, verb => verb is Reconfigure,
+                draw => new(new Reconfigure(Draw(draw)), draw.Lasts(200, 20_000)))
+            {
+                IsOnRequest = true,
+            },
+        ],
+    };
+
+    public override VerbKind Kind => Word;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+
+    internal override YamlNode Write(StepWriter steps)
+    {
+        var (cluster, text) = (steps.Cluster, new MappingBuilder());
+        if (Change.Removed is { } removed) text.Add("remove", cluster.Groups[removed].Id);
+        if (Change.Preferred is var (group, node))
+            text.Add(
+                "prefer",
+                new MappingBuilder().Add("resource", cluster.Groups[group].Id).Add("node", cluster.NameOf(node))
+                    .Mapping);
+        text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
+        if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
+        return text.Mapping;
+    }
+
+    internal override Action Do(IStage stage)
+    {
+        stage.Tell(Kind.Name, null, "an operator applies another cluster file");
+        stage.Acts.Reconfigure(Change);
+        return () =>
+        {
+            stage.Tell(Kind.Name, null, "an operator applies the first cluster file again");
+            stage.Acts.Reconfigure(new ClusterChange());
+        };
+    }
+
+    private static ClusterChange Draw(ChaosDraw draw)
+    {
+        var (cluster, group) = (draw.Cluster, draw.Group);
+        var members = cluster.MemberNodes.Count;
+        var heavy = draw.Between(0, members - 1);
+        var node = cluster.FindNode(draw.OneOf<string>([.. cluster.Names])) ?? default;
+        return new ClusterChange
+        {
+            Removed = draw.CoinFlip && ClusterChange.CanRemove(cluster, group) ? group : null,
+            Preferred = draw.CoinFlip ? (draw.Group, node) : null,
+            IsReversed = draw.CoinFlip,
+            Monitor = draw.CoinFlip ? TimeSpan.FromMilliseconds(draw.Between(500, 5000)) : default,
+            Token = draw.OneOf(0, 0, 700, 2000) * TimeSpan.FromMilliseconds(1),
+            Votes = draw.Between(0, 2) == 0 && !cluster.Quorum.TwoNode
+                ? [.. Enumerable.Range(0, members).Select(each => each == heavy ? 2 : 1)]
+                : [],
+        };
+    }
+
+    private static Reconfigure? Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.Mapping(value) is not { } given) return null;
+        var (values, removed, votes) = (reading.Values, given.Take("remove"), given.Take("votes"));
+        var change = new ClusterChange
+        {
+            Removed = removed is null ? null : reading.Group(removed),
+            Preferred = ReadPreferred(reading, given.Take("prefer")),
+            IsReversed = values.Flag(given.Take("reversed"), "'reversed'", false),
+            Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
+            Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
+            Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 1, MaxVotes))],
+        };
+        given.Finish();
+        if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
+            reading.Error(
+                removed.Place, Codes.Contradiction,
+                "'remove' takes no instance of a globally unique clone, and needs a cluster without constraints");
+        var members = reading.Cluster.MemberNodes.Count;
+        if (votes is not null && (change.Votes.Count != members || reading.Cluster.Quorum.TwoNode))
+            reading.Error(
+                votes.Place, Codes.Contradiction,
+                $"'votes' needs a number for each of the {members} members, and a cluster without 'two-node'");
+        return new Reconfigure(change);
+    }
+
+    private static (int, NodeId)? ReadPreferred(VerbReading reading, YamlNode? value)
+    {
+        if (reading.Values.Mapping(value, "'prefer'") is not { } prefer) return null;
+        var group = reading.Group(prefer.Require("resource"));
+        var name = reading.Values.Scalar(prefer.Require("node"), "'node'");
+        prefer.Finish();
+        if (name is null) return null;
+        if (reading.Cluster.FindNode(name.Value) is { } node) return group is { } found ? (found, node) : null;
+        var hint = ReadContext.Hint(name.Value, reading.Cluster.Names, "nodes");
+        reading.Error(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
+        return null;
+    }
+}

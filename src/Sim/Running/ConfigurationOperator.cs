@@ -1,0 +1,101 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// What <c>ocf config apply</c> does: it stops what is to be removed, and writes the change into the replicated state
+/// at a node whose members all run the last change. MODEL: one change is made at a time, and of those that wait only
+/// the newest. The operator tries again until the change is agreed on.
+/// </summary>
+internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : ISimProgram
+{
+    private static readonly long Pause = TimeSpan.FromMilliseconds(200).Ticks;
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    // The groups that this operator has disabled.
+    private readonly SortedSet<int> _disabled = [];
+    private ClusterChange? _wanted;
+    private bool _isAtWork;
+
+    // The change with the newest number may not be agreed on yet.
+    private bool _isWriting;
+
+    private ulong Newest => (ulong)world.Files.Count - 1;
+
+    public void Apply(ClusterChange change)
+    {
+        _wanted = change;
+        if (_isAtWork) return;
+        _isAtWork = true;
+        GoOn();
+    }
+
+    public void Told(ClientAnswer answer, bool isLast)
+    {
+        // The entry is there already if an earlier attempt got no answer.
+        _isWriting = answer is not StateChanged { Result.Outcome: StateOutcome.Done or StateOutcome.Conflict };
+        Ended();
+    }
+
+    public void Ended() => script.After(Pause, GoOn);
+
+    private void GoOn()
+    {
+        if (!_isWriting && _wanted is { } change && IsReadyFor(change)) Begin(change);
+        _isAtWork = _isWriting || _wanted is not null;
+        if (_isWriting && world.Nodes.FirstOrDefault(IsCoordinator) is { } node) Write(node);
+        else if (_isAtWork) script.After(Pause, GoOn);
+    }
+
+    private bool IsReadyFor(ClusterChange change)
+    {
+        // An order to enable a group could overtake the one to disable it.
+        if (!_disabled.All(orders.IsSwitched)) return false;
+        if (change.Removed is { } group)
+        {
+            if (_disabled.Add(group)) orders.Give(OperatorAction.Disable, default, group);
+            if (!orders.IsSwitched(group) || world.Configuration.Groups[group].Members.Any(IsActive)) return false;
+        }
+
+        return world.Nodes.Any(node => IsCoordinator(node) && node.Program.File.Agreed.Number == Newest
+            && node.Stack is { } stack && SettingList.AreSame(stack.Context.Configuration, node.Program.File)
+            && stack.Of<IManager>().KnowsAll);
+    }
+
+    private void Begin(ClusterChange change)
+    {
+        _wanted = null;
+        var next = change.AppliedTo(world.Files[0]) with { Agreed = new AgreedText(Newest + 1, "a cluster file") };
+        if (!next.Quorum.TwoNode && VoteChange.CanSplit(world.Files[^1], next))
+        {
+            world.Tell(null, new Told("reconfigure", "the change is refused: two halves could have quorum at once"));
+            return;
+        }
+
+        foreach (var group in _disabled.Where(each => each != change.Removed).ToArray())
+        {
+            _disabled.Remove(group);
+            var isToRun = world.Configuration.Groups[group].Started;
+            orders.Give(isToRun ? OperatorAction.Enable : OperatorAction.Disable, default, group);
+        }
+
+        if (change.Preferred is var (preferred, node)) world.Truth.Orders.Add(OperatorAction.Move, node, preferred);
+        world.Files.Add(next);
+        _isWriting = true;
+    }
+
+    private void Write(SimNode node)
+    {
+        var key = ConfigurationChanges.KeyOf(Newest);
+        var write = new ChangeState([new(key, 0)], [new(key, world.Files[^1].Agreed.Text)], "", Patience);
+        node.Schedule(0, NodeInput.Command, 0, write with { Call = node.Programs.Connect(this) });
+    }
+
+    private bool IsActive(Resource resource) => !world.Truth.Resource(resource.Index).ActiveOn.IsEmpty;
+
+    private static bool IsCoordinator(SimNode node) => node.IsWell && node.Stack?.Of<IManager>().IsCoordinator == true;
+}

@@ -1,0 +1,52 @@
+using Ocf.Configuration;
+using Ocf.Nodes;
+using Ocf.Plugins;
+
+namespace Ocf.Tests;
+
+/// <summary>CF10: which changes of the configuration start the nodes again.</summary>
+public sealed class LifeSettingsTests
+{
+    private static readonly ClusterConfiguration Plain = TestResources.Cluster(3, 1);
+
+    [Fact]
+    public void Resources_switches_timeouts_addresses_and_votes_change_within_a_life() =>
+        Assert.Empty(LifeSettings.Between(Plain, TestResources.Cluster(3, 2, 1) with
+        {
+            Nodes = [.. Plain.Nodes.Select(node => node with { Votes = 2, Address = "10.0.0.1" })],
+            Quorum = new QuorumOptions(WaitForAll: true),
+            Timing = Plain.Timing with { Token = TimeSpan.FromSeconds(3) },
+            Properties = Plain.Properties with { NoQuorumPolicy = NoQuorumPolicy.Freeze },
+            Fencing = [Plain.Fencing[0] with { Id = "other" }],
+        }));
+
+    [Fact]
+    public void A_new_node_and_the_end_of_fencing_need_another_life()
+    {
+        var next = TestResources.Cluster(4, Plain.Properties with { FencingEnabled = false }, 1);
+        string[] expected = [$"nodes.{next.Nodes[3].Name}.number", "properties.fencing-enabled"];
+        Assert.Equal(expected, LifeSettings.Between(Plain, next));
+        Assert.Equal(expected, LifeSettings.Between(next, Plain));
+    }
+
+    [Theory]
+    [InlineData(FencingDevice.WatchdogAgent, FencingScope.Power)]
+    [InlineData("fence_scsi", FencingScope.Storage)]
+    public void A_device_that_a_node_itself_depends_on_is_kept_for_life(string agent, FencingScope cuts)
+    {
+        var device = Plain.Fencing[0] with { Id = "own", Agent = agent, Cuts = cuts };
+        var now = Plain with { Fencing = [device] };
+        var next = Plain with { Fencing = [device with { Timeout = TimeSpan.FromSeconds(7) }] };
+        Assert.Equal(["fencing.own.timeout"], LifeSettings.Between(now, next));
+        Assert.Empty(LifeSettings.Between(now, TestResources.Cluster(3, 1, 1) with { Fencing = [device] }));
+    }
+
+    [Fact]
+    public void A_plug_in_that_does_not_hear_of_changes_keeps_every_setting()
+    {
+        var deaf = NodeQuorum.Majority with { Name = "deaf", Hears = [typeof(ViewInstalled), typeof(NodesKnownOff)] };
+        var now = Plain with { Components = [deaf] };
+        var next = now with { Timing = now.Timing with { Token = TimeSpan.FromSeconds(3) } };
+        Assert.Equal(["timing.token"], LifeSettings.Between(now, next));
+    }
+}

@@ -1,0 +1,141 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using static Ocf.Tests.TestViews;
+
+namespace Ocf.Tests.Resources;
+
+/// <summary>CF10: the executor takes up another configuration while its agents are at work.</summary>
+public sealed class ExecutorChangeTests
+{
+    private static readonly ClusterConfiguration Two = TestResources.Cluster(3, 1, 1);
+
+    [Fact]
+    public void A_start_under_way_ends_as_that_of_its_resource_at_another_index()
+    {
+        var bench = ExecutorBench.Ready(Two);
+        bench.Order(1, AgentAction.Start);
+        var start = bench.Call();
+        Change(bench, Only(1));
+        Assert.Empty(bench.Calls());
+        bench.Exit(start, 0);
+        Assert.Equal(ResourceState.Started, bench.State(0));
+    }
+
+    [Fact]
+    public void A_monitor_comes_due_for_its_own_resource_and_for_no_deleted_one()
+    {
+        var bench = ExecutorBench.Running(Two);
+        Change(bench, Only(1));
+        bench.Tell(bench.Alarms[0]);
+        Assert.Empty(bench.Calls());
+        bench.Tell(bench.Alarms[^1]);
+        Assert.Equal("r1", bench.Call().Definition.Id);
+    }
+
+    /// <summary>A probe beside the start could find nothing, and another node would start the resource too.</summary>
+    [Fact]
+    public void A_resource_that_is_deleted_and_created_again_is_probed_only_after_its_start_has_ended()
+    {
+        var bench = ExecutorBench.Ready(Two);
+        bench.Order(1, AgentAction.Start);
+        var start = bench.Call();
+        Change(bench, Only(0));
+        Change(bench, Two);
+        Assert.Empty(bench.Calls());
+        Assert.Equal(ResourceState.Unknown, ReportInNextView(bench).Statuses[1].Status.State);
+        bench.Exit(start, 0);
+        bench.Exit(bench.Call(), 0);
+        Assert.Equal(ResourceState.Started, bench.State(1));
+    }
+
+    [Fact]
+    public void No_order_is_obeyed_and_nothing_is_reported_until_the_next_view()
+    {
+        var bench = ExecutorBench.Ready(Only(0));
+        Change(bench, Two);
+        bench.Exit(bench.Call(), 7);
+        bench.Order(0, AgentAction.Start);
+        bench.Tell(ExecutorBench.Coordinator, new NodeReportWanted(ExecutorBench.First.Id));
+        Assert.Empty(bench.Calls());
+        Assert.Empty(bench.Take<Message>());
+        Assert.Equal(SettingList.Of(Two).Hash, ReportInNextView(bench).Settings);
+    }
+
+    [Fact]
+    public void Another_interval_counts_once_the_monitor_under_way_has_ended()
+    {
+        var bench = ExecutorBench.Running(Only(0));
+        bench.Tell(bench.Alarms[0]);
+        var monitor = bench.Call();
+        Change(bench, Only(0, resource => resource with { Monitor = TimeSpan.FromSeconds(1) }));
+        bench.Exit(monitor, 0);
+        foreach (var due in bench.Take<MonitorDue>()) bench.Tell(due);
+        var next = bench.Call();
+        Assert.Equal(TimeSpan.FromSeconds(1), next.Interval);
+        bench.Exit(next, 0);
+        Assert.Empty(bench.Calls());
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void Other_parameters_are_probed_unless_the_resource_runs(bool runs, int probes)
+    {
+        var bench = runs ? ExecutorBench.Running(Only(0)) : ExecutorBench.Ready(Only(0));
+        Change(bench, Only(0, resource => resource with { Parameters = [new("state", "other")] }));
+        Assert.Equal(probes, bench.Calls().Length);
+    }
+
+    [Fact]
+    public void The_end_of_the_maintenance_of_a_group_begins_with_a_probe()
+    {
+        var bench = ExecutorBench.Running(Two);
+        Change(bench, Two with { Groups = [Two.Groups[0] with { IsUnderMaintenance = true }, Two.Groups[1]] });
+        Assert.Empty(bench.Calls());
+        Change(bench, Two);
+        bench.Exit(bench.Call(), 7);
+        Assert.Equal((ResourceState.Stopped, ResourceState.Started), (bench.State(0), bench.State(1)));
+    }
+
+    [Fact]
+    public void A_failure_that_was_to_count_for_ever_expires_by_a_new_timeout()
+    {
+        var bench = ExecutorBench.Running(Only(0));
+        bench.Tell(bench.Alarms[0]);
+        bench.Exit(bench.Call(), 7);
+        Assert.Equal(1, bench.Executor.FailCountOf(0));
+        Change(bench, Only(0, resource => resource with { FailureTimeout = TimeSpan.FromMinutes(1) }));
+        bench.Tell(Assert.Single(bench.Take<FailureExpired>()));
+        Assert.Equal(0, bench.Executor.FailCountOf(0));
+    }
+
+    [Fact]
+    public void What_an_operator_left_alone_is_not_stopped_at_its_new_index()
+    {
+        var bench = ExecutorBench.Running(Two);
+        bench.Tell(new CareChanged([true, false], false));
+        Change(bench, Only(1));
+        bench.Tell(new QuorumDecided(View(2, 1), false));
+        Assert.Empty(bench.Calls());
+    }
+
+    private static ClusterConfiguration Only(int group, Func<Resource, Resource>? change = null)
+    {
+        var resource = Two.Resources[group] with { Index = 0 };
+        return Two with
+        {
+            Groups = [Two.Groups[group] with { Index = 0, Members = [change?.Invoke(resource) ?? resource] }],
+        };
+    }
+
+    private static void Change(ExecutorBench bench, ClusterConfiguration next) => bench.Tell(new Reconfigured(next, 0));
+
+    private static NodeReport ReportInNextView(ExecutorBench bench)
+    {
+        bench.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
+        return Assert.Single(bench.Take<NodeReport>());
+    }
+}

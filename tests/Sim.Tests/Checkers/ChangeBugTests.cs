@@ -1,0 +1,39 @@
+using Ocf.Hosting;
+using Ocf.Nodes;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>CF10: a component that misses a change of the configuration is found by the checkers.</summary>
+public sealed class ChangeBugTests
+{
+    private const string Changing = """
+        ocf: 1
+        name: changing
+        summary: n1 gets most votes in two changes, and is cut off from the others.
+        seeds: 1..12
+        limit: 10m
+        cluster:
+          nodes: [n1, n2, n3]
+          fencing: [{id: pdu, agent: "sim:power-switch", off-takes: 20s}]
+          resources: [{id: db, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
+        steps:
+          - {at: 5s, reconfigure: {votes: [2, 1, 1]}}
+          - {at: 6s, reconfigure: {votes: [3, 1, 1]}}
+          - {at: 20s, partition: [[n1], [n2, n3]]}
+        expect:
+          always: [{that: "active(db) <= 1"}]
+        """;
+
+    [Fact]
+    public void Nodes_that_go_on_counting_by_the_old_votes_are_caught() => PlantedBugTests.AssertCaught(
+        Changing,
+        Planting.In("quorum", site => site.Self.Index > 0
+            ? Planting.Deaf<VotesChanged>(site.Sound, _ => null)
+            : site.Sound),
+        "S3");
+
+    [Fact]
+    public void An_executor_that_goes_on_with_the_old_configuration_is_caught() => PlantedBugTests.AssertCaught(
+        Changing.Replace("partition: [[n1], [n2, n3]]", "power-off: n3"),
+        Planting.Hears<Reconfigured>("instantiation", _ => null), "L1");
+}
