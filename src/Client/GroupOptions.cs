@@ -74,7 +74,10 @@ public enum GroupQuorum
     /// <summary>When the nodes of the partition have quorum.</summary>
     Cluster,
 
-    /// <summary>When the nodes that have members have more than half of all votes.</summary>
+    /// <summary>
+    /// When the nodes that have members have more than half of all votes. Where only some nodes are voters, each of
+    /// them has one vote.
+    /// </summary>
     Majority,
 
     /// <summary>

@@ -24,6 +24,7 @@ public sealed class GroupQuorum : IComponent
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
     private ClusterConfiguration _configuration;
+    private NodeSet _present;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -60,11 +61,14 @@ public sealed class GroupQuorum : IComponent
             case PrimaryTried tried:
                 OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
                 break;
-            case ViewInstalled { View: { Level: >= Level } view }:
-                _forgotten.OnViewInstalled(view, effects);
+            case ViewInstalled { View: var view }:
+                _present = view.Nodes;
+                if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
                 break;
             case VotesChanged votes:
-                TakeVotes(votes.Configuration, effects);
+                // Each group is told anew in the view that has these votes.
+                Invariant.That(votes.Configuration.MemberNodes == _configuration.MemberNodes);
+                _configuration = votes.Configuration;
                 break;
             case GroupNamesWanted wanted:
                 effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
@@ -148,26 +152,21 @@ public sealed class GroupQuorum : IComponent
         _votes[group].KeepFormed(effects);
     }
 
-    /// <summary>All members of a view count by the same votes, also for a group whose members stay.</summary>
-    private void TakeVotes(ClusterConfiguration next, Effects effects)
-    {
-        Invariant.That(next.MemberNodes == _configuration.MemberNodes);
-        _configuration = next;
-        foreach (var (name, group) in _groups)
-            if (group.Rules.Quorum == GroupQuorumRule.Majority)
-                Decide(name, HasMajority(group), effects);
-    }
-
+    /// <summary>
+    /// Only a majority of all nodes is weighted. A change of votes is safe for that majority and for no other: a
+    /// partition with quorum could raise the votes of its only named voter.
+    /// </summary>
     private bool HasMajority(GroupNodesChanged group)
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
-        var voters = VotersOf(group.Rules);
+        var voters = VotersOf(group.Rules) & _configuration.MemberNodes;
         var (has, all) = (0, 0);
-        foreach (var node in voters & _configuration.MemberNodes)
+        foreach (var node in voters)
         {
-            var votes = _configuration.Nodes[node.Index].Votes;
+            var votes = voters == _configuration.MemberNodes ? _configuration.Nodes[node.Index].Votes : 1;
             all += votes;
-            if (group.Nodes.Nodes.Contains(node)) has += votes;
+            // The last changes of the old view come when the votes are those of the new one.
+            if (group.Nodes.Nodes.Contains(node) && _present.Contains(node)) has += votes;
         }
 
         return 2 * has > all;
