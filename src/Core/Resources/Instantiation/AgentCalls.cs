@@ -61,7 +61,8 @@ internal sealed class AgentCalls(LocalResources resources)
     public void LookAgain(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
-        if (resource.IsUnprobed)
+        // What was here, or on its way, when discovery ended is probed until it is known to be stopped.
+        if (resource is { IsUnprobed: true, State: ResourceState.Stopped })
         {
             resources.Report(resource, effects);
             return;

@@ -110,6 +110,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case HeldTooLong { Held: AgentCall call } when _resources.Awaiting(call.Id) is { } resource:
                 _calls.OnHeld(resource, call, effects);
+                _reloads.OnAgentFree(resource, effects);
                 if (_calls.TakeDefinition(resource, effects)) _calls.Probe(resource, effects);
                 _watch.GoOn(resource, effects);
                 break;
@@ -212,6 +213,7 @@ public sealed class Executor : IInstantiation, IDescribed
         }
 
         _calls.OnRearranged(effects);
+        for (var i = 0; i < _resources.Count; i++) _watch.GoOn(_resources[i], effects);
         _alone.OnCallEnded(effects);
     }
 

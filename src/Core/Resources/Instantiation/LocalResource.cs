@@ -131,7 +131,10 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         (Definition, IsUnprobed) = (next, isUnprobed);
     }
 
-    /// <summary>A monitor that is under way is judged by the options with which it began.</summary>
+    /// <summary>
+    /// A monitor that is under way is judged by the options with which it began. The machine watches a process only
+    /// from a call of the agent on, so a monitor is due at once where it has to.
+    /// </summary>
     public void TakeOtherWatch(Effects effects)
     {
         if (!_hasOtherWatch || CallId != 0) return;
@@ -140,11 +143,13 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         Monitors.Take(Definition);
         LastChange = _lastCall + 1; // What the machine has watched so far may be another process or file.
         Health?.Take(Definition);
-        if (State.IsRunning() || State == ResourceState.Stopped) Become(State, effects);
+        if (State.IsRunning() || State == ResourceState.Stopped)
+            Become(State, effects, isDue: State.IsRunning() && Definition.Watch.IsPassive);
     }
 
     /// <summary>Takes another state, and is watched as that state asks.</summary>
-    public void Become(ResourceState state, Effects effects)
+    /// <param name="isDue">See <see cref="MonitorSchedule.Begin"/>.</param>
+    public void Become(ResourceState state, Effects effects, bool isDue = false)
     {
         var before = State;
         State = state;
@@ -156,7 +161,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
             ResourceState.Stopped when !IsUnprobed => MonitorRole.Stopped,
             _ => null,
         };
-        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown || before == state, effects);
+        Monitors.Begin(role, Generation, staggers: before == ResourceState.Unknown || before == state, isDue, effects);
         Invariant.That(state != ResourceState.Starting || Health is null);
         if (state == ResourceState.Starting) StartToken = Token;
         var lives = state.IsRunning()

@@ -12,9 +12,9 @@ internal sealed class Reloads(LocalResources resources, AgentCalls calls)
     public void Take(LocalResource resource, Effects effects)
     {
         Invariant.That(resources.View is not null);
-        // What starts from now on has the new parameters.
-        resource.IsToReload = resource.State.IsRunning()
-            || resource.State is ResourceState.Promoting or ResourceState.Demoting;
+        // Only what starts from now on has the new parameters.
+        resource.IsToReload = resource.State.IsRunning() || MayBeFoundRunning(resource)
+            || resource.State is ResourceState.Starting or ResourceState.Promoting or ResourceState.Demoting;
         if (resource.CallId == 0) GoOn(resource, effects);
         else if (resource.State == ResourceState.Stopped) resources.Report(resource, effects);
     }
@@ -24,14 +24,23 @@ internal sealed class Reloads(LocalResources resources, AgentCalls calls)
     {
         Invariant.That(resource.CallId != reply.Id);
         if (resource.ReloadId == reply.Id) End(resource, reply, effects);
+        OnAgentFree(resource, effects);
+    }
+
+    public void OnAgentFree(LocalResource resource, Effects effects)
+    {
+        Invariant.That(resource.ReloadId == 0 || resource.ReloadId == resource.CallId);
         if (resource is { IsToReload: true, CallId: 0 }) GoOn(resource, effects);
     }
+
+    private static bool MayBeFoundRunning(LocalResource resource) =>
+        resource.State is ResourceState.Unknown or ResourceState.Expected;
 
     private void GoOn(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.CallId == 0);
         var isDue = resource.IsToReload && resource.State.IsRunning();
-        resource.IsToReload = false;
+        resource.IsToReload &= MayBeFoundRunning(resource);
         if (!isDue)
         {
             resources.Report(resource, effects);

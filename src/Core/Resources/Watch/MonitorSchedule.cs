@@ -30,13 +30,14 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     /// <param name="role">Null in a state that no monitor checks.</param>
     /// <param name="staggers">A node that starts finds all resources at once, and must not check them all at once.
     /// </param>
-    public void Begin(MonitorRole? role, long generation, bool staggers, Effects effects)
+    /// <param name="isDue">The plain monitor runs at once, also if it has no interval.</param>
+    public void Begin(MonitorRole? role, long generation, bool staggers, bool isDue, Effects effects)
     {
         Invariant.That(generation > _generation);
         Invariant.That(role != MonitorRole.Started); // The state says in which role it runs.
-        (_generation, _due) = (generation, 0);
+        (_generation, _due) = (generation, isDue ? 1u : 0);
         if (role is null) return;
-        for (var i = 0; i <= resource.Watch.Monitors.Count; i++)
+        for (var i = isDue ? 1 : 0; i <= resource.Watch.Monitors.Count; i++)
         {
             var monitor = this[i];
             var applies = monitor.Role == role || (monitor.Role == MonitorRole.Started && role != MonitorRole.Stopped);
@@ -64,7 +65,11 @@ internal sealed class MonitorSchedule(Resource resource, NodeId self, int number
     }
 
     /// <summary>The current monitor has ended, and the state is as before.</summary>
-    public void Repeat(Effects effects) => Arm(Current, resource.Watch.Jitter, effects);
+    public void Repeat(Effects effects)
+    {
+        Invariant.That(Current <= resource.Watch.Monitors.Count);
+        if (this[Current].Interval > TimeSpan.Zero) Arm(Current, resource.Watch.Jitter, effects);
+    }
 
     /// <summary>A monitor comes early and never late, so its interval stays a bound for detection.</summary>
     private void Arm(int monitor, TimeSpan spread, Effects effects)

@@ -3,6 +3,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 using static Ocf.Tests.TestViews;
 
 namespace Ocf.Tests.Resources;
@@ -120,6 +121,62 @@ public sealed class ExecutorChangeTests
         Change(bench, Only(1));
         bench.Tell(new QuorumDecided(View(2, 1), false));
         Assert.Empty(bench.Calls());
+    }
+
+    /// <summary>The machine begins to watch a process when an agent has said that the resource runs.</summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_process_is_watched_by_other_options_after_one_monitor_at_once(int seconds)
+    {
+        var bench = ExecutorBench.Running(Only(0));
+        var watch = new WatchOptions { PidFile = "/run/r0.pid" };
+        Change(bench, Only(0, resource => resource with { Monitor = TimeSpan.FromSeconds(seconds), Watch = watch }));
+        var monitor = bench.Call();
+        bench.Exit(monitor, 0);
+        Assert.Equal(seconds, bench.Take<MonitorDue>().Length);
+        bench.Tell(new ResourceProcessEnded("r0", monitor.Id));
+        Assert.Equal(ResourceState.Failed, bench.State());
+    }
+
+    [Theory]
+    [InlineData(AgentAction.Start)]
+    [InlineData(AgentAction.Monitor)]
+    public void What_began_with_the_old_parameters_is_reloaded(AgentAction underWay)
+    {
+        var bench = ExecutorBench.Ready(Only(0));
+        bench.Order(0, AgentAction.Start);
+        var call = bench.Call();
+        Change(bench, Only(0, resource => resource with { Parameters = [new("state", "other")] }));
+        var view = ReportInNextView(bench).View;
+        if (underWay == AgentAction.Monitor)
+        {
+            bench.Exit(call, 0);
+            call = bench.Call();
+        }
+
+        Assert.Equal(underWay, call.Action);
+        bench.Tell(ExecutorBench.Coordinator, new ReloadWanted(view, "r0", 1));
+        bench.Exit(call, 0);
+        Assert.Equal(AgentAction.Reload, bench.Call().Action);
+    }
+
+    /// <summary>The coordinator orders a monitor for as long as the node expects the resource.</summary>
+    [Fact]
+    public void What_may_have_come_alive_is_probed_once_more_where_discovery_ends()
+    {
+        var moving = Only(0, resource => resource with { AllowsMigration = true });
+        var bench = ExecutorBench.Ready(moving);
+        bench.Order(0, AgentAction.Expect);
+        Change(bench, moving with
+        {
+            Locations = [new("l", ["g0"], "n1", Score.MinusInfinity, Role.Unknown, LocationConstraint.Never, [])],
+        });
+        var view = ReportInNextView(bench).View;
+        Assert.Equal(ResourceState.Expected, bench.State());
+        bench.Tell(ExecutorBench.Coordinator, new RunAction(view, 1, "r0", AgentAction.Monitor));
+        bench.Exit(bench.Call(), 7);
+        Assert.Equal(ResourceState.Stopped, bench.State());
     }
 
     private static ClusterConfiguration Only(int group, Func<Resource, Resource>? change = null)
