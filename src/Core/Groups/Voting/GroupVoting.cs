@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -25,7 +26,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             JoinVoting.Wire, ProposeVote.Wire, CastVote.Wire, VotersTold.Wire, VoteAsked.Wire, VoteTaken.Wire,
             VoteDecided.Wire,
         ],
-        Hears = [typeof(Reconfigured)],
+        Hears = [typeof(VotesChanged)],
         Raises = [typeof(SessionRequest)],
         Commands = [typeof(JoinVoting), typeof(ProposeVote), typeof(CastVote)],
     };
@@ -37,17 +38,18 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             case ClientRequest request when Objection(request) is { } why:
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
                 break;
-            case Reconfigured changed:
-                configuration = changed.Next;
+            case VotesChanged changed:
+                configuration = changed.Configuration;
                 break;
             case JoinVoting join:
                 OnJoin(join, effects);
                 break;
             case ProposeVote(var member, var proposal) propose:
-                effects.Raise(new SessionRequest(propose.Call, Prefix, member, new VoterAct(proposal, null).Pack()));
+                var act = new VoterAct(proposal, null, UnequalVotes());
+                effects.Raise(new SessionRequest(propose.Call, Prefix, member, act.Pack()));
                 break;
             case CastVote(var member, var ballot) cast:
-                effects.Raise(new SessionRequest(cast.Call, Prefix, member, new VoterAct(null, ballot).Pack()));
+                effects.Raise(new SessionRequest(cast.Call, Prefix, member, new VoterAct(null, ballot, []).Pack()));
                 break;
         }
     }
@@ -68,6 +70,14 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter));
+    }
+
+    private List<int> UnequalVotes()
+    {
+        var votes = new List<int>();
+        foreach (var node in configuration.MemberNodes) votes.Add(configuration.Nodes[node.Index].Votes);
+        if (votes.All(each => each == votes[0])) votes.Clear();
+        return votes;
     }
 
     private static bool IsLimit(TimeSpan limit) => limit > TimeSpan.Zero && limit <= SessionLimits.Timeout;

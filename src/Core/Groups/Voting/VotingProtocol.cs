@@ -31,7 +31,8 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
         if (voter.Quorum is { } named && Members.Count == 0) State.Put(_ruleKey, "", named.Pack());
-        if (voter.Quorum is not null && (Quorum is not { } known || voter.Quorum != known with { Last = default }))
+        if (voter.Quorum is not null
+            && (Quorum is not { } known || voter.Quorum != known with { Votes = [], Last = default }))
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
             return;
@@ -53,9 +54,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     protected override void OnAct(VoterSession member, Payload data)
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
-        var (proposal, ballot) = data.Unpack<VoterAct>();
+        var (proposal, ballot, votes) = data.Unpack<VoterAct>();
         if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this program yet");
-        else if (proposal is not null) OnProposal(proposal);
+        else if (proposal is not null) OnProposal(proposal, votes);
         else if (ballot is not null) OnBallot(member, ballot);
     }
 
@@ -111,8 +112,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     private VoterSession? ApplicantOf(Proposal proposal) =>
         Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
-    private void OnProposal(Proposal proposal)
+    private void OnProposal(Proposal proposal, IReadOnlyList<int> votes)
     {
+        if (Head.Proposal is null && Quorum is { } rule && rule.CountingBy(votes) is var next && next != rule)
+            State.Put(_ruleKey, "", next.Pack());
         var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
         var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);
         if (Head.Proposal is not null)

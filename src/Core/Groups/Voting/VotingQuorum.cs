@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// loss of voters and the result that follows from it are one step.
 /// </summary>
 /// <param name="Votes">
-/// Of each of the voters. They are copied from the configuration, which a procedure must not read.
+/// Of each of the voters, as the last proposal has brought them; none if each has one vote.
 /// </param>
 /// <param name="Last">Of dynamic voting: the nodes that had quorum last; none before the first time.</param>
 [Wire]
@@ -21,19 +21,20 @@ public sealed partial record VotingQuorum(
     {
         if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
         var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
-        var votes = new List<int>();
-        if (rules.Quorum == GroupQuorumRule.Majority)
-            foreach (var node in voters)
-                votes.Add(configuration.Nodes[node.Index].Votes);
         Invariant.That(rules.Own is not null == (rules.Quorum == GroupQuorumRule.Sets));
-        return new VotingQuorum(rules.Quorum, voters, votes, rules.Own);
+        return new VotingQuorum(rules.Quorum, voters, [], rules.Own);
     }
+
+    /// <summary>A group that names only some nodes as its voters gives each of them one vote.</summary>
+    /// <param name="votes">See <see cref="VoterAct.Votes"/>.</param>
+    internal VotingQuorum CountingBy(IReadOnlyList<int> votes) =>
+        this with { Votes = Rule == GroupQuorumRule.Majority && votes.Count == Voters.Count ? votes : [] };
 
     /// <param name="nodes">Those that have voters.</param>
     internal bool IsMetBy(NodeSet nodes)
     {
         if (Own is not null) return Own.Sets.Any(nodes.Contains);
-        Invariant.That(Votes.Count == (Rule == GroupQuorumRule.Majority ? Voters.Count : 0));
+        Invariant.That(Votes.Count == 0 || (Rule == GroupQuorumRule.Majority && Votes.Count == Voters.Count));
         var (lead, index, hasFirst) = (0L, 0, default(bool?));
         foreach (var node in Last.IsEmpty ? Voters : Last)
         {

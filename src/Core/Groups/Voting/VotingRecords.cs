@@ -34,5 +34,10 @@ public sealed partial record VoterEntry(
     bool IsApplicant = false);
 
 /// <summary>What a member does, as the log has it: one of the two.</summary>
+/// <param name="Votes">
+/// With a proposal: the votes of all members of the cluster, unless they are equal. They may change while a group
+/// lives, and a procedure must not read the configuration.
+/// </param>
 [Wire]
-public sealed partial record VoterAct(Proposal? Proposal, Ballot? Ballot);
+public sealed partial record VoterAct(
+    Proposal? Proposal, Ballot? Ballot, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes);

@@ -86,9 +86,9 @@ public sealed class SessionProcedureTests
     {
         var asked = _editor.Notices.OfType<SessionAnswer>().Select(told => told.Answer).OfType<VoteAsked>();
         if (asked.LastOrDefault() is { } last && _random.Next(3) > 0)
-            return new(null, new Ballot(last.Number, last.Phase, (Vote)_random.Next(3)));
+            return new(null, new Ballot(last.Number, last.Phase, (Vote)_random.Next(3)), []);
         TimeSpan? limit = _random.Next(5) == 0 ? null : TimeSpan.FromSeconds(1);
-        return new(new Proposal("", limit, Needed: _random.Next(3), Expel: _random.Next(3) == 0 ? other : 0), null);
+        return new(new Proposal("", limit, Needed: _random.Next(3), Expel: _random.Next(3) == 0 ? other : 0), null, []);
     }
 
     private void Call(string key, NodeId node, SessionCall call) => Apply(

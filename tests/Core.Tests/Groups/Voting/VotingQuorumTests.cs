@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Hosting;
 
 namespace Ocf.Tests.Groups;
 
@@ -52,6 +53,21 @@ public sealed class VotingQuorumTests
         Assert.IsType<VotersTold>(Join(join with { Quorum = default })[0].Told[0]);
         Assert.Equal(RefusalReason.OtherRules, Join(join with { Quorum = GroupQuorumRule.Majority })[0].Refusal);
         Assert.Equal(RefusalReason.Invalid, Join(join with { Voters = "nobody" })[0].Refusal);
+    }
+
+    [Fact]
+    public void A_group_counts_by_the_votes_of_a_new_configuration_and_takes_new_voters()
+    {
+        var join = new JoinVoting("g", "", 1, GroupQuorumRule.Majority);
+        var voter = new TestProgram(_cluster, 0).Ask(join);
+        var propose = new ProposeVote(1, Lenient with { Limit = null });
+        Assert.Equal(RefusalReason.TooFewVoters, Assert.IsType<ProgramRefused>(voter.Ask(propose).Told[^1]).Reason);
+        var now = _cluster.Configuration;
+        var next = now with { Nodes = [now.Nodes[0] with { Votes = 3 }, .. now.Nodes.Skip(1)] };
+        foreach (var node in _cluster.Nodes) node.Raise(new Reconfigured(next, 0));
+        _cluster.RunSeconds(2);
+        Assert.IsType<VoteDecided>(voter.Ask(propose).Told[^1]);
+        Assert.IsType<VotersTold>(new TestProgram(_cluster, 1).Ask(join).Told[0]);
     }
 
     private TestProgram[] Join(JoinVoting join) =>
