@@ -195,7 +195,7 @@ internal sealed class RealNode : IDisposable
         Missing = FindMissing(next);
         Pump.PostCall(() =>
         {
-            if (addresses is not null) Move(addresses);
+            if (addresses is not null) Move(addresses, next.Timing);
             _events?.Take(next);
             _host.OnCommand(new Reconfigured(next, Clock.Date));
         });
@@ -237,9 +237,10 @@ internal sealed class RealNode : IDisposable
         ? new CarrierWatch(own.Address, isUp => Pump.PostCommand(new CarrierChanged(isUp)))
         : null;
 
-    private void Move(NodeAddresses addresses)
+    private void Move(NodeAddresses addresses, TimingOptions next)
     {
-        Network.Move(addresses, Pump.Poller);
+        var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
+        Network.Move(addresses, slower.TakeUp, Pump.Poller);
         if (addresses.Socket is null) return;
         _carrier?.Dispose();
         Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.

@@ -29,6 +29,9 @@ internal sealed class Peer : IDisposable
 
     public SocketAddress Address { get; set; }
 
+    /// <summary>Where it listens until it takes up the last change of its address; null if that is long ago.</summary>
+    public SocketAddress? FormerAddress { get; set; }
+
     public Handshake Handshake { get; private set; }
 
     /// <summary>Null until the peer proved which life it is in.</summary>

@@ -88,11 +88,12 @@ internal sealed class SecureChannel : IDisposable
     }
 
     /// <param name="addresses">By node.</param>
-    public void Move(SocketAddress?[] addresses)
+    /// <param name="former">By node: where it may listen instead.</param>
+    public void Move(SocketAddress?[] addresses, SocketAddress?[]? former)
     {
         foreach (var peer in _peers)
             if (peer is not null && addresses[peer.Node.Index] is { } address)
-                peer.Address = address;
+                (peer.Address, peer.FormerAddress) = (address, former?[peer.Node.Index]);
     }
 
     public void Send(NodeId to, ReadOnlySpan<byte> message)
@@ -105,21 +106,9 @@ internal sealed class SecureChannel : IDisposable
             return;
         }
 
-        var pieces = Math.Max(1, (message.Length + MaxPiece - 1) / MaxPiece);
-        Invariant.That(pieces <= Reassembly.MaxPieces);
-        var number = unchecked(peer.NextMessage++);
-        var length = 0;
-        for (var i = 0; i < pieces; i++)
-        {
-            var part = message[(i * MaxPiece)..Math.Min(message.Length, (i + 1) * MaxPiece)];
-            _piece[0] = (byte)i;
-            _piece[1] = (byte)pieces;
-            BinaryPrimitives.WriteUInt32LittleEndian(_piece.AsSpan(2), number);
-            part.CopyTo(_piece.AsSpan(PieceHeader));
-            length += Seal(peer, session, _piece.AsSpan(0, PieceHeader + part.Length), _frames.AsSpan(length));
-        }
-
-        Put(peer, _frames.AsSpan(0, length), pieces);
+        Send(peer, session, message, peer.Address);
+        // Sealed anew, because the peer would report a copy as a replay.
+        if (peer.FormerAddress is { } former) Send(peer, session, message, former);
     }
 
     /// <summary>
@@ -229,6 +218,25 @@ internal sealed class SecureChannel : IDisposable
         return FrameFault.None;
     }
 
+    private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, SocketAddress to)
+    {
+        var pieces = Math.Max(1, (message.Length + MaxPiece - 1) / MaxPiece);
+        Invariant.That(pieces <= Reassembly.MaxPieces);
+        var number = unchecked(peer.NextMessage++);
+        var length = 0;
+        for (var i = 0; i < pieces; i++)
+        {
+            var part = message[(i * MaxPiece)..Math.Min(message.Length, (i + 1) * MaxPiece)];
+            _piece[0] = (byte)i;
+            _piece[1] = (byte)pieces;
+            BinaryPrimitives.WriteUInt32LittleEndian(_piece.AsSpan(2), number);
+            part.CopyTo(_piece.AsSpan(PieceHeader));
+            length += Seal(peer, session, _piece.AsSpan(0, PieceHeader + part.Length), _frames.AsSpan(length));
+        }
+
+        Put(to, _frames.AsSpan(0, length), pieces);
+    }
+
     /// <returns>The length of the packet.</returns>
     private int Seal(Peer peer, PeerSession session, ReadOnlySpan<byte> plain, Span<byte> frame)
     {
@@ -247,9 +255,15 @@ internal sealed class SecureChannel : IDisposable
         Put(peer, hello);
     }
 
-    private void Put(Peer peer, ReadOnlySpan<byte> frames, int count = 1)
+    private void Put(Peer peer, ReadOnlySpan<byte> greeting)
+    {
+        Put(peer.Address, greeting, 1);
+        if (peer.FormerAddress is { } former) Put(former, greeting, 1);
+    }
+
+    private void Put(SocketAddress to, ReadOnlySpan<byte> frames, int count)
     {
         Counters.Sent += count;
-        _transmit(peer.Address, frames);
+        _transmit(to, frames);
     }
 }

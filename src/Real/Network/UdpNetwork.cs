@@ -35,6 +35,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private Socket _socket;
     private DatagramBatch _received;
     private PacketSender _sender;
+    private FormerAddresses? _former;
     private bool _closed;
 
     /// <param name="endPoints">By node; the node's own is bound.</param>
@@ -50,7 +51,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         (_self, _codec) = (self, codec);
         _deliver = deliver;
         _addresses = [.. endPoints.Select(endPoint => endPoint?.Serialize())];
-        (_socket, _received, _sender) = Use(Bind(OwnOf(endPoints)));
+        (_socket, _received, _sender) = Use(NodeSocket.Bind(OwnOf(endPoints)));
         _channel = new SecureChannel(self, endPoints, key, (to, frames) => _sender.Add(to, frames));
         _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
@@ -104,7 +105,9 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         lock (_gate)
         {
             if (_closed) return;
-            _acknowledgements.ReleaseDue(Now);
+            var now = Now;
+            if (now >= _former?.Until) Remember(null);
+            _acknowledgements.ReleaseDue(now);
             _sender.Flush();
         }
     }
@@ -149,23 +152,31 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             if (endPoints.Select(each => each?.Serialize()).SequenceEqual(_addresses)) return null;
             if (own.Serialize().Equals(_addresses[_self.Index])) return new NodeAddresses(endPoints, null);
+            // The last change is being undone.
+            if (own.Serialize().Equals(_former?.Addresses[_self.Index])) _former?.StopListening();
+            return new NodeAddresses(endPoints, NodeSocket.Bind(own));
         }
-
-        return new NodeAddresses(endPoints, Bind(own));
     }
 
-    /// <summary>The sessions go on. What was sent to an old address is lost, and the protocols repeat it.</summary>
+    /// <summary>The sessions go on.</summary>
+    /// <param name="overlap">
+    /// For so long this node listens and sends at the former addresses too, because each node moves at its own moment.
+    /// </param>
     /// <param name="poller">Its thread calls this.</param>
-    internal void Move(NodeAddresses next, Poller poller)
+    internal void Move(NodeAddresses next, TimeSpan overlap, Poller poller)
     {
         lock (_gate)
         {
             _sender.Flush();
+            var last = _addresses;
             _addresses = [.. next.EndPoints.Select(endPoint => endPoint?.Serialize())];
-            _channel.Move(_addresses);
+            SocketAddress?[] former = [.. last.Zip(_addresses, (old, now) => Equals(old, now) ? null : old)];
+            Remember(new FormerAddresses(former, Now + (long)overlap.TotalMilliseconds)
+            {
+                Listener = next.Socket is null ? null : (_socket, _received),
+            });
             if (next.Socket is null) return;
-            poller.ReplaceFirst(_socket.SafeHandle, next.Socket.SafeHandle);
-            _socket.Dispose();
+            poller.JoinFirst(next.Socket.SafeHandle);
             (_socket, _received, _sender) = Use(next.Socket);
         }
     }
@@ -177,10 +188,18 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             if (_closed) return;
             _closed = true;
+            _former?.StopListening();
         }
 
         _socket.Dispose();
         _channel.Dispose();
+    }
+
+    private void Remember(FormerAddresses? former)
+    {
+        _former?.StopListening();
+        _former = former;
+        _channel.Move(_addresses, former?.Addresses);
     }
 
     private IPEndPoint OwnOf(IReadOnlyList<IPEndPoint?> endPoints)
@@ -196,24 +215,6 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         socket, new DatagramBatch(socket, BatchSize, BatchSize * MaxDatagram),
         new PacketSender(socket, packets => Counters.TakeBack(packets)));
 
-    private static Socket Bind(IPEndPoint own)
-    {
-        var socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
-        try
-        {
-            if (own.AddressFamily == AddressFamily.InterNetworkV6) socket.DualMode = false;
-            SocketBuffers.Enlarge(socket);
-            socket.Bind(own);
-            ClosedPorts.Enable(socket);
-            return socket;
-        }
-        catch (SocketException fault)
-        {
-            socket.Dispose();
-            throw new ConfigurationFault($"cannot listen on {own}: {fault.Message}; is it this node's own address?");
-        }
-    }
-
     private void Seal(NodeSet to, Message message)
     {
         _writer.Clear();
@@ -222,13 +223,14 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         foreach (var node in to) _channel.Send(node, _writer.Written);
     }
 
-    private void TellClosed()
+    private void TellClosed(Socket socket)
     {
-        var to = new SocketAddress(_socket.AddressFamily);
+        var to = new SocketAddress(socket.AddressFamily);
         var closed = NodeSet.Empty;
         // Anyone can forge such answers. The poller names the socket again for the rest.
-        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(_socket, to); taken++)
-            if (Array.IndexOf(_addresses, to) is >= 0 and var node)
+        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(socket, to); taken++)
+            // A node that is to move may not listen at its new address yet.
+            if (Array.IndexOf(_addresses, to) is >= 0 and var node && _former?.Addresses[node] is null)
                 closed += new NodeId((byte)node);
         foreach (var node in closed) FoundClosed?.Invoke(node);
     }
@@ -237,21 +239,27 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            var (delivered, count) = (0, BatchSize);
-            for (var taken = 0; count == BatchSize && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
+            if (_former?.Listener is var (socket, received)) Receive(socket, received);
+            Receive(_socket, _received);
+        }
+    }
+
+    private void Receive(Socket socket, DatagramBatch received)
+    {
+        var (delivered, count) = (0, BatchSize);
+        for (var taken = 0; count == BatchSize && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
+        {
+            count = received.Receive();
+            // An error that an earlier packet of ours caused on its way; the socket goes on.
+            if (count < 0) TellClosed(socket);
+            for (var i = 0; i < count; i++)
             {
-                count = _received.Receive();
-                // An error that an earlier packet of ours caused on its way; the socket goes on.
-                if (count < 0) TellClosed();
-                for (var i = 0; i < count; i++)
-                {
-                    var train = _received.Received(i, out var control);
-                    var length = PacketTrain.PacketLength(control) ?? train.Length;
-                    var hasMessage = false;
-                    for (var at = 0; at < train.Length; at += length)
-                        hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
-                    if (hasMessage) delivered++;
-                }
+                var train = received.Received(i, out var control);
+                var length = PacketTrain.PacketLength(control) ?? train.Length;
+                var hasMessage = false;
+                for (var at = 0; at < train.Length; at += length)
+                    hasMessage |= TryDeliver(train.Slice(at, Math.Min(length, train.Length - at)));
+                if (hasMessage) delivered++;
             }
         }
     }

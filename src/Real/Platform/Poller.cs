@@ -45,11 +45,8 @@ internal sealed partial class Poller : IDisposable
         Control(Add, socket, Libc.Readable, FirstId);
     }
 
-    public void ReplaceFirst(SafeHandle old, SafeHandle next)
-    {
-        Control(Remove, old, 0, FirstId);
-        Control(Add, next, Libc.Readable, FirstId);
-    }
+    /// <summary>Names another socket that the reader of the first one reads, until the socket is closed.</summary>
+    public void JoinFirst(SafeHandle socket) => Control(Add, socket, Libc.Readable, FirstId);
 
     /// <param name="serve">Is given the events of the socket, once after each <see cref="Arm"/>.</param>
     /// <returns>The id of the socket here.</returns>

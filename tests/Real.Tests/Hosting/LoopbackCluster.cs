@@ -28,10 +28,7 @@ internal sealed class LoopbackCluster : IDisposable
             ClusterProperties.Default with { FencingEnabled = false },
             [],
             []);
-        // The kernel may offer a port again that is not bound yet.
-        var ports = new HashSet<int>();
-        while (ports.Count < nodes) ports.Add(FreePort(address));
-        _endPoints = [.. ports.Select(port => new IPEndPoint(address, port))];
+        _endPoints = FreeEndPoints(nodes, address);
         _nodes = new RealNode?[nodes];
     }
 
@@ -39,6 +36,14 @@ internal sealed class LoopbackCluster : IDisposable
 
     /// <summary>The log of all nodes.</summary>
     public MemoryStream Log { get; } = new();
+
+    public static IPEndPoint[] FreeEndPoints(int count, IPAddress address)
+    {
+        // The kernel may offer a port again that is not bound yet.
+        var ports = new HashSet<int>();
+        while (ports.Count < count) ports.Add(FreePort(address));
+        return [.. ports.Select(port => new IPEndPoint(address, port))];
+    }
 
     /// <param name="change">Makes the configuration that this node has instead of the common one.</param>
     public void Start(int node, byte key = 3, Func<ClusterConfiguration, ClusterConfiguration>? change = null)
