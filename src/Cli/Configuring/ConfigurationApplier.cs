@@ -108,11 +108,13 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var newest = kept.Keys.LastOrDefault();
 
         // What must stop was judged by what this node runs. By a newer configuration it could be something else.
-        if (newest > running.Change && kept[newest] is not null && !isForced)
+        // A node that has refused a change has its number and the old file, and an edit of that would undo the change.
+        if (newest > 0 && kept[newest] is { } last && !isForced
+            && (newest > running.Change || !last.File.AsSpan().SequenceEqual(running.File)))
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
-                $"nothing was changed: this node does not run change {newest} yet; try again, or if its log says " +
-                "that it cannot follow that one, use --force");
+                $"nothing was changed: this node does not run change {newest}; try again, or ask another node. If it " +
+                "cannot follow that change or its file was edited, --force puts this one in the place of that change");
         var number = Math.Max(running.Change, newest) + 1;
         var change = RunningCluster.Pack(ChangeTo(file));
 

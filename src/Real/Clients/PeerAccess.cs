@@ -18,10 +18,13 @@ internal sealed class PeerAccess
     private const int MostGroups = 1024;
 
     private readonly uint _self = Libc.EffectiveUser();
-    private readonly IReadOnlyList<(ClientAccess Access, uint Group)> _allowed;
+    private readonly List<(ClientAccess Access, uint Group)> _allowed = [];
 
-    /// <exception cref="ConfigurationFault">This machine has no such group.</exception>
-    public PeerAccess(AccessOptions options)
+    /// <param name="complain">
+    /// Is told of each group that this machine lacks. Such a group grants nothing: to refuse the rules would leave
+    /// earlier ones in force, which may grant more.
+    /// </param>
+    public PeerAccess(AccessOptions options, Action<string>? complain = null)
     {
         // The most that a user may is found first.
         (ClientAccess Access, string Group)[] named =
@@ -29,7 +32,9 @@ internal sealed class PeerAccess
             (ClientAccess.Administer, options.Administer), (ClientAccess.Use, options.Use),
             (ClientAccess.Read, options.Read),
         ];
-        _allowed = [.. named.Where(each => each.Group != "").Select(each => (each.Access, NumberOf(each.Group)))];
+        foreach (var (access, group) in named.Where(each => each.Group != ""))
+            if (NumberOf(group) is { } number) _allowed.Add((access, number));
+            else complain?.Invoke($"'access' names the group '{group}', which this machine lacks: it grants nothing");
     }
 
     /// <summary>Some users may connect besides that of the node.</summary>
@@ -75,13 +80,11 @@ internal sealed class PeerAccess
         return null;
     }
 
-    private static uint NumberOf(string group)
+    private static uint? NumberOf(string group)
     {
         const int numberAt = 16; // struct group: name, password, number.
         var found = Libc.FindGroup(group);
-        return found != 0
-            ? (uint)Marshal.ReadInt32(found, numberAt)
-            : throw new ConfigurationFault($"'access' names the group '{group}', which this machine does not have");
+        return found != 0 ? (uint)Marshal.ReadInt32(found, numberAt) : null;
     }
 }
 

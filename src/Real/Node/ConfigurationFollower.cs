@@ -22,10 +22,11 @@ internal sealed class ConfigurationFollower(
 {
     private readonly Lock _lock = new();
     private ulong _followed;
+    private ulong _refused;
     private (ClusterConfiguration Cluster, AccessOptions Access) _runs = (node.Configuration, settings.Access);
 
     /// <summary>Other users may talk to the node from now on.</summary>
-    public event Action<PeerAccess>? AccessChanged;
+    public event Action<AccessOptions>? AccessChanged;
 
     /// <summary>The components run by other settings.</summary>
     public event Action? TakenUp;
@@ -43,14 +44,14 @@ internal sealed class ConfigurationFollower(
         try
         {
             var change = Read(agreed, which);
-            if (Announce(change, $"{which}, by {change.By}") is not { } goesOn) return;
+            if (Announce(change, $"{which}, by {change.By}") is not var (goesOn, endPoints)) return;
 
             // A member that has not heard yet that all agree would stay behind, and would have to ask.
             await Task.Delay(node.Configuration.Timing.Token).ConfigureAwait(false);
             lock (_lock)
             {
                 if (_followed != agreed.Number) return;
-                if (goesOn) TakeUp(change);
+                if (goesOn) TakeUp(change, endPoints);
                 else RestartDue?.Invoke(new(change.Next.File, change.Cluster.Agreed) { Fallback = Running.File });
             }
         }
@@ -78,67 +79,94 @@ internal sealed class ConfigurationFollower(
         lock (_lock) _followed = ulong.MaxValue;
     }
 
-    /// <returns>Whether the life goes on with the change; null if nothing is left to do.</returns>
-    private bool? Announce(Change change, string which)
+    /// <returns>Whether the life goes on with the change, and where; null if nothing is left to do.</returns>
+    private (bool GoesOn, IPEndPoint?[]? EndPoints)? Announce(Change change, string which)
     {
         lock (_lock)
         {
             // A node that was away, or is new, hears of all changes at once. Only the last one that it can run counts:
             // an earlier one may not even have this node.
             if (_followed > change.Next.Agreed.Number) return null;
-            _followed = change.Next.Agreed.Number;
             if (change.Next.File.AsSpan().SequenceEqual(Running.File))
             {
                 // As a new node, which is given the file before the others agree on it.
                 Keep(change.Next);
-                Running = change.Next;
+                _followed = change.Next.Agreed.Number;
+                Show(change.Next);
                 log.Notice("config", $"{which}: this node runs it already");
                 return null;
             }
 
             var kept = LifeSettings.Between(_runs.Cluster, change.Cluster);
+            var endPoints = Try(change, isLive: kept.Count == 0);
+            _followed = change.Next.Agreed.Number;
             if (kept.Count == 0 && node.Network.PrepareFor(change.Key))
             {
                 log.Notice("config", $"{which}: this node takes it up and goes on");
-                return true;
+                return (true, endPoints);
             }
 
             var why = kept.Count == 0 ? "key-file" : string.Join(", ", kept);
             log.Notice("config", $"{which}: this node starts again with it, for {why}; resources go on");
             node.Pump.PostCommand(new RestartAnnounced());
-            return false;
+            return (false, null);
         }
     }
 
-    /// <summary>Whatever this machine may refuse is tried before anything changes.</summary>
-    private void TakeUp(Change change)
+    /// <summary>Whatever this machine may refuse is tried before the change takes the place of earlier ones.</summary>
+    /// <returns>See <see cref="EndPointsOf"/>.</returns>
+    private IPEndPoint?[]? Try(Change change, bool isLive)
+    {
+        try
+        {
+            node.Check(change.Cluster);
+            var endPoints = EndPointsOf(change.Cluster);
+            // An earlier change that waits may need the same address, so the socket is not kept.
+            if (isLive && endPoints is not null) node.Network.PrepareFor(endPoints)?.Socket?.Dispose();
+            return endPoints;
+        }
+        catch (ConfigurationFault)
+        {
+            Refuse(change);
+            throw;
+        }
+    }
+
+    private void TakeUp(Change change, IPEndPoint?[]? endPoints)
     {
         // The plug-ins that run are those that the life has loaded.
         var next = change.Cluster with { Components = _runs.Cluster.Components };
         NodeAddresses? addresses = null;
-        PeerAccess access;
         try
         {
-            node.Check(next);
-            access = new PeerAccess(change.Access);
-            addresses = EndPointsOf(next) is { } endPoints ? node.Network.PrepareFor(endPoints) : null;
+            addresses = endPoints is null ? null : node.Network.PrepareFor(endPoints);
             Keep(change.Next);
         }
         catch
         {
-            // The administrator is told that this node has not taken it up, and the next change may mend it.
             addresses?.Socket?.Dispose();
-            Running = Running with { Agreed = change.Next.Agreed with { Text = "" } };
+            Refuse(change);
             throw;
         }
 
         node.Network.Replace(change.Key);
-        if (change.Access != _runs.Access) AccessChanged?.Invoke(access);
+        if (change.Access != _runs.Access) AccessChanged?.Invoke(change.Access);
         var isOther = !SettingList.AreSame(_runs.Cluster, next);
         if (isOther) node.Take(next, addresses);
-        (_runs, Running) = ((next, change.Access), change.Next);
+        _runs = (next, change.Access);
+        Show(change.Next);
         if (isOther) TakenUp?.Invoke();
     }
+
+    /// <summary>The administrator is told that this node has not taken it up. The next change may mend it.</summary>
+    private void Refuse(Change change)
+    {
+        _refused = Math.Max(_refused, change.Next.Agreed.Number);
+        Show(Running);
+    }
+
+    private void Show(NextConfiguration runs) =>
+        Running = _refused > runs.Agreed.Number ? runs with { Agreed = new AgreedText(_refused, "") } : runs;
 
     /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
     private IPEndPoint?[]? EndPointsOf(ClusterConfiguration next) =>

@@ -60,15 +60,24 @@ internal sealed class ControlServer : IDisposable
     /// Takes other rules. A client that may do less by them is sent away. The others keep their connection, with the
     /// rights that it has.
     /// </summary>
-    public void Take(PeerAccess access)
+    /// <returns>Why the mode of the socket's file could not be set; null if it was.</returns>
+    public string? Take(PeerAccess access)
     {
         lock (_sessions)
         {
             _access = access;
-            SetMode();
             foreach (var session in _sessions.Where(each => each.Access is not null).ToArray())
                 if (!(access.Of(session.User) >= session.Access))
                     session.SendAway();
+            try
+            {
+                SetMode();
+                return null;
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                return $"{_path}: cannot set the mode of the control socket: {fault.Message}";
+            }
         }
     }
 

@@ -17,7 +17,8 @@ internal sealed record NextConfiguration(byte[] File, AgreedText Agreed)
 internal sealed class NodeLife(
     NodeProcessOptions options, Func<byte[], string, NodeSettings> read, Stream logStream, StopSignals signals)
 {
-    private readonly TaskCompletionSource<LifeEnd> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    // Null: the next life has the configuration that this one has at its end.
+    private readonly TaskCompletionSource<LifeEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">What it says.</param>
@@ -49,9 +50,12 @@ internal sealed class NodeLife(
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
         var follower = new ConfigurationFollower(options, read, node, files, log, file, settings);
         var commands = new ControlCommands(node, events, () => follower.Running, read) { WriteCib = options.WriteCib };
-        using var control = new ControlServer(place.Socket, commands, new PeerAccess(settings.Access));
+        using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
         Listen(node, events, follower, log);
-        follower.AccessChanged += control.Take;
+        follower.AccessChanged += access =>
+        {
+            if (control.Take(RulesOf(access, log)) is { } why) log.Error("config", why);
+        };
         if (agreed is { Text: not "" })
         {
             follower.Keep(new NextConfiguration(file, agreed));
@@ -68,17 +72,21 @@ internal sealed class NodeLife(
         log.Notice("start", $"node {name} of cluster {configuration.Name} at {own.Address}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
         TellFaults(node, log);
-        var end = await _ended.Task.ConfigureAwait(false);
+        var said = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
-        follower.Stop();
+        follower.Stop(); // A change that is being written counts, and no later one.
+        var end = said ?? new LifeEnd(0, follower.Running);
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node).ConfigureAwait(false);
         return end;
     }
 
+    private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>
+        new(access, fault => log.Error("config", fault));
+
     private void Listen(RealNode node, NodeEvents events, ConfigurationFollower follower, NodeLog log)
     {
         events.Left += () => End(NodeExitCode.Left);
-        events.Overruled += () => _ended.TrySetResult(new LifeEnd(0, follower.Running));
+        events.Overruled += () => _ended.TrySetResult(null);
         events.Agreed += change => _ = Task.Run(() => follower.FollowAsync(change));
         follower.TakenUp += () => TellFaults(node, log);
         follower.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));

@@ -91,6 +91,13 @@ public abstract class ChangingCluster : IDisposable
         return program.Output;
     }
 
+    /// <summary>Applies the file "next", and returns the error.</summary>
+    private protected async Task<string> FailToApplyAsync()
+    {
+        using var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket);
+        return refused.Error;
+    }
+
     private protected int Count(string action, string resource) =>
         File.ReadLines(Folder.At("agents.log")).Count(line => line == $"{action} {resource}");
 

@@ -1,3 +1,4 @@
+using System.Net.NetworkInformation;
 using Ocf.Client;
 using Ocf.Real;
 
@@ -128,11 +129,13 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await using var said = await a.JoinAsync("counting", cancellation: stop);
         var next = Text("a b c", "db web", network: 64).Replace("  a: {", "  a: {votes: 2, ")
             .Replace("id: pdu", "id: other").Replace("properties:", "timing: {token: 5s}\nproperties:");
-        await File.WriteAllTextAsync(Folder.At("next"), next + "access: {read: root}\n", stop);
+        await File.WriteAllTextAsync(Folder.At("next"), next + "access: {read: root, use: no-such-group}\n", stop);
+        File.Delete(Folder.At("b.sock")); // As a cleaner of temporary files does.
         var applied = RunAsync("config", "apply", Folder.At("next"));
         await CountAsync(said, heard, applied, stop);
         Assert.DoesNotContain("start again", await applied);
         await UntilStartedAsync("web", "db");
+        await AssertTakenUpAsync(next);
         Assert.False(held.Lost.IsCancellationRequested);
         var rival = a.Locks.AcquireAsync("database", cancellation: stop);
         await Patience.UntilAsync(() => held.Wanted.IsCancellationRequested, "the lock is wanted");
@@ -180,8 +183,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         var random = new Random(1);
         var noise = string.Concat(Enumerable.Range(0, 50_000).Select(_ => (char)random.Next('a', 'z')));
         await File.WriteAllTextAsync(Folder.At("next"), $"{both.Replace("state: db", "state: db2")}# {noise}\n");
-        using (var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket))
-            Assert.Contains("the cluster file is too long", refused.Error);
+        Assert.Contains("the cluster file is too long", await FailToApplyAsync());
         await UntilStartedAsync("db");
 
         await File.WriteAllTextAsync(Folder.At("next"), both.Replace("state: db", "state: db2"));
@@ -200,21 +202,26 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     [Fact]
     public async Task Nodes_go_on_as_they_were_if_they_cannot_run_a_change()
     {
-        var text = Text("a b", "web");
-        await StartAsync("a b", text);
-        text = await ReplaceKeyAsync(text); // The file with which the nodes began is of no use any more.
-        await File.WriteAllTextAsync(Folder.At("next"), text + "access: {read: no-such-group}\n");
-        using (var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket))
-        {
-            Assert.Contains("~ access: {read: '', ", refused.Output);
-            Assert.Contains("this node cannot run change 3", refused.Error);
-        }
-
-        await UntilMembersAsync("a b");
+        var text = Text("a b c", "web");
+        await StartAsync("a b c", text);
+        var first = text = await ReplaceKeyAsync(text); // The file with which the nodes began is of no use any more.
+        await LeaveAsync("c");
+        await File.WriteAllTextAsync(Folder.At("next"), text = text.Replace("id: pdu", "id: other"));
+        await RunAsync("config", "apply", Folder.At("next"));
+        await File.WriteAllTextAsync(Folder.At("next"), text.Replace("address: 127.", "address: 10."));
+        Assert.Contains("this node cannot run change 4", await FailToApplyAsync());
         Assert.Equal(text, await File.ReadAllTextAsync(Folder.At("b/cluster.yaml")));
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web db").Replace("../key\n", "../key2\n"));
-        Assert.EndsWith("change 4 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
-        await UntilMembersAsync("a b");
+
+        // A node that was away hears of both changes at once.
+        await StartNodeAsync("c", first);
+        await Patience.UntilAsync(() => File.ReadAllText(Folder.At("c/cluster.yaml")) == text, "c runs change 3");
+        await UntilMembersAsync("a b c");
+
+        // Other nodes might run that change, and a file that is made from this node's would undo it.
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c", "web db").Replace("../key\n", "../key2\n"));
+        Assert.Contains("this node does not run change 4", await FailToApplyAsync());
+        Assert.EndsWith("change 5 is in force\n", await RunAsync("config", "apply", Folder.At("next"), "--force"));
+        await UntilMembersAsync("a b c");
         Assert.Equal(0, Count("stop", "web"));
     }
 
@@ -241,6 +248,18 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await File.WriteAllTextAsync(Folder.At("next"), Text("a", "web db"));
         Assert.EndsWith("change 8 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
+    }
+
+    /// <summary>What a machine takes up beside its components: addresses, fence devices and access.</summary>
+    private async Task AssertTakenUpAsync(string text)
+    {
+        var listeners = IPGlobalProperties.GetIPGlobalProperties().GetActiveUdpListeners();
+        Assert.Equal(3, listeners.Count(each => text.Contains($"address: {each.Address}}}")));
+        var devices = await RunAsync("fence", "device", "list");
+        Assert.Equal((true, false), (devices.Contains("other"), devices.Contains("pdu")));
+        Assert.True(new FileInfo(Socket).UnixFileMode.HasFlag(UnixFileMode.OtherWrite));
+        Assert.Contains("'access' names the group 'no-such-group'", Nodes["a"].Error);
+        Assert.Contains("b.sock", Nodes["b"].Error);
     }
 
     /// <summary>One program counts until the change is over, and the other one must hear each number.</summary>
