@@ -40,7 +40,13 @@ public abstract class ChangingCluster : IDisposable
         // The nodes also ask it whether it is well.
         Folder.Script("fence/fence_test", $"grep -qx action=off && echo fenced >> {Folder.At("fenced")}\nexit 0");
         (await OcfProgram.RunAsync(20, "node", "keygen", Folder.At("key"))).Dispose();
-        foreach (var node in nodes.Split(' ')) await StartNodeAsync(node, text);
+        foreach (var node in nodes.Split(' '))
+        {
+            await StartNodeAsync(node, text);
+            // Resources prefer the first node. A quorum without that node would start them elsewhere, and move them.
+            await Patience.UntilAsync(() => File.Exists(Socket), "the first node runs", 60);
+        }
+
         await UntilMembersAsync(nodes);
         await UntilStatusSaysAsync("* web\t(ocf:test:");
     }
