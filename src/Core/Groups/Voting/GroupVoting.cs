@@ -76,6 +76,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
     {
         var votes = new List<int>();
         foreach (var node in configuration.MemberNodes) votes.Add(configuration.Nodes[node.Index].Votes);
+        Invariant.That(votes.Count is > 0 and <= NodeSet.Capacity);
         if (votes.All(each => each == votes[0])) votes.Clear();
         return votes;
     }
