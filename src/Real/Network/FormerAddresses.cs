@@ -9,7 +9,20 @@ namespace Ocf.Real;
 internal sealed record FormerAddresses(SocketAddress?[] Addresses, long Until)
 {
     /// <summary>At the former address of this node; null if it has none.</summary>
-    public (Socket Socket, DatagramBatch Received)? Listener { get; set; }
+    public (Socket Socket, DatagramBatch Received, PacketSender Sender)? Listener { get; set; }
+
+    /// <summary>
+    /// Sends to a former address from the former one of this node, since the new one may be of another family or
+    /// subnet. False for other addresses, and if this node has not moved.
+    /// </summary>
+    public bool TrySend(SocketAddress to, ReadOnlySpan<byte> frames)
+    {
+        if (Listener?.Sender is not { } sender || !Array.Exists(Addresses, each => ReferenceEquals(each, to)))
+            return false;
+        sender.Add(to, frames);
+        sender.Flush();
+        return true;
+    }
 
     public void StopListening()
     {

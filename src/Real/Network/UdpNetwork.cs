@@ -52,7 +52,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         _deliver = deliver;
         _addresses = [.. endPoints.Select(endPoint => endPoint?.Serialize())];
         (_socket, _received, _sender) = Use(NodeSocket.Bind(OwnOf(endPoints)));
-        _channel = new SecureChannel(self, endPoints, key, (to, frames) => _sender.Add(to, frames));
+        _channel = new SecureChannel(self, endPoints, key, Transmit);
         _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
 
@@ -173,7 +173,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             SocketAddress?[] former = [.. last.Zip(_addresses, (old, now) => Equals(old, now) ? null : old)];
             Remember(new FormerAddresses(former, Now + (long)overlap.TotalMilliseconds)
             {
-                Listener = next.Socket is null ? null : (_socket, _received),
+                Listener = next.Socket is null ? null : (_socket, _received, _sender),
             });
             if (next.Socket is null) return;
             poller.JoinFirst(next.Socket.SafeHandle);
@@ -215,6 +215,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         socket, new DatagramBatch(socket, BatchSize, BatchSize * MaxDatagram),
         new PacketSender(socket, packets => Counters.TakeBack(packets)));
 
+    private void Transmit(SocketAddress to, ReadOnlySpan<byte> frames)
+    {
+        if (_former?.TrySend(to, frames) != true) _sender.Add(to, frames);
+    }
+
     private void Seal(NodeSet to, Message message)
     {
         _writer.Clear();
@@ -239,7 +244,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         lock (_gate)
         {
-            if (_former?.Listener is var (socket, received)) Receive(socket, received);
+            if (_former?.Listener is var (socket, received, _)) Receive(socket, received);
             Receive(_socket, _received);
         }
     }

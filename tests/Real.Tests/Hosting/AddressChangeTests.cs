@@ -8,14 +8,14 @@ namespace Ocf.Tests;
 [Long]
 public sealed class AddressChangeTests
 {
-    /// <summary>The second change goes back to addresses at which the nodes listen still.</summary>
+    /// <summary>The first change is to IPv6. The last goes back to addresses at which the nodes listen still.</summary>
     [Fact]
     public async Task No_node_is_dropped_although_the_nodes_move_further_apart_than_a_token()
     {
         using var cluster = new LoopbackCluster(3, IPAddress.Loopback);
         cluster.StartAll();
         await cluster.AgreeOnAsync(0, 1, 2);
-        var first = LoopbackCluster.FreeEndPoints(3, IPAddress.Parse("127.0.0.2"));
+        var first = LoopbackCluster.FreeEndPoints(3, IPAddress.IPv6Loopback);
         var second = LoopbackCluster.FreeEndPoints(3, IPAddress.Parse("127.0.0.3"));
         foreach (var (endPoints, tokens) in new[] { (first, 0.6), (second, 0.1), (first, 0.1) })
             for (var i = 0; i < 3; i++)
