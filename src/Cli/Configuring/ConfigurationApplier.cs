@@ -22,7 +22,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var file = change(running.File);
         var (now, next) = (Read(running.File, "the running configuration"), Read(file, name));
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
-        if (running.File.AsSpan().SequenceEqual(file))
+        if (running.File.AsSpan().SequenceEqual(file) && await IsNewestAsync(file))
         {
             terminal.Output.WriteLine("no difference");
             return;
@@ -34,7 +34,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (now.Access != next.Access)
             terminal.Output.WriteLine($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         else if (difference.Lines.Count == 0 && keys.Now == keys.Next)
-            terminal.Output.WriteLine("no setting differs, only the text");
+            terminal.Output.WriteLine(running.File.AsSpan().SequenceEqual(file)
+                ? "this node runs the file, but the last change of the cluster is another one"
+                : "no setting differs, only the text");
         var status = await cluster.StatusAsync();
         var packed = RunningCluster.Pack(ChangeTo(file));
         var (toStop, toReload) = await FindConcernedAsync(difference, packed, status);
@@ -66,6 +68,11 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         await ChangeAsync(running, file, toStop, [.. toStop.Except(disabled)], isForced);
         foreach (var resource in toReload) await cluster.ReloadAsync(resource);
     }
+
+    /// <summary>A node that has refused a change still runs the file that would undo it.</summary>
+    private async Task<bool> IsNewestAsync(byte[] file) =>
+        (await cluster.ReadHistoryAsync()).LastOrDefault() is not (> 0, { } last)
+        || last.File.AsSpan().SequenceEqual(file);
 
     /// <summary>What runs and has to stop for the change, and what takes it up while it runs.</summary>
     private async Task<(string[] ToStop, string[] ToReload)> FindConcernedAsync(

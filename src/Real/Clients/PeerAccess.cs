@@ -34,7 +34,9 @@ internal sealed class PeerAccess
         ];
         foreach (var (access, group) in named.Where(each => each.Group != ""))
             if (NumberOf(group) is { } number) _allowed.Add((access, number));
-            else complain?.Invoke($"'access' names the group '{group}', which this machine lacks: it grants nothing");
+            else
+                complain?.Invoke($"'access' names the group '{group}', which this machine lacks: it grants nothing. "
+                    + "Add the group, then start the node again or apply any change");
     }
 
     /// <summary>Some users may connect besides that of the node.</summary>

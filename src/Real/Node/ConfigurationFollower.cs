@@ -10,22 +10,20 @@ namespace Ocf.Real;
 /// (<see cref="LifeSettings"/>). A node that cannot run a change goes on as it is, and its log says why.
 /// </summary>
 /// <param name="file">The content of the cluster file with which the life begins.</param>
-/// <param name="settings">What that file says.</param>
 internal sealed class ConfigurationFollower(
     NodeProcessOptions options,
     Func<byte[], string, NodeSettings> read,
     RealNode node,
     ConfigurationFiles files,
     NodeLog log,
-    byte[] file,
-    NodeSettings settings)
+    byte[] file)
 {
     private readonly Lock _lock = new();
     private ulong _followed;
     private ulong _refused;
-    private (ClusterConfiguration Cluster, AccessOptions Access) _runs = (node.Configuration, settings.Access);
+    private ClusterConfiguration _runs = node.Configuration;
 
-    /// <summary>Other users may talk to the node from now on.</summary>
+    /// <summary>These users may talk to the node from now on.</summary>
     public event Action<AccessOptions>? AccessChanged;
 
     /// <summary>The components run by other settings.</summary>
@@ -97,7 +95,7 @@ internal sealed class ConfigurationFollower(
                 return null;
             }
 
-            var kept = LifeSettings.Between(_runs.Cluster, change.Cluster);
+            var kept = LifeSettings.Between(_runs, change.Cluster);
             var endPoints = Try(change, isLive: kept.Count == 0);
             _followed = change.Next.Agreed.Number;
             if (kept.Count == 0 && node.Network.PrepareFor(change.Key))
@@ -135,7 +133,7 @@ internal sealed class ConfigurationFollower(
     private void TakeUp(Change change, IPEndPoint?[]? endPoints)
     {
         // The plug-ins that run are those that the life has loaded.
-        var next = change.Cluster with { Components = _runs.Cluster.Components };
+        var next = change.Cluster with { Components = _runs.Components };
         NodeAddresses? addresses = null;
         try
         {
@@ -150,10 +148,11 @@ internal sealed class ConfigurationFollower(
         }
 
         node.Network.Replace(change.Key);
-        if (change.Access != _runs.Access) AccessChanged?.Invoke(change.Access);
-        var isOther = !SettingList.AreSame(_runs.Cluster, next);
+        // Also for the same rules, because the machine may have a group now that it lacked.
+        AccessChanged?.Invoke(change.Access);
+        var isOther = !SettingList.AreSame(_runs, next);
         if (isOther) node.Take(next, addresses);
-        _runs = (next, change.Access);
+        _runs = next;
         Show(change.Next);
         if (isOther) TakenUp?.Invoke();
     }
@@ -162,7 +161,8 @@ internal sealed class ConfigurationFollower(
     private void Refuse(Change change)
     {
         _refused = Math.Max(_refused, change.Next.Agreed.Number);
-        Show(Running);
+        // An earlier change that still waits shows the refusal when it is taken up. Until then it is not done.
+        if (_followed <= Running.Agreed.Number || _followed == change.Next.Agreed.Number) Show(Running);
     }
 
     private void Show(NextConfiguration runs) =>
@@ -171,7 +171,7 @@ internal sealed class ConfigurationFollower(
     /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
     private IPEndPoint?[]? EndPointsOf(ClusterConfiguration next) =>
         next.Nodes.Select(each => (each.Address, each.Port))
-            .SequenceEqual(_runs.Cluster.Nodes.Select(each => (each.Address, each.Port)))
+            .SequenceEqual(_runs.Nodes.Select(each => (each.Address, each.Port)))
             ? null
             : EndPoints.Of(next);
 

@@ -48,7 +48,7 @@ internal sealed class NodeLife(
         if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
         if (node.EndedLeftovers > 0)
             log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
-        var follower = new ConfigurationFollower(options, read, node, files, log, file, settings);
+        var follower = new ConfigurationFollower(options, read, node, files, log, file);
         var commands = new ControlCommands(node, events, () => follower.Running, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
         Listen(node, events, follower, log);

@@ -220,7 +220,8 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         // Other nodes might run that change, and a file that is made from this node's would undo it.
         await File.WriteAllTextAsync(Folder.At("next"), Text("a b c", "web db").Replace("../key\n", "../key2\n"));
         Assert.Contains("this node does not run change 4", await FailToApplyAsync());
-        Assert.EndsWith("change 5 is in force\n", await RunAsync("config", "apply", Folder.At("next"), "--force"));
+        Assert.EndsWith("change 5 is in force\n", await RunAsync("config", "rollback", "3", "--force"));
+        Assert.EndsWith("change 6 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
         await UntilMembersAsync("a b c");
         Assert.Equal(0, Count("stop", "web"));
     }
