@@ -14,7 +14,7 @@ namespace Ocf.Events;
 /// The replicated state keeps the events (<see cref="TopicLog"/>). It knows no time, so the coordinator tells it when a
 /// retention is over.
 /// </remarks>
-public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IComponent, IDescribed
+public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IEvents, IDescribed
 {
     /// <summary>The most topics whose old events are cleared in one second.</summary>
     private const int MaxCleared = 64;
@@ -39,6 +39,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
 
     public static ComponentKind Kind { get; } = new("events", "replicated", 26)
     {
+        Interface = typeof(IEvents),
         Create = node => new EventService(node.Self, node.Configuration),
         Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
         Hears =
@@ -107,7 +108,6 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         if (_readers is not null && _led is not null) Coordinate(_led, effects);
     }
 
-    /// <summary>What this node's copy of a topic keeps, oldest first.</summary>
     public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
 
     public void Describe(StateText state) => state.Add("programs that wait for events", Programs);

@@ -13,8 +13,8 @@ internal static class NodeMutants
     public static IReadOnlyList<SwarmMutant> All { get; } =
     [
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
-            "if (late > timing.Heartbeat) Excuse(late);",
-            "if (late > timing.Heartbeat && !ON) Excuse(late);",
+            "if (late > _peers.Pace.Heartbeat) Excuse(late);",
+            "if (late > _peers.Pace.Heartbeat && !ON) Excuse(late);",
             "The time for which the node itself stood still counts as silence of its peers."),
         new("a-departed-node-never-returns", "liveness", Liveness,
             "peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));",

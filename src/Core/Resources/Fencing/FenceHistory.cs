@@ -13,7 +13,7 @@ public static class FenceHistory
     /// <summary>Those in the replicated state, and then those that this node has yet to enter; oldest first.</summary>
     public static IReadOnlyList<FenceLine> Of(Stack stack)
     {
-        var entered = stack.Of<EventService>().EventsOf(Topics.Fencing);
+        var entered = stack.Of<IEvents>().EventsOf(Topics.Fencing);
         var waiting =
             from entry in stack.Of<IFencing>().Backlog
             select FenceNews.Of(entry, stack.Context.Configuration) into news
