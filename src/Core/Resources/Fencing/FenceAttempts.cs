@@ -19,6 +19,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
 
     private readonly FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
     private readonly FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
+    private readonly Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
@@ -197,6 +198,8 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         _attempts[target.Index] = attempt;
         var delay = attempt.LevelAmong(configuration.LevelsOf(target))?.DelayOf(off.Self) ?? TimeSpan.Zero;
         if (Wanted.Contains(target)) delay += _delay;
+        if (OrderFor(target) is null && _joinsUntil[target.Index] is { } until && until > now + delay)
+            delay = until - now;
         if (delay > TimeSpan.Zero) effects.After(delay, new FenceDue(target, attempt.Id));
         else Execute(now, attempt, effects);
     }
@@ -262,7 +265,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         }
 
         attempt.Id = NextId();
-        // A node that was kept out has the time to join before the next try.
+        // A node that was kept out has the time to join before the next try, also if that is of a new attempt
+        // (a-kept-out-node-has-its-time-to-join-also-after-another-view).
+        if (attempt.KeepsOut) _joinsUntil[attempt.Target.Index] = now + configuration.Timing.Patience;
         var pause = Backoff(attempt.Number);
         if (attempt.KeepsOut && pause < configuration.Timing.Patience) pause = configuration.Timing.Patience;
         attempt.KeepsOut = false;
