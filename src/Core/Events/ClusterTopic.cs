@@ -17,6 +17,8 @@ public sealed record ClusterTopic(
     public static IReadOnlyList<ClusterTopic> All { get; } =
     [
         new(Topics.Membership, "each view with quorum", @"view=(?<view>\S+) members=(?<members>\S+)"),
+        new(Topics.Liveness, "each new judgement of a node", @"node=(?<node>\S+) condition=(?<condition>\S+)"),
+        new(Topics.Quorum, "each node that has quorum again", @"node=(?<node>\S+) lost=(?<lost>\d+)"),
         new(Topics.Configuration, "each change of the cluster file", @"change=(?<change>\d+)"),
         new(
             Topics.Resources, "orders to start, stop or move a resource",

@@ -22,6 +22,8 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     /// <summary>The longest wait for the end of a retention, in seconds. The alarm is then set anew.</summary>
     private const int MaxWait = 3600;
 
+    private readonly NodeNews _nodes = new(self, configuration);
+
     // Null until the cluster has a topic, or a program asks for one.
     private TopicReaders? _readers;
 
@@ -46,7 +48,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(ConfigurationAgreed), typeof(LeaveBegun),
             typeof(CallEnded), typeof(GroupSizeChanged), typeof(Announcement), typeof(LastingEvent),
-            typeof(ComponentCommandDone),
+            typeof(ComponentCommandDone), typeof(PeerJudged),
         ],
         Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept)],
         Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
@@ -67,6 +69,10 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 break;
             case QuorumDecided decided:
                 _led = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+                if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum)) Announce(back, effects);
+                break;
+            case PeerJudged judged when _nodes.Of(judged) is { } news && _led is not null && IsOpen(news.Topic):
+                Announce(news, effects);
                 break;
             case MirroredEntriesChanged changed:
                 Readers.OnChanged(changed, effects);

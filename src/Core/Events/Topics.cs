@@ -20,6 +20,12 @@ public static class Topics
     /// <summary>Each view with quorum, once a program has opened the topic.</summary>
     public const string Membership = ClusterEntry.Prefix + "membership";
 
+    /// <summary>How the coordinator judges the other nodes.</summary>
+    public const string Liveness = ClusterEntry.Prefix + "liveness";
+
+    /// <summary>The nodes that have had no quorum for a time.</summary>
+    public const string Quorum = ClusterEntry.Prefix + "quorum";
+
     /// <summary>Each change of the cluster file, once a program has opened the topic.</summary>
     public const string Configuration = ClusterEntry.Prefix + "configuration";
 

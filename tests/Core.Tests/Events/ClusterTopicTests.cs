@@ -40,6 +40,23 @@ public sealed class ClusterTopicTests
 
     /// <summary>EV10.</summary>
     [Fact]
+    public void A_node_that_was_cut_off_is_published_as_dead_and_tells_of_its_lost_quorum()
+    {
+        _cluster = new MiniCluster(3).BootAll(); // It fences no node.
+        _cluster.RunSeconds(5);
+        foreach (var topic in (string[])[Topics.Liveness, Topics.Quorum])
+            Ask(new UseTopic(topic, TopicAct.Open, "", null, "", Patience));
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(5);
+        Assert.Equal(["node=n2 condition=suspect", "node=n2 condition=dead"], LinesOf(Topics.Liveness));
+        _cluster.Heal();
+        _cluster.RunSeconds(10);
+        Assert.Equal("node=n2 condition=alive", LinesOf(Topics.Liveness)[^1]);
+        Assert.StartsWith("node=n2 lost=", Assert.Single(LinesOf(Topics.Quorum)));
+    }
+
+    /// <summary>EV10.</summary>
+    [Fact]
     public void A_deadlock_is_published()
     {
         Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Patience));
