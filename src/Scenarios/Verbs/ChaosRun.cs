@@ -152,7 +152,9 @@ internal sealed class ChaosRun(StepRun run, Chaos chaos, Action done)
         while (core != _all)
         {
             if (IsEnough(core) && _dice.CoinFlip()) break;
-            var left = (sound - core).IsEmpty ? _all - core : sound - core;
+            // A store that a crash has only torn is mended at the start, and the vote of an empty disk does not count.
+            var next = sound - core is { IsEmpty: false } first ? first : _all - _spoilt - core;
+            var left = next.IsEmpty ? _all - core : next;
             core |= NodeChooser.Draw(left, 1, _dice);
         }
 
