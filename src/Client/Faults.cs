@@ -12,7 +12,7 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
     /// <summary>Why a barrier or voting group has refused it, or that a member was expelled; else null.</summary>
     public Groups.RefusalReason? Reason { get; init; }
 
-    /// <summary>The request is refused because of the user as whom this program runs.</summary>
+    /// <summary>The user of this program lacks the right that the request needs.</summary>
     public bool IsForbidden { get; init; }
 }
 

@@ -43,7 +43,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         Current = decided.View;
-        // An administrator who is told what all members run may change the votes once more.
+        // Once told what all members run, an administrator may change the votes again.
         if (isNew)
             _isOutdated = Current.Level >= Propose.VotesLevel && Current.Votes != VoteChange.HashOf(configuration);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
