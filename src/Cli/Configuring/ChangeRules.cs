@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Real;
 using Ocf.Scenarios;
 
@@ -73,10 +74,26 @@ internal static class ChangeRules
                 "some nodes could have quorum by the old votes while others have it by the new ones; " +
                 "change fewer nodes or votes at a time");
         }
+        else if (status is { Quorate: true, View: { } view } && WouldLoseQuorum(now, next, view.Has))
+        {
+            yield return new Objection(
+                "the members would have no quorum by the new votes; first bring back the nodes that are away", true);
+        }
 
         // The rule above compares two configurations. A member that still runs a third one would escape it.
         if (VoteChange.IsBetween(now, next) && status is { Quorate: true, KnowsAll: false })
             yield return new Objection("votes change only while all members run the last change; try again");
+    }
+
+    /// <summary>An added node has an empty disk, so its vote counts only where no node is missing.</summary>
+    internal static bool WouldLoseQuorum(
+        ClusterConfiguration now, ClusterConfiguration next, Func<string, bool> isMember)
+    {
+        var members = NodeSet.Empty;
+        foreach (var node in now.MemberNodes & next.MemberNodes)
+            if (isMember(now.NameOf(node)))
+                members += node;
+        return members != (now.MemberNodes & next.MemberNodes) && !new MajorityRule(next.Nodes).IsQuorate(members);
     }
 
     private static IEnumerable<Objection> JudgeFencing(ClusterConfiguration now, ClusterConfiguration next)

@@ -22,7 +22,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var file = change(running.File);
         var (now, next) = (Read(running.File, "the running configuration"), Read(file, name));
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
-        if (running.File.AsSpan().SequenceEqual(file) && await IsNewestAsync(file))
+        var isSame = running.File.AsSpan().SequenceEqual(file);
+        // A node that has refused a change still runs the file that would undo it.
+        if (isSame && IsNewest(file, await cluster.ReadHistoryAsync()))
         {
             terminal.Output.WriteLine("no difference");
             return;
@@ -34,7 +36,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (now.Access != next.Access)
             terminal.Output.WriteLine($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         else if (difference.Lines.Count == 0 && keys.Now == keys.Next)
-            terminal.Output.WriteLine(running.File.AsSpan().SequenceEqual(file)
+            terminal.Output.WriteLine(isSame
                 ? "this node runs the file, but the last change of the cluster is another one"
                 : "no setting differs, only the text");
         var status = await cluster.StatusAsync();
@@ -43,14 +45,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (toReload.Length > 0)
             terminal.Output.WriteLine($"takes it up while it runs: {string.Join(", ", toReload)}");
         if (toStop.Length > 0) terminal.Output.WriteLine($"stops while it changes: {string.Join(", ", toStop)}");
-        if (LifeSettings.Between(now.Cluster, next.Cluster) is [_, ..] kept)
-            terminal.Output.WriteLine(
-                $"all nodes start again, and programs lose what they hold, for: {string.Join(", ", kept)}");
-        var added = next.Cluster.Names.Except(now.Cluster.Names).ToArray();
-        if (added.Length > 0)
-            terminal.Output.WriteLine(
-                $"to be started with this file before the change: {string.Join(", ", added)}; " +
-                "otherwise the others wait, and then have to fence what they have never seen");
+        TellCost(now.Cluster, next.Cluster);
         Objection[] objections =
             [.. ChangeRules.Judge(now, next, status), .. await KeyChanges.JudgeAsync(now, next, status, cluster)];
         foreach (var objection in objections)
@@ -65,14 +60,28 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (objections.Any(objection => !isForced || !objection.CanBeForced))
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         string[] disabled = [.. status.Groups.Where(each => each.Disabled).Select(each => each.Id)];
+        // No node takes a removal up before it knows the removed node to be off. Here --force stands for that word.
+        if (now.Cluster.Properties.FencingEnabled)
+            foreach (var lost in now.Cluster.Names.Except(next.Cluster.Names).Except(status.Fencing.KnownOff))
+                await cluster.ConfirmOffAsync(lost);
         await ChangeAsync(running, file, toStop, [.. toStop.Except(disabled)], isForced);
         foreach (var resource in toReload) await cluster.ReloadAsync(resource);
     }
 
-    /// <summary>A node that has refused a change still runs the file that would undo it.</summary>
-    private async Task<bool> IsNewestAsync(byte[] file) =>
-        (await cluster.ReadHistoryAsync()).LastOrDefault() is not (> 0, { } last)
-        || last.File.AsSpan().SequenceEqual(file);
+    private void TellCost(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        if (LifeSettings.Between(now, next) is [_, ..] kept)
+            terminal.Output.WriteLine(
+                $"all nodes start again, and programs lose what they hold, for: {string.Join(", ", kept)}");
+        var added = next.Names.Except(now.Names).ToArray();
+        if (added.Length > 0)
+            terminal.Output.WriteLine(
+                $"to be started with this file before the change: {string.Join(", ", added)}; " +
+                "otherwise the others wait, and then have to fence what they have never seen");
+    }
+
+    private static bool IsNewest(byte[] file, SortedDictionary<ulong, ConfigurationChange?> history) =>
+        history.LastOrDefault() is not (> 0, { } last) || last.File.AsSpan().SequenceEqual(file);
 
     /// <summary>What runs and has to stop for the change, and what takes it up while it runs.</summary>
     private async Task<(string[] ToStop, string[] ToReload)> FindConcernedAsync(
@@ -116,8 +125,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
 
         // What must stop was judged by what this node runs. By a newer configuration it could be something else.
         // A node that has refused a change has its number and the old file, and an edit of that would undo the change.
-        if (newest > 0 && kept[newest] is { } last && !isForced
-            && (newest > running.Change || !last.File.AsSpan().SequenceEqual(running.File)))
+        if (!isForced && (!IsNewest(running.File, kept) || (newest > running.Change && kept[newest] is not null)))
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
                 $"nothing was changed: this node does not run change {newest}; try again, or ask another node. If it " +

@@ -3,17 +3,19 @@ namespace Ocf.Configuration;
 /// <summary>What a change of the configuration does to the votes of the nodes (paper 4.2.4).</summary>
 public static class VoteChange
 {
-    /// <summary>Whether some node has other votes, or has votes by one of the two only.</summary>
-    public static bool IsBetween(ClusterConfiguration now, ClusterConfiguration next) =>
-        !now.Nodes.Select(node => node.Votes).SequenceEqual(next.Nodes.Select(node => node.Votes));
+    private const ulong Prime = 1099511628211UL;
 
-    /// <summary>A number for the votes of all nodes; zero where each member has one vote.</summary>
+    /// <summary>Whether some member has other votes, or is a member by one of the two only.</summary>
+    public static bool IsBetween(ClusterConfiguration now, ClusterConfiguration next) => HashOf(now) != HashOf(next);
+
+    /// <summary>A number for the members and their votes; never zero.</summary>
     public static ulong HashOf(ClusterConfiguration configuration)
     {
-        var hash = 0UL;
+        var hash = 14695981039346656037UL;
         foreach (var node in configuration.MemberNodes)
-            hash = unchecked((hash ^ (ulong)(configuration.Nodes[node.Index].Votes - 1)) * 1099511628211UL);
-        return hash;
+            hash = unchecked(
+                (((hash ^ node.Index) * Prime) ^ (ulong)configuration.Nodes[node.Index].Votes) * Prime);
+        return Math.Max(hash, 1);
     }
 
     /// <summary>

@@ -1,4 +1,3 @@
-using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -14,7 +13,7 @@ namespace Ocf.Events;
 /// The replicated state keeps the events (<see cref="TopicLog"/>). It knows no time, so the coordinator tells it when a
 /// retention is over.
 /// </remarks>
-public sealed class EventService(NodeId self, ClusterConfiguration configuration) : IEvents, IDescribed
+public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 {
     /// <summary>The most topics whose old events are cleared in one second.</summary>
     private const int MaxCleared = 64;
@@ -22,7 +21,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     /// <summary>The longest wait for the end of a retention, in seconds. The alarm is then set anew.</summary>
     private const int MaxWait = 3600;
 
-    private readonly NodeNews _nodes = new(self, configuration);
+    private readonly NodeNews _nodes = new(node);
 
     // Null until the cluster has a topic, or a program asks for one.
     private TopicReaders? _readers;
@@ -42,7 +41,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     public static ComponentKind Kind { get; } = new("events", "replicated", 26)
     {
         Interface = typeof(IEvents),
-        Create = node => new EventService(node.Self, node.Configuration),
+        Create = node => new EventService(node),
         Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
         Hears =
         [
@@ -57,7 +56,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     /// <summary>How many programs on this node wait for events.</summary>
     public int Programs => _readers?.Count ?? 0;
 
-    private TopicReaders Readers => _readers ??= new TopicReaders(configuration);
+    private TopicReaders Readers => _readers ??= new TopicReaders(node);
 
     public void Step(in Input input, Effects effects)
     {
@@ -68,7 +67,7 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 _epoch = started.Date - _now;
                 break;
             case QuorumDecided decided:
-                _led = decided.Quorate && decided.View.Coordinator == self ? decided.View : null;
+                _led = decided.Quorate && decided.View.Coordinator == node.Self ? decided.View : null;
                 if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum)) Announce(back, effects);
                 break;
             case PeerJudged judged when _nodes.Of(judged) is { } news && _led is not null && IsOpen(news.Topic):
@@ -177,11 +176,11 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
     /// <summary>What one node does for all: it announces its view, and watches the retentions.</summary>
     private void Coordinate(View view, Effects effects)
     {
-        Invariant.That(view.Coordinator == self);
+        Invariant.That(view.Coordinator == node.Self);
         if (view.Id != _announced && Readers.IsOpen(Topics.Membership))
         {
             _announced = view.Id;
-            var members = string.Join(',', view.Members.Select(member => configuration.NameOf(member.Node)));
+            var members = string.Join(',', view.Members.Select(member => node.Configuration.NameOf(member.Node)));
             Announce(Topics.Membership, "view", $"{view.Id}", $" members={members}", effects);
         }
 

@@ -1,25 +1,26 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Events;
 
 /// <summary>What the topics of the cluster say of liveness and quorum (paper 4.8.3).</summary>
-internal sealed class NodeNews(NodeId self, ClusterConfiguration configuration)
+internal sealed class NodeNews(ComponentContext node)
 {
-    private readonly PeerCondition[] _conditions = new PeerCondition[configuration.AllNodes.IndexLimit];
+    private PeerCondition[] _conditions = new PeerCondition[node.Configuration.AllNodes.IndexLimit];
     private bool _isQuorate;
     private long? _lostAt;
 
     /// <summary>Null if only a complaint about the peer has changed.</summary>
     public Announcement? Of(PeerJudged judged)
     {
-        Invariant.That(judged.Peer != self && configuration.AllNodes.Contains(judged.Peer));
+        Invariant.That(judged.Peer != node.Self);
+        NodeSet.Of(judged.Peer).MakeRoomIn(ref _conditions);
         var condition = judged.Evidence.Condition;
         if (_conditions[judged.Peer.Index] == condition) return null;
         _conditions[judged.Peer.Index] = condition;
         var word = condition.ToString().ToLowerInvariant();
-        return new Announcement(Topics.Liveness, word, $"node={configuration.NameOf(judged.Peer)} condition={word}");
+        return new Announcement(Topics.Liveness, word, $"node={judged.Evidence.Node} condition={word}");
     }
 
     /// <summary>Null unless this node has quorum again: without quorum it can publish nothing.</summary>
@@ -31,6 +32,7 @@ internal sealed class NodeNews(NodeId self, ClusterConfiguration configuration)
         _isQuorate = decided.Quorate;
         if (!_isQuorate || _lostAt is not { } lostAt) return null;
         _lostAt = null;
-        return new Announcement(Topics.Quorum, "regained", $"node={configuration.NameOf(self)} lost={lostAt}");
+        var name = node.Configuration.NameOf(node.Self);
+        return new Announcement(Topics.Quorum, "regained", $"node={name} lost={lostAt}");
     }
 }

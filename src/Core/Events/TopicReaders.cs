@@ -1,11 +1,11 @@
-using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Events;
 
 /// <summary>This node's copies of all topics, and the programs that wait for their next events.</summary>
-internal sealed class TopicReaders(ClusterConfiguration configuration)
+internal sealed class TopicReaders(ComponentContext context)
 {
     private readonly SortedDictionary<string, TopicCopy> _topics = new(StringComparer.Ordinal);
     private readonly List<(string Key, ReadEvents Read)> _waiting = [];
@@ -90,7 +90,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
         var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
         {
-            var name = node is { } known && configuration.AllNodes.Contains(known) ? configuration.NameOf(known) : "";
+            var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
             var told = new EventTold(
                 number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
                 isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);

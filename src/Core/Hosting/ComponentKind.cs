@@ -79,4 +79,7 @@ public sealed record ComponentContext(NodeId Self, ClusterConfiguration Configur
     public ClusterConfiguration Configuration { get; internal set; } = Configuration;
 
     public bool IsRemote => Configuration.RemoteNodes.Contains(Self);
+
+    /// <summary>False for a node that has been removed, or that this node has yet to add.</summary>
+    public bool Knows(NodeId node) => Configuration.AllNodes.Contains(node);
 }

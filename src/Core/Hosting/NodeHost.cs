@@ -30,6 +30,7 @@ public sealed class NodeHost
     private readonly long[] _dependsOn;
     private readonly long[] _hearsLateUpTo;
     private readonly bool[] _hasStarted;
+    private BootRecord? _boot;
     private long _written;
     private long _durable;
     private Instant _diskSilentSince;
@@ -82,8 +83,7 @@ public sealed class NodeHost
 
         SetLevel(level);
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
-        var boot = new BootRecord(incarnation, Self, [.. configuration.Nodes.Select(node => node.Name)]);
-        Write(boot);
+        Write(_boot = StoreOwner.Note(incarnation, Self, configuration));
         var started = new Started(incarnation, []) { Boot = machine, Date = date, Speaks = Speaks, Level = level };
         for (var i = 0; i < _stack.Components.Length; i++)
             Tell(i, _routes.RecordsOf(i, records) is [_, ..] own ? started with { Records = own } : started, _written);
@@ -92,7 +92,7 @@ public sealed class NodeHost
 
     public void OnMessage(NodeId from, Message message)
     {
-        if (ReaderOf(message) is >= 0 and var reader) Run(reader, from, message);
+        if (_stack.Context.Knows(from) && ReaderOf(message) is >= 0 and var reader) Run(reader, from, message);
     }
 
     public void OnAlarm(int component, Alarm alarm) => Run(component, Self, _ports.Dated(alarm));
@@ -110,6 +110,8 @@ public sealed class NodeHost
         }
 
         if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
+        if (command is Reconfigured { Next: var next } && !IsHalted && StoreOwner.Renew(_boot, next) is { } boot)
+            Write(_boot = boot);
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
         foreach (var hearer in hearers) Tell(hearer, command, 0);

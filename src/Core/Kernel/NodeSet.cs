@@ -44,6 +44,12 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
     /// <summary>The nodes with ids 0 to <paramref name="count"/> - 1.</summary>
     public static NodeSet FirstNodes(int count) => new(count == Capacity ? ulong.MaxValue : (1UL << count) - 1);
 
+    /// <summary>Lengthens an array by node, if it has no place for one of these nodes.</summary>
+    public void MakeRoomIn<T>(ref T[] byNode)
+    {
+        if (byNode.Length < IndexLimit) Array.Resize(ref byNode, IndexLimit);
+    }
+
     public bool Contains(NodeId node) => (Bits >> node.Index & 1) != 0;
 
     public bool Contains(NodeSet other) => (other.Bits & ~Bits) == 0;

@@ -31,7 +31,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly LockReport _report;
     private readonly LockLists _lists = new();
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
-    private ClusterConfiguration _configuration;
+    private readonly ComponentContext _node;
     private LockTerm? _term;
     private bool _isQuorate;
     private bool _isTooEarly;
@@ -39,13 +39,13 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration) = (self, configuration);
+        (_self, _node) = (self, new ComponentContext(self, configuration));
         _post = new LockPost(self);
         _search = new MasterSearch();
         _wishes = new LockWishes(_locks, _post, _search, _delegated, configuration.Timing.Token);
-        _programs = new LockPrograms(_locks, _wishes, configuration);
-        _purges = new LockPurges(_locks, _wishes, configuration);
-        _report = new LockReport(self, _locks, _delegated, configuration);
+        _programs = new LockPrograms(_locks, _wishes, _node);
+        _purges = new LockPurges(_locks, _wishes, _node);
+        _report = new LockReport(self, _locks, _delegated, _node);
     }
 
     public static ComponentKind Kind { get; } = new("locks", "mastered", 13)
@@ -101,9 +101,9 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         get
         {
             var awaited = NodeSet.Empty;
-            if (_term is not { View: var view } || !_configuration.Properties.FencingEnabled) return awaited;
+            if (_term is not { View: var view } || !_node.Configuration.Properties.FencingEnabled) return awaited;
             var off = _fencing?.View == view.Id ? _fencing.KnownOff : NodeSet.Empty;
-            foreach (var node in _configuration.MemberNodes - view.Nodes - off)
+            foreach (var node in _node.Configuration.MemberNodes - view.Nodes - off)
                 if (view.LastLifeOf(node) > 0)
                     awaited += node;
             return awaited;
@@ -125,7 +125,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 OnProgram(input.Now, input.Event, effects);
                 break;
             case Reconfigured changed:
-                _configuration = changed.Next;
+                _node.Configuration = changed.Next;
                 _wishes.Take(changed.Next.Timing.Token);
                 break;
             case LockPostDue:
@@ -183,11 +183,11 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     {
         Invariant.That(view.Contains(_self));
         _post.Clear();
-        _search.Begin(view.Id, _configuration.Timing.Join);
+        _search.Begin(view.Id, _node.Configuration.Timing.Join);
         // A node that leaves counts as off before its process ends, so the others may have granted locks without it.
         var legacy = _programs.IsLeaving ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
-        _term = new LockTerm(view, legacy, _post, _delegated, _configuration.Timing.Join);
+        _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
         _wishes.Begin(view, now, effects);
         _purges.Abort(effects);
         _lists.Begin(view, effects);
@@ -281,7 +281,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private IEnumerable<string> NamesOf(NodeSet nodes)
     {
         var names = new List<string>();
-        foreach (var node in nodes) names.Add(_configuration.NameOf(node));
+        foreach (var node in nodes) names.Add(_node.Configuration.NameOf(node));
         return names;
     }
 }

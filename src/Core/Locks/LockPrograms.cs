@@ -1,4 +1,4 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Locks;
@@ -7,7 +7,7 @@ namespace Ocf.Locks;
 /// Takes the requests of the programs on this node (paper 4.5). Parents, children and orphans are a matter of this node
 /// alone: to a master they are locks like all others.
 /// </summary>
-internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterConfiguration cluster)
+internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ComponentContext context)
 {
     private static readonly TimeSpan Forever = TimeSpan.FromTicks(-1);
 
@@ -92,7 +92,7 @@ internal sealed class LockPrograms(OwnLocks locks, LockWishes wishes, ClusterCon
 
     private LockTold? Open(OpenLockspace open, Instant now, Effects effects)
     {
-        var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, cluster) : null;
+        var terms = open.Rules is { } rules ? SpaceTerms.Of(rules, context.Configuration) : null;
         if (LockRules.FaultOf(open, terms) is { } fault) return LockTold.Of(LockOutcome.Invalid, fault);
         Invariant.That((terms is null) == (open.Rules is null));
         var key = LockKey.OfSpace(open.Name);

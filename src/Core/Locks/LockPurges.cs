@@ -1,11 +1,11 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Locks;
 
 /// <summary>Has the members release orphans, when a program asks for that (paper 4.5).</summary>
-internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfiguration cluster)
+internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ComponentContext context)
 {
     private const int MaxOpen = 64;
 
@@ -18,7 +18,7 @@ internal sealed class LockPurges(OwnLocks locks, LockWishes wishes, ClusterConfi
         var key = asked.Name == "" ? parent?.Stem ?? "" : LockKey.Below(parent?.Stem, asked.Name);
         var nodes = NodeSet.Empty;
         foreach (var node in view?.Nodes ?? NodeSet.Empty)
-            if (asked.Node == "" || asked.Node == cluster.NameOf(node))
+            if (asked.Node == "" || asked.Node == context.Configuration.NameOf(node))
                 nodes += node;
         if (asked.Parent != 0 && parent is null)
             effects.Answer(asked.Call, LockTold.Of(LockOutcome.ParentNotGranted));

@@ -1,10 +1,10 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Locks;
 
 /// <summary>What this node contributes to a list of locks: those of its own programs (paper 4.5).</summary>
-internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames delegated, ClusterConfiguration cluster)
+internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames delegated, ComponentContext context)
 {
     private const int MaxVictims = 16;
 
@@ -44,8 +44,8 @@ internal sealed class LockReport(NodeId self, OwnLocks locks, DelegatedNames del
         && LockRange.Compete(filter.Range, own.Taken.Range);
 
     private LockSeen See(OwnLock own, Instant now) => new(
-        own.Key, cluster.NameOf(self), own.Number, own.Mode, own.Wish?.Mode, own.Token,
+        own.Key, context.Configuration.NameOf(self), own.Number, own.Mode, own.Wish?.Mode, own.Token,
         own.Wish is { } wish ? now - wish.Since : TimeSpan.Zero, own.Taken.Text, own.Taken.Owner, own.IsOrphan,
-        cluster.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),
+        context.Configuration.NameOf(delegated.Contains(own.Key) ? self : own.Master ?? self),
         own.IsSpace || own.Terms.IsRestricted ? LockValue.None : own.Value, own.Taken.Range);
 }

@@ -27,7 +27,7 @@ internal sealed class AgentCommands
         Directory.CreateDirectory(Folder);
         Boot = NoteBoot();
         Keep(Path.Combine(home, "node"), Text(node));
-        Keep(Path.Combine(home, "members"), Text(string.Join('\n', members)));
+        NoteMembers(members);
         foreach (var name in Names) Link(name, Install("agent-commands"));
         Install(ServiceAgent);
         LinkSystemPrograms();
@@ -48,6 +48,10 @@ internal sealed class AgentCommands
 
     /// <summary>The node has left: its next life begins without what agents said while it was a member.</summary>
     public void ForgetBoot() => File.Delete(BootNote);
+
+    /// <param name="members">The names of all configured nodes.</param>
+    public void NoteMembers(IEnumerable<string> members) =>
+        Keep(Path.Combine(Home, "members"), Text(string.Join('\n', members)));
 
     private string NoteBoot()
     {

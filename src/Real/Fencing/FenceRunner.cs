@@ -39,6 +39,9 @@ internal sealed class FenceRunner(
 
     public delegate void Answer(int component, PowerReply reply);
 
+    /// <summary>Called on the thread of the node.</summary>
+    public void Take(ClusterConfiguration next) => configuration = next;
+
     /// <summary>Where fence agents are installed.</summary>
     public string Folder { get; init; } = DefaultFolder;
 

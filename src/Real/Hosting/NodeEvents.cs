@@ -24,7 +24,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>How long members may differ while they take up another configuration, in milliseconds.</summary>
     private const long Changeover = 10_000;
 
-    private readonly StrangerText _strangers = new(configuration);
+    private StrangerText _strangers = new(configuration);
     private long _differUntil;
     private bool? _quorate;
     private NodeSet _reachable;
@@ -55,7 +55,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// </summary>
     public void ExpectDifferences() => _differUntil = Environment.TickCount64 + Changeover;
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void Take(ClusterConfiguration next) => (configuration, _strangers) = (next, new StrangerText(next));
 
     public void OnStep(NodeId node, int component, in Input input)
     {

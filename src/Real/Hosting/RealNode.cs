@@ -51,6 +51,7 @@ internal sealed class RealNode : IDisposable
     private readonly AgentVoice? _voice;
     private readonly FenceRunner _power;
     private readonly NodeEvents? _events;
+    private readonly NodeRemoval _removal;
     private CarrierWatch? _carrier;
     private int _ended;
 
@@ -92,6 +93,7 @@ internal sealed class RealNode : IDisposable
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients);
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, events);
         _host = new NodeHost(self, Stack, ports, _voice);
+        _removal = new NodeRemoval(Stack, _host.OnCommand);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         _voice.Failed += reason => End(NodeEnd.Store, $"agents cannot keep attributes: {reason}");
         Pump.Ended += () =>
@@ -186,6 +188,12 @@ internal sealed class RealNode : IDisposable
         foreach (var device in configuration.Fencing) _ = FenceInput.For(device, configuration.NameOf(Self), "status");
     }
 
+    /// <inheritdoc cref="NodeRemoval.TryPrepare"/>
+    public Task<bool> TryPrepareAsync(ClusterConfiguration next) => AskAsync(_ => _removal.TryPrepare(next));
+
+    /// <summary>Names the nodes of that configuration to agents.</summary>
+    public void NoteMembers(ClusterConfiguration next) => _commands.NoteMembers(next.Names);
+
     /// <summary>Goes on with another configuration, between two steps.</summary>
     /// <param name="addresses">Null if no node has another address.</param>
     public void Take(ClusterConfiguration next, NodeAddresses? addresses)
@@ -197,6 +205,7 @@ internal sealed class RealNode : IDisposable
         {
             if (addresses is not null) Move(addresses, next.Timing);
             _events?.Take(next);
+            _power.Take(next);
             _host.OnCommand(new Reconfigured(next, Clock.Date));
         });
     }

@@ -11,6 +11,10 @@ internal sealed record FormerAddresses(SocketAddress?[] Addresses, long Until)
     /// <summary>At the former address of this node; null if it has none.</summary>
     public (Socket Socket, DatagramBatch Received, PacketSender Sender)? Listener { get; set; }
 
+    /// <summary>As <see cref="Addresses"/>, with a place for each node that there is now.</summary>
+    public static SocketAddress?[] Between(SocketAddress?[] last, SocketAddress?[] now) =>
+        [.. now.Select((address, i) => i >= last.Length || Equals(last[i], address) ? null : last[i])];
+
     /// <summary>
     /// Sends to a former address from the former one of this node, since the new one may be of another family or
     /// subnet. False for other addresses, and if this node has not moved.

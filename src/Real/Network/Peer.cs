@@ -15,13 +15,13 @@ internal sealed class Peer : IDisposable
     private long _greeted;
     private long _answered;
 
-    public Peer(ClusterKey key, NodeId self, NodeId node, byte[] own, IPEndPoint endPoint)
+    public Peer(ClusterKey key, NodeId self, NodeId node, byte[] own, SocketAddress address)
     {
         _key = key;
         _self = self.Index;
         _own = own;
         Node = node;
-        Address = endPoint.Serialize();
+        Address = address;
         Handshake = new Handshake(key, self.Index, node.Index, own);
     }
 

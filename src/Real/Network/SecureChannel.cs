@@ -21,7 +21,10 @@ internal sealed class SecureChannel : IDisposable
 
     private readonly NodeId _self;
     private readonly Transmit _transmit;
-    private readonly Peer?[] _peers;
+    private readonly Peer?[] _peers = new Peer?[NodeSet.Capacity];
+
+    // Also the removed ones. A second session with the same life of a peer would repeat the nonces of the first.
+    private readonly Peer?[] _made = new Peer?[NodeSet.Capacity];
     private readonly byte[] _own = RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
     private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxPieces];
     private readonly byte[] _piece = new byte[FrameHeader.MaxFrame];
@@ -34,10 +37,7 @@ internal sealed class SecureChannel : IDisposable
         _self = self;
         _key = key;
         _transmit = transmit;
-        _peers = new Peer?[endPoints.Count];
-        for (var i = 0; i < endPoints.Count; i++)
-            if (i != self.Index && endPoints[i] is { } endPoint)
-                _peers[i] = new Peer(key, self, new NodeId((byte)i), _own, endPoint);
+        Move([.. endPoints.Select(endPoint => endPoint?.Serialize())], null);
     }
 
     /// <summary>Puts packets on their way, each but the last of <see cref="FrameHeader.MaxFrame"/> bytes.</summary>
@@ -84,16 +84,20 @@ internal sealed class SecureChannel : IDisposable
     public void Replace(ClusterKey key)
     {
         _key = key;
-        foreach (var peer in _peers) peer?.Replace(key);
+        foreach (var peer in _made) peer?.Replace(key);
     }
 
-    /// <param name="addresses">By node.</param>
+    /// <param name="addresses">By node; a node without one is no peer.</param>
     /// <param name="former">By node: where it may listen instead.</param>
     public void Move(SocketAddress?[] addresses, SocketAddress?[]? former)
     {
-        foreach (var peer in _peers)
-            if (peer is not null && addresses[peer.Node.Index] is { } address)
-                (peer.Address, peer.FormerAddress) = (address, former?[peer.Node.Index]);
+        Array.Clear(_peers);
+        for (var i = 0; i < addresses.Length; i++)
+        {
+            if (i == _self.Index || addresses[i] is not { } address) continue;
+            var peer = _peers[i] = _made[i] ??= new Peer(_key, _self, new NodeId((byte)i), _own, address);
+            (peer.Address, peer.FormerAddress) = (address, former?[i]);
+        }
     }
 
     public void Send(NodeId to, ReadOnlySpan<byte> message)
@@ -134,7 +138,7 @@ internal sealed class SecureChannel : IDisposable
 
     public void Dispose()
     {
-        foreach (var peer in _peers) peer?.Dispose();
+        foreach (var peer in _made) peer?.Dispose();
     }
 
     private FrameFault Open(ReadOnlySpan<byte> frame, out NodeId? sender, out ReadOnlyMemory<byte>? message)

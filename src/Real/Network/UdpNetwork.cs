@@ -170,7 +170,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             _sender.Flush();
             var last = _addresses;
             _addresses = [.. next.EndPoints.Select(endPoint => endPoint?.Serialize())];
-            SocketAddress?[] former = [.. last.Zip(_addresses, (old, now) => Equals(old, now) ? null : old)];
+            var former = FormerAddresses.Between(last, _addresses);
             Remember(new FormerAddresses(former, Now + (long)overlap.TotalMilliseconds)
             {
                 Listener = next.Socket is null ? null : (_socket, _received, _sender),

@@ -46,6 +46,7 @@ internal sealed class ConfigurationFollower(
 
             // A member that has not heard yet that all agree would stay behind, and would have to ask.
             await Task.Delay(node.Configuration.Timing.Token).ConfigureAwait(false);
+            if (goesOn) await PrepareAsync(change, which).ConfigureAwait(false);
             lock (_lock)
             {
                 if (_followed != agreed.Number) return;
@@ -77,6 +78,25 @@ internal sealed class ConfigurationFollower(
         lock (_lock) _followed = ulong.MaxValue;
     }
 
+    /// <summary>Returns when the nodes that the change removes are off, or a later change has come.</summary>
+    private async Task PrepareAsync(Change change, string which)
+    {
+        for (var isFirst = true; ; isFirst = false)
+        {
+            Task<bool> prepared;
+            lock (_lock)
+            {
+                if (_followed != change.Next.Agreed.Number) return;
+                prepared = node.TryPrepareAsync(change.Cluster);
+            }
+
+            if (await prepared.ConfigureAwait(false)) return;
+            var removed = string.Join(", ", node.Configuration.Names.Except(change.Cluster.Names));
+            if (isFirst) log.Notice("config", $"{which} waits until these nodes have left or are off: {removed}");
+            await Task.Delay(node.Configuration.Timing.Heartbeat).ConfigureAwait(false);
+        }
+    }
+
     /// <returns>Whether the life goes on with the change, and where; null if nothing is left to do.</returns>
     private (bool GoesOn, IPEndPoint?[]? EndPoints)? Announce(Change change, string which)
     {
@@ -90,6 +110,7 @@ internal sealed class ConfigurationFollower(
                 // As a new node, which is given the file before the others agree on it.
                 Keep(change.Next);
                 _followed = change.Next.Agreed.Number;
+                _ = node.TryPrepareAsync(_runs); // It may undo a removal that waits.
                 Show(change.Next);
                 log.Notice("config", $"{which}: this node runs it already");
                 return null;
@@ -138,11 +159,13 @@ internal sealed class ConfigurationFollower(
         try
         {
             addresses = endPoints is null ? null : node.Network.PrepareFor(endPoints);
+            node.NoteMembers(next);
             Keep(change.Next);
         }
         catch
         {
             addresses?.Socket?.Dispose();
+            _ = node.TryPrepareAsync(_runs);
             Refuse(change);
             throw;
         }
@@ -170,8 +193,8 @@ internal sealed class ConfigurationFollower(
 
     /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
     private IPEndPoint?[]? EndPointsOf(ClusterConfiguration next) =>
-        next.Nodes.Select(each => (each.Address, each.Port))
-            .SequenceEqual(_runs.Nodes.Select(each => (each.Address, each.Port)))
+        next.Nodes.Select(each => (each.Name, each.Address, each.Port))
+            .SequenceEqual(_runs.Nodes.Select(each => (each.Name, each.Address, each.Port)))
             ? null
             : EndPoints.Of(next);
 

@@ -26,6 +26,31 @@ public sealed record ClusterChange
     /// <summary>Of each member; empty leaves them.</summary>
     public IReadOnlyList<int> Votes { get; init; } = [];
 
+    /// <summary>The nodes that the file lacks.</summary>
+    public NodeSet Absent { get; init; }
+
+    /// <summary>The file as it is read when nothing in it names these nodes.</summary>
+    internal static ClusterConfiguration Without(NodeSet absent, ClusterConfiguration cluster)
+    {
+        if (absent.IsEmpty) return cluster;
+        T[] ByNode<T>(IEnumerable<T> values, T none) =>
+        [
+            .. values.Take((cluster.AllNodes - absent).IndexLimit)
+                .Select((value, i) => absent.Contains(new NodeId((byte)i)) ? none : value),
+        ];
+        return cluster with
+        {
+            Nodes = ByNode(cluster.Nodes, NodeConfiguration.Gap),
+            Groups = [.. cluster.Groups.Select(group => group with { Scores = ByNode(group.Scores, 0) })],
+            Fencing =
+            [
+                .. cluster.Fencing.Select(device =>
+                    device with { Targets = device.Targets - absent, Delays = ByNode(device.Delays, TimeSpan.Zero) }),
+            ],
+            Topology = [.. cluster.Topology.Where(level => !absent.Contains(level.Target))],
+        };
+    }
+
     /// <summary>Whether nothing else in the file names the group.</summary>
     internal static bool CanRemove(ClusterConfiguration cluster, int group) =>
         cluster.Groups[group].Instance is null && cluster.Fencing.All(device => device.Resources.Count == 0)
@@ -35,7 +60,7 @@ public sealed record ClusterChange
     {
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices = [.. ordered.Select((each, i) => each with { Index = i })];
-        return cluster with
+        return Without(Absent, cluster with
         {
             Nodes = NodesOf(cluster),
             Timing = Token == default
@@ -48,7 +73,7 @@ public sealed record ClusterChange
                 .. cluster.Topology.Select(level => new FencingLevel(
                     level.Target, [.. level.Devices.Select(old => devices.First(each => each.Id == old.Id))])),
             ],
-        };
+        });
     }
 
     private NodeConfiguration[] NodesOf(ClusterConfiguration cluster)

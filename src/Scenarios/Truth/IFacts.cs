@@ -15,6 +15,9 @@ public interface IFacts
     /// <summary>Those of them that are remote. Such a node has no view, and is quorate while it is attached.</summary>
     NodeSet RemoteNodes => NodeSet.Empty;
 
+    /// <summary>Those of them that a change has taken out of the cluster file. They have no votes.</summary>
+    NodeSet RemovedNodes => NodeSet.Empty;
+
     int ResourceCount { get; }
 
     /// <summary>

@@ -35,6 +35,12 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             type: array
             description: The votes of each member, in the order of the nodes.
             items: {type: integer, minimum: 1, maximum: 100}
+          without:
+            type: array
+            description: >-
+              The nodes that the file lacks. The operator has them leave first; at 0s the others start with this
+              file. A later file that has them again is put on them, and they are restarted, before it is applied.
+            items: {$ref: "#/definitions/id"}
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,
@@ -67,6 +73,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                     .Mapping);
         text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
         if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
+        var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
+        if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
         return text.Mapping;
     }
 
@@ -112,6 +120,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 1, MaxVotes))],
+            Absent = ReadAbsent(reading, given.Take("without")),
         };
         given.Finish();
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
@@ -130,10 +139,29 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     {
         if (reading.Values.Mapping(value, "'prefer'") is not { } prefer) return null;
         var group = reading.Group(prefer.Require("resource"));
-        var name = reading.Values.Scalar(prefer.Require("node"), "'node'");
+        var node = ReadNode(reading, prefer.Require("node"), "'node'");
         prefer.Finish();
-        if (name is null) return null;
-        if (reading.Cluster.FindNode(name.Value) is { } node) return group is { } found ? (found, node) : null;
+        return group is { } found && node is { } preferred ? (found, preferred) : null;
+    }
+
+    private static NodeSet ReadAbsent(VerbReading reading, YamlNode? value)
+    {
+        var (cluster, nodes) = (reading.Cluster, NodeSet.Empty);
+        foreach (var each in reading.Values.List(value, "'without'"))
+            if (ReadNode(reading, each, "a node") is { } node)
+                nodes += node;
+        if (value is not null && (nodes == cluster.AllNodes || cluster.Quorum.TwoNode
+                || !cluster.RemoteNodes.IsEmpty || cluster.Locations.Count > 0))
+            reading.Error(
+                value.Place, Codes.Contradiction,
+                "'without' leaves some node, and needs a cluster without 'two-node', remote nodes and locations");
+        return nodes;
+    }
+
+    private static NodeId? ReadNode(VerbReading reading, YamlNode? value, string where)
+    {
+        if (reading.Values.Scalar(value, where) is not { } name) return null;
+        if (reading.Cluster.FindNode(name.Value) is { } node) return node;
         var hint = ReadContext.Hint(name.Value, reading.Cluster.Names, "nodes");
         reading.Error(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
         return null;

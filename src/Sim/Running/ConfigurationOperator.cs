@@ -9,12 +9,14 @@ namespace Ocf.Sim;
 /// <summary>
 /// What <c>ocf config apply</c> does: it stops what is to be removed, and writes the change into the replicated state
 /// at a node whose members all run the last change. MODEL: one change is made at a time, and of those that wait only
-/// the newest. The operator tries again until the change is agreed on.
+/// the newest. The operator tries again until the change is agreed on. A node that is to be removed is told to
+/// leave first, and again if it has held the change up for ten seconds.
 /// </summary>
 internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : ISimProgram
 {
     private static readonly long Pause = TimeSpan.FromMilliseconds(200).Ticks;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly long HeldUp = TimeSpan.FromSeconds(10).Ticks;
 
     // The groups that this operator has disabled.
     private readonly SortedSet<int> _disabled = [];
@@ -24,10 +26,19 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
     // The change with the newest number may not be agreed on yet.
     private bool _isWriting;
 
+    // By node: the life that was told to leave.
+    private readonly int[] _toldToLeave = new int[world.Configuration.Nodes.Count];
+
     private ulong Newest => (ulong)world.Files.Count - 1;
 
     public void Apply(ClusterChange change)
     {
+        if (change is { Absent.IsEmpty: false, Removed: null } && world.Nodes.All(node => node.Steps == 0))
+        {
+            Install(change);
+            return;
+        }
+
         _wanted = change;
         if (_isAtWork) return;
         _isAtWork = true;
@@ -42,6 +53,15 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
     }
 
     public void Ended() => script.After(Pause, GoOn);
+
+    /// <summary>The nodes start with that file, so the cluster has never seen those that it lacks.</summary>
+    private void Install(ClusterChange change)
+    {
+        Begin(change);
+        _isWriting = false;
+        world.JudgeBy(world.Files[^1]);
+        foreach (var node in world.Files[^1].AllNodes) world.Nodes[node.Index].Program.File = world.Files[^1];
+    }
 
     private void GoOn()
     {
@@ -61,9 +81,39 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
             if (!orders.IsSwitched(group) || world.Configuration.Groups[group].Members.Any(IsActive)) return false;
         }
 
+        var removed = world.Files[^1].AllNodes & change.Absent;
+        Dismiss(removed);
         return world.Nodes.Any(node => IsCoordinator(node) && node.Program.File.Agreed.Number == Newest
             && node.Stack is { } stack && SettingList.AreSame(stack.Context.Configuration, node.Program.File)
-            && stack.Of<IManager>().KnowsAll);
+            && stack.Of<IManager>().KnowsAll && stack.Of<IFencing>().KnownOff.Contains(removed));
+    }
+
+    private void Dismiss(NodeSet nodes)
+    {
+        foreach (var id in nodes)
+        {
+            var node = world.Nodes[id.Index];
+            if (!node.IsWell || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.Life) continue;
+            _toldToLeave[id.Index] = node.Life;
+            world.Operators.Give(node, OperatorAction.Leave, id, 0);
+        }
+    }
+
+    private void DismissAgain(NodeSet nodes, ulong change) => script.After(HeldUp, () =>
+    {
+        if (change != Newest) return;
+        Dismiss(nodes);
+        if (world.Nodes.Any(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes)))
+            DismissAgain(nodes, change);
+    });
+
+    /// <summary>The node cannot tell that file from one that was edited by hand.</summary>
+    private static void StartWith(ClusterConfiguration file, SimNode node)
+    {
+        node.Program.File = file with { Agreed = new AgreedText(node.Program.File.Agreed.Number, "") };
+        if (!node.IsRunning) return;
+        node.StopDaemon("is restarted with the file that adds it");
+        node.StartDaemon();
     }
 
     private void Begin(ClusterChange change)
@@ -84,7 +134,10 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
         }
 
         if (change.Preferred is var (preferred, node)) world.Truth.Orders.Add(OperatorAction.Move, node, preferred);
+        var last = world.Files[^1].AllNodes;
+        foreach (var added in next.AllNodes - last) StartWith(next, world.Nodes[added.Index]);
         world.Files.Add(next);
+        if (!next.AllNodes.Contains(last)) DismissAgain(last - next.AllNodes, Newest);
         _isWriting = true;
     }
 

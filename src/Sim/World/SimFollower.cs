@@ -16,30 +16,42 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
 {
     private const int Read = 0;
     private const int Restart = 1;
+    private const int Prepare = 2;
 
     private static readonly SpanDistribution Quick = SpanDistribution.Uniform(default, TimeSpan.FromMilliseconds(50));
     private static readonly SpanDistribution Slow = SpanDistribution.Uniform(default, TimeSpan.FromSeconds(3));
 
     private readonly Dice _dice = new(world.Choices, "changes", world.Configuration.NameOf(node.Id));
     private long _newest;
+    private int _life;
+    private (int Life, NodeRemoval Its)? _removal;
 
     public NodeId? Owner => node.Id;
 
     public void Follow(ConfigurationAgreed change)
     {
-        _newest = (long)change.Number;
-        var next = world.Files[(int)_newest];
-        world.JudgeBy(next);
-        var goesOn = LifeSettings.Between(node.Program.File, next).Count == 0;
+        var (last, next) = (node.Program.File, world.Files[(int)change.Number]);
+        if (!next.AllNodes.Contains(node.Id)) return;
+        (_newest, _life) = ((long)change.Number, node.Life);
+        // A node that is to be removed stays a member, and holds the change up, for as long as it is not off.
+        if (next.AllNodes.Contains(last.AllNodes)) world.JudgeBy(next);
+        var goesOn = LifeSettings.Between(last, next).Count == 0;
         if (!goesOn) node.Schedule(0, NodeInput.Command, 0, new RestartAnnounced());
-        var takes = node.Program.File.Timing.Token.Ticks + _dice.Draw(goesOn && _dice.Below(8) == 0 ? Slow : Quick);
-        world.Simulation.Schedule(takes, new Occurrence(this, goesOn ? Read : Restart, node.Life, _newest));
+        After(last.Timing.Token.Ticks + (goesOn ? 0 : _dice.Draw(Quick)), goesOn ? Prepare : Restart);
     }
 
     public void Happen(in Occurrence occurrence)
     {
         if (occurrence.Life != node.Life || occurrence.Number != _newest) return;
         var (last, next) = (node.Program.File, world.Files[(int)_newest]);
+        if (occurrence.Code == Prepare)
+        {
+            if (TryPrepare(next)) After(_dice.Draw(_dice.Below(8) == 0 ? Slow : Quick), Read);
+            else After(last.Timing.Heartbeat.Ticks, Prepare);
+            return;
+        }
+
+        world.JudgeBy(next);
         var taken = next with { Agreed = next.Agreed with { IsNew = true } };
         world.Tell(node.Id, new Told("reconfigure", $"takes up change {_newest} of the configuration"));
         world.Truth.Changed |= Aspect.Scenario;
@@ -55,5 +67,17 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         }
 
         node.Program.File = next;
+    }
+
+    private void After(long ticks, int code) =>
+        world.Simulation.Schedule(ticks, new Occurrence(this, code, _life, _newest));
+
+    private bool TryPrepare(ClusterConfiguration next)
+    {
+        if (node.StandsStill || node.Stack is not { } stack) return false;
+        if (_removal?.Life != node.Life)
+            _removal = (node.Life, new NodeRemoval(
+                stack, command => node.Handle(new Occurrence(node, NodeInput.Command, node.Life, 0, command))));
+        return _removal.Value.Its.TryPrepare(next);
     }
 }

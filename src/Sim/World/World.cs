@@ -46,6 +46,9 @@ internal sealed class World : IHostObserver
     /// </summary>
     public ClusterConfiguration Configuration { get; private set; }
 
+    /// <summary>The machines that the cluster file in force lacks. They have no votes.</summary>
+    public NodeSet Removed { get; private set; }
+
     /// <summary>The cluster files of the run, by the number of their change.</summary>
     public List<ClusterConfiguration> Files { get; }
 
@@ -106,8 +109,11 @@ internal sealed class World : IHostObserver
 
     public void JudgeBy(ClusterConfiguration agreed)
     {
-        if (agreed.Agreed.Number > Configuration.Agreed.Number)
-            Configuration = Configuration with { Agreed = agreed.Agreed, Nodes = agreed.Nodes, Timing = agreed.Timing };
+        if (agreed.Agreed.Number <= Configuration.Agreed.Number) return;
+        Removed = Configuration.AllNodes - agreed.AllNodes;
+        var nodes = Configuration.Nodes.Select((node, i) =>
+            agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
+        Configuration = Configuration with { Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing };
     }
 
     /// <summary>The index in the truth of a resource that a node knows by another file.</summary>

@@ -20,6 +20,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public NodeSet RemoteNodes => world.Configuration.RemoteNodes;
 
+    public NodeSet RemovedNodes => world.Removed;
+
     public int ResourceCount => world.Truth.ResourceCount;
 
     public StatusSection? StatusOf(NodeId node, string component) =>

@@ -19,6 +19,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     {
         Create = node => new GroupBarriers(node.Configuration),
         Messages = [JoinBarrier.Wire, EnterBarrier.Wire, BarrierTold.Wire],
+        Hears = [typeof(Reconfigured)],
         Raises = [typeof(SessionRequest)],
         Commands = [typeof(JoinBarrier), typeof(EnterBarrier)],
         KeepsForLife = (_, path) => path == "properties.fencing-enabled",
@@ -30,6 +31,9 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         {
             case ClientRequest request when Objection(request) is { } why:
                 effects.Answer(request.Call, new ProgramRefused(RefusalReason.Invalid, why));
+                break;
+            case Reconfigured changed:
+                configuration = changed.Next;
                 break;
             case JoinBarrier join:
                 var nodes = NodeSet.Empty;

@@ -109,7 +109,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
 
     private void Offer(Instant now, NodeId to, Effects effects)
     {
-        Invariant.That(configuration.AllNodes.Contains(to));
+        Invariant.That(_mayTalk);
         _cannotAsk += to;
         if (now < _nextOffer) return;
         foreach (var node in _cannotAsk) GiveBoth(node, 0, effects);

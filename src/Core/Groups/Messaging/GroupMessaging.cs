@@ -22,11 +22,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private const int Unconfirmed = 16;
 
     private readonly NodeId _self;
+    private readonly ComponentContext _node;
     private readonly GroupTable _table = new();
     private readonly OwnItems _own;
     private readonly GroupPrograms _programs;
     private readonly SpeechKeys _keys;
-    private ClusterConfiguration _configuration;
     private ItemStream _stream = new(default);
     private OrderChange? _change;
     private View? _view;
@@ -37,10 +37,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     public GroupMessaging(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _configuration) = (self, configuration);
+        (_self, _node) = (self, new ComponentContext(self, configuration));
         _own = new OwnItems(self);
         _keys = new SpeechKeys(configuration.NameOf(self));
-        _programs = new GroupPrograms(configuration, _table, _own);
+        _programs = new GroupPrograms(_node, _table, _own);
     }
 
     public static ComponentKind Kind { get; } = new("messaging", "sequencer", 11)
@@ -150,14 +150,14 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
         (_view, _sequencer) = (null, null);
-        _change = new OrderChange(_self, _configuration, view, _stream);
+        _change = new OrderChange(_self, _node.Configuration, view, _stream);
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
     }
 
     /// <summary>Between two views.</summary>
     private void OnChange(in Input input, Effects effects)
     {
-        if (input.Event is Reconfigured changed) _configuration = changed.Next;
+        if (input.Event is Reconfigured changed) _node.Configuration = changed.Next;
         if (_change is null) return;
         Invariant.That(_view is null && _sequencer is null);
         var view = _change.View.Id;

@@ -1,4 +1,4 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -10,7 +10,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class GroupPrograms
 {
-    private readonly ClusterConfiguration _configuration;
+    private readonly ComponentContext _node;
     private readonly GroupTable _table;
     private readonly OwnItems _own;
     private readonly SeatList _seats = new();
@@ -27,9 +27,9 @@ internal sealed class GroupPrograms
     // Null unless that view ends with a loss of nodes.
     private GroupViewEnds? _ends;
 
-    public GroupPrograms(ClusterConfiguration configuration, GroupTable table, OwnItems own)
+    public GroupPrograms(ComponentContext node, GroupTable table, OwnItems own)
     {
-        (_configuration, _table, _own) = (configuration, table, own);
+        (_node, _table, _own) = (node, table, own);
         _quorum = new QuorumRules(table);
         _long = new LongMessages(_seats);
         _states = new StateTransfers(table, _seats, own, _long);
@@ -44,13 +44,13 @@ internal sealed class GroupPrograms
     public void Join(JoinGroup asked, Effects effects)
     {
         Invariant.That(_seats.Find(asked.Call) is null);
-        if (GroupRequestRules.Resolve(asked, _configuration) is not { } join)
+        if (GroupRequestRules.Resolve(asked, _node.Configuration) is not { } join)
         {
             effects.Answer(asked.Call, new SaidInGroup(GroupOutcome.Invalid));
             return;
         }
 
-        var seat = new GroupSeat(join.Call, _own.NextCall(), join, _configuration);
+        var seat = new GroupSeat(join.Call, _own.NextCall(), join, _node);
         _seats.Add(seat);
         if (join.IsMember) _own.Add(seat.Joins(GroupItemKind.Joined));
         else seat.TellAll(_view, _table.MembersOf(join.Group), effects);

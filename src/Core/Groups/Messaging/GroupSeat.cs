@@ -1,11 +1,11 @@
 using System.Text;
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
 /// <summary>A program on this node that is in a group, or wants to be, and what it is told.</summary>
-internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join, ClusterConfiguration configuration)
+internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join, ComponentContext node)
 {
     /// <summary>An answer that has reached so many bytes is full.</summary>
     private const int MaxAnswer = 256 << 10;
@@ -120,5 +120,5 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     private MemberJoined Told(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(
-        member, configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
+        member, node.Configuration.NameOf(member.Node), Encoding.UTF8.GetString(text.Bytes.Span), wasThere, process);
 }

@@ -12,7 +12,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
 {
     private const int MaxBackoff = 6;
 
-    private readonly OrderEnds?[] _ends = new OrderEnds?[configuration.Nodes.Count];
+    private readonly OrderEnds?[] _ends = new OrderEnds?[view.Nodes.IndexLimit];
     private NodeSet _ended;
     private bool _isBegun;
     private PlannedEnd? _plan;

@@ -19,6 +19,17 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     public void Restore(UnheardRecord? record) =>
         (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
 
+    /// <summary>A removed node will never answer. An added one knows no group from before.</summary>
+    /// <returns>True if only removed nodes had yet to answer.</returns>
+    public bool Take(NodeSet members, Effects effects)
+    {
+        configured = members;
+        if (members.Contains(_unheard)) return false;
+        _unheard &= members;
+        effects.Write(new UnheardRecord(_unheard));
+        return _unheard.IsEmpty;
+    }
+
     /// <summary>A question that is lost with a contact is asked again in the view that follows.</summary>
     public void OnViewInstalled(View view, Effects effects)
     {

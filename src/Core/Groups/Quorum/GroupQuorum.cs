@@ -67,8 +67,8 @@ public sealed class GroupQuorum : IComponent
                 break;
             case VotesChanged votes:
                 // Each group is told anew in the view that has these votes.
-                Invariant.That(votes.Configuration.MemberNodes == _configuration.MemberNodes);
                 _configuration = votes.Configuration;
+                if (_forgotten.Take(_configuration.MemberNodes, effects)) TellRemembering(effects);
                 break;
             case GroupNamesWanted wanted:
                 effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
@@ -94,7 +94,6 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
     {
-        Invariant.That(_configuration.MemberNodes.Contains(changed.Nodes.Nodes));
         Invariant.That(changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None);
         if (changed.Nodes.Nodes.IsEmpty)
         {
@@ -135,9 +134,13 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
     {
-        Invariant.That(from != _self && _configuration.MemberNodes.Contains(from));
+        Invariant.That(from != _self);
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
-        if (!_forgotten.OnTold(from, told, effects)) return;
+        if (_forgotten.OnTold(from, told, effects)) TellRemembering(effects);
+    }
+
+    private void TellRemembering(Effects effects)
+    {
         Invariant.That(!_forgotten.MayBeAny);
         foreach (var vote in _votes.Values) vote.Tell(isForgetful: false, effects);
     }
@@ -153,23 +156,17 @@ public sealed class GroupQuorum : IComponent
     }
 
     /// <summary>
-    /// Only a majority of all nodes is weighted. A change of votes is safe for that majority and for no other: a
-    /// partition with quorum could raise the votes of its only named voter.
+    /// A change of votes or nodes is safe for the majority of all nodes and for no other: a partition with quorum could
+    /// raise the votes of its only named voter, or remove the others. So named voters count by no configuration.
     /// </summary>
     private bool HasMajority(GroupNodesChanged group)
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
-        var voters = VotersOf(group.Rules) & _configuration.MemberNodes;
-        var (has, all) = (0, 0);
-        foreach (var node in voters)
-        {
-            var votes = voters == _configuration.MemberNodes ? _configuration.Nodes[node.Index].Votes : 1;
-            all += votes;
-            // The last changes of the old view come when the votes are those of the new one.
-            if (group.Nodes.Nodes.Contains(node) && _present.Contains(node)) has += votes;
-        }
-
-        return 2 * has > all;
+        // The last changes of the old view come when the votes are those of the new one.
+        var (nodes, named) = (group.Nodes.Nodes & _present, group.Rules.Voters);
+        return named.IsEmpty
+            ? new Votes(_configuration.Nodes).AreMostlyWith(nodes)
+            : 2 * (nodes & named).Count > named.Count;
     }
 
     private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;

@@ -22,7 +22,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     public void Take(ClusterConfiguration next)
     {
         Invariant.That(next.Quorum.TwoNode == IsTwoNode);
-        _majority = new MajorityRule(next.Nodes);
+        (configuration, _majority) = (next, new MajorityRule(next.Nodes));
     }
 
     /// <summary>Whether what these members of a view hold is agreed on.</summary>

@@ -1,4 +1,4 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// The entries that a node keeps for itself (paper 4.7). They follow the rules of the replicated ones, without a log
 /// and without quorum. All of them are one record, so a change is durable as a whole.
 /// </summary>
-internal sealed class LocalState(NodeId self, ClusterConfiguration configuration)
+internal sealed class LocalState(ComponentContext node)
 {
     /// <summary>The first protocol level at which a store may have the record.</summary>
     private const int Level = 2;
@@ -32,7 +32,7 @@ internal sealed class LocalState(NodeId self, ClusterConfiguration configuration
 
     private StateMachine Machine => _machine ??= new StateMachine([]);
 
-    private StateReaders Readers => _readers ??= new StateReaders(configuration, Machine);
+    private StateReaders Readers => _readers ??= new StateReaders(node, Machine);
 
     public static bool IsMeant(string key) => key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
 
@@ -103,7 +103,7 @@ internal sealed class LocalState(NodeId self, ClusterConfiguration configuration
             effects.Answer(answered.Call, answered.Answer, answered.IsLast);
         }
 
-        effects.Send(self, new LocalStateKept());
+        effects.Send(node.Self, new LocalStateKept());
         _isWriting = true;
     }
 
@@ -113,8 +113,8 @@ internal sealed class LocalState(NodeId self, ClusterConfiguration configuration
         if (Machine.ResultOf(command.Once) is { Outcome: not StateOutcome.Unknown } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
         var position = Machine.At.Position + 1;
-        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(self, _life, position), command);
-        var result = Machine.Apply(entry, new StateEditor(Machine, configuration));
+        var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _life, position), command);
+        var result = Machine.Apply(entry, new StateEditor(Machine, node));
         Readers.OnApplied(effects);
         return result;
     }

@@ -21,8 +21,8 @@ internal sealed class LogMember(
     private const int MaxBackoff = 6;
 
     private readonly CommitRule _rule = new(configuration);
-    private readonly LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private readonly SnapshotIntake _intake = new();
+    private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private ulong _agreed;
     private bool _hasCaughtUp;
     private bool _hasHeardLeader;
@@ -64,7 +64,9 @@ internal sealed class LogMember(
     {
         Invariant.That(changed is Reconfigured or VotesChanged);
         if (changed is Reconfigured { Next: var next }) configuration = next;
-        if (changed is VotesChanged votes) _rule.Take(votes.Configuration);
+        if (changed is not VotesChanged votes) return;
+        _rule.Take(votes.Configuration);
+        votes.Configuration.MemberNodes.MakeRoomIn(ref _reports);
     }
 
     public void Restore(IReadOnlyList<Record> records, Effects effects)

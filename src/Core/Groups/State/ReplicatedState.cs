@@ -18,7 +18,7 @@ namespace Ocf.Groups;
 public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklog
 {
     private readonly NodeId _self;
-    private readonly ClusterConfiguration _configuration;
+    private readonly ComponentContext _node;
     private readonly ReplicatedLog _log = new();
     private readonly StateMachine _machine;
     private readonly LogMember _member;
@@ -38,17 +38,17 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
-        (_self, _configuration) = (self, configuration);
+        (_self, _node) = (self, new ComponentContext(self, configuration));
         _machine = new StateMachine(procedures);
-        _editor = new StateEditor(_machine, configuration);
+        _editor = new StateEditor(_machine, _node);
         _member = new LogMember(self, configuration, _log, _machine);
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new ProgramSessions(self, _requests);
         _holds = new StateHolds(self, _machine, _requests);
-        _readers = new StateReaders(configuration, _machine);
+        _readers = new StateReaders(_node, _machine);
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
-        _local = new LocalState(self, configuration);
+        _local = new LocalState(_node);
     }
 
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
@@ -82,7 +82,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
     public IEnumerable<StatusValue> Status =>
     [
-        new("leader", Text: _member.Leader is { } leader ? _configuration.NameOf(leader) : ""),
+        new("leader", Text: _member.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
         new("revision", (long)_machine.At.Position),
         new("entries", _machine.Count),
     ];
@@ -188,6 +188,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _components.Take(asked, effects);
                 break;
             case Reconfigured or VotesChanged:
+                if (happened is Reconfigured changed) _node.Configuration = changed.Next;
                 _member.OnChanged(happened);
                 break;
             case DecisionsWanted wanted:

@@ -1,10 +1,10 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
 /// <summary>What a <see cref="StateProcedure"/> can see and do while a command is applied.</summary>
-internal sealed class StateEditor(StateMachine machine, ClusterConfiguration configuration)
+internal sealed class StateEditor(StateMachine machine, ComponentContext context)
 {
     /// <summary>The request that is being carried out.</summary>
     public ProgramCall Caller { get; private set; }
@@ -22,7 +22,7 @@ internal sealed class StateEditor(StateMachine machine, ClusterConfiguration con
     public List<SessionNotice> Notices { get; } = [];
 
     /// <summary>For answers only: while the configuration changes, members can know different names.</summary>
-    public string NameOf(NodeId node) => configuration.AllNodes.Contains(node) ? configuration.NameOf(node) : "";
+    public string NameOf(NodeId node) => context.Knows(node) ? context.Configuration.NameOf(node) : "";
 
     public StateEntry? Find(string key) => machine.Find(key);
 

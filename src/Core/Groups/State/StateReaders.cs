@@ -1,10 +1,10 @@
-using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
 /// <summary>What programs on this node are told of the replicated state, at once and with every change.</summary>
-internal sealed class StateReaders(ClusterConfiguration configuration, StateMachine machine)
+internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 {
     /// <summary>The changes of so many commands are kept for programs that come back.</summary>
     private const int MaxRecent = 1000;
@@ -95,7 +95,7 @@ internal sealed class StateReaders(ClusterConfiguration configuration, StateMach
         foreach (var entry in entries)
         {
             MakeRoom(entry.CountBytes());
-            there.Add(StateValue.Told(entry, entry.Holder is { } holder ? configuration.NameOf(holder.Node) : ""));
+            there.Add(StateValue.Told(entry, entry.Holder is { } by ? node.Configuration.NameOf(by.Node) : ""));
         }
 
         foreach (var each in gone)

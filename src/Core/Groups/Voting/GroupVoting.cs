@@ -45,7 +45,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
                 OnJoin(join, effects);
                 break;
             case ProposeVote(var member, var proposal) propose:
-                var act = new VoterAct(proposal, null, UnequalVotes());
+                var act = new VoterAct(proposal, null, UnequalVotes(), configuration.MemberNodes);
                 effects.Raise(new SessionRequest(propose.Call, Prefix, member, act.Pack()));
                 break;
             case CastVote(var member, var ballot) cast:

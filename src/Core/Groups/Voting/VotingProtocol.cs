@@ -31,8 +31,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         Invariant.That(Members.Count > 0 || Quorum is null);
         var voter = data.Unpack<VoterEntry>();
         if (voter.Quorum is { } named && Members.Count == 0) State.Put(_ruleKey, "", named.Pack());
-        if (voter.Quorum is not null
-            && (Quorum is not { } known || voter.Quorum != known with { Votes = [], Last = default }))
+        if (voter.Quorum is not null && Quorum?.IsMeantBy(voter.Quorum) != true)
         {
             Refuse(RefusalReason.OtherRules, "the group has another quorum rule");
             return;
@@ -54,10 +53,10 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     protected override void OnAct(VoterSession member, Payload data)
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
-        var (proposal, ballot, votes) = data.Unpack<VoterAct>();
+        var act = data.Unpack<VoterAct>();
         if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this program yet");
-        else if (proposal is not null) OnProposal(proposal, votes);
-        else if (ballot is not null) OnBallot(member, ballot);
+        else if (act.Proposal is { } proposal) OnProposal(proposal, act);
+        else if (act.Ballot is { } ballot) OnBallot(member, ballot);
     }
 
     protected override void OnTimer(VoterSession member, bool areNodesOff)
@@ -112,9 +111,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     private VoterSession? ApplicantOf(Proposal proposal) =>
         Members.Find(member => member.Id == proposal.Admit && member.IsOpen);
 
-    private void OnProposal(Proposal proposal, IReadOnlyList<int> votes)
+    private void OnProposal(Proposal proposal, VoterAct act)
     {
-        if (Head.Proposal is null && Quorum is { } rule && rule.CountingBy(votes) is var next && next != rule)
+        if (Head.Proposal is null && Quorum is { } rule && rule.CountingBy(act) is var next && next != rule)
             State.Put(_ruleKey, "", next.Pack());
         var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
         var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);

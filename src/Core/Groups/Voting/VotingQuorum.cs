@@ -11,10 +11,11 @@ namespace Ocf.Groups;
 /// Of each of the voters, as the last proposal has brought them; none if each has one vote.
 /// </param>
 /// <param name="Last">Of dynamic voting: the nodes that had quorum last; none before the first time.</param>
+/// <param name="HasAllNodes">The group names no voters, so they are the members as of the last proposal.</param>
 [Wire]
 public sealed partial record VotingQuorum(
     GroupQuorumRule Rule, NodeSet Voters, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, QuorumSets? Own,
-    NodeSet Last = default)
+    NodeSet Last = default, bool HasAllNodes = false)
 {
     /// <returns>Null for a rule that asks for no more than the quorum of the cluster.</returns>
     internal static VotingQuorum? Of(GroupRules rules, ClusterConfiguration configuration)
@@ -22,13 +23,17 @@ public sealed partial record VotingQuorum(
         if (rules.Quorum is GroupQuorumRule.None or GroupQuorumRule.Cluster) return null;
         var voters = rules.Voters.IsEmpty ? configuration.MemberNodes : rules.Voters;
         Invariant.That(rules.Own is not null == (rules.Quorum == GroupQuorumRule.Sets));
-        return new VotingQuorum(rules.Quorum, voters, [], rules.Own);
+        return new VotingQuorum(rules.Quorum, voters, [], rules.Own, HasAllNodes: rules.Voters.IsEmpty);
     }
 
-    /// <summary>A group that names only some nodes as its voters gives each of them one vote.</summary>
-    /// <param name="votes">See <see cref="VoterAct.Votes"/>.</param>
-    internal VotingQuorum CountingBy(IReadOnlyList<int> votes) =>
-        this with { Votes = Rule == GroupQuorumRule.Majority && votes.Count == Voters.Count ? votes : [] };
+    /// <summary>Whether a program that joins with that rule means this one.</summary>
+    internal bool IsMeantBy(VotingQuorum named) =>
+        named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = [], Last = default };
+
+    /// <summary>A group that names its voters gives each of them one vote.</summary>
+    internal VotingQuorum CountingBy(VoterAct proposer) => HasAllNodes
+        ? this with { Voters = proposer.Nodes, Votes = Rule == GroupQuorumRule.Majority ? proposer.Votes : [] }
+        : this;
 
     /// <param name="nodes">Those that have voters.</param>
     internal bool IsMetBy(NodeSet nodes)

@@ -38,6 +38,7 @@ public sealed partial record VoterEntry(
 /// With a proposal: the votes of all members of the cluster, unless they are equal. They may change while a group
 /// lives, and a procedure must not read the configuration.
 /// </param>
+/// <param name="Nodes">With a proposal: these members.</param>
 [Wire]
 public sealed partial record VoterAct(
-    Proposal? Proposal, Ballot? Ballot, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes);
+    Proposal? Proposal, Ballot? Ballot, [Max(NodeSet.Capacity)] IReadOnlyList<int> Votes, NodeSet Nodes = default);

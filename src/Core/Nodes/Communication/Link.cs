@@ -29,8 +29,8 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
     private const int Window = 32;
     private const int MaxBackoff = 5;
 
-    private readonly Outbox[] _out = CreateAll(members, () => new Outbox());
-    private readonly Inbox[] _in = CreateAll(members, () => new Inbox());
+    private Outbox[] _out = Filled<Outbox>([], members);
+    private Inbox[] _in = Filled<Inbox>([], members);
     private ulong _incarnation;
     private NodeSet _reachable;
 
@@ -54,7 +54,9 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
                 OnContactsChanged(changed);
                 break;
             case Reconfigured changed:
-                timing = changed.Next.Timing;
+                // The streams of a removed node are kept, because it may be added again in the same life.
+                (timing, members) = (changed.Next.Timing, members | changed.Next.AllNodes);
+                (_out, _in) = (Filled(_out, members), Filled(_in, members));
                 break;
             case Started started:
                 Invariant.That(_incarnation == 0 && started.Incarnation > 0);
@@ -188,11 +190,12 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         return new TimeSpan(timing.Join.Ticks << attempt);
     }
 
-    private static T[] CreateAll<T>(NodeSet members, Func<T> create)
+    private static T[] Filled<T>(T[] boxes, NodeSet members)
+        where T : class, new()
     {
-        var all = new T[members.IndexLimit];
-        for (var i = 0; i < all.Length; i++) all[i] = create();
-        return all;
+        members.MakeRoomIn(ref boxes);
+        for (var i = 0; i < boxes.Length; i++) boxes[i] ??= new T();
+        return boxes;
     }
 
     private sealed class Outbox

@@ -26,7 +26,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         HearsLate = true,
     };
 
-    private readonly Comparison?[] _comparisons = new Comparison?[configuration.AllNodes.IndexLimit];
+    private Comparison?[] _comparisons = new Comparison?[configuration.AllNodes.IndexLimit];
 
     public IEnumerable<ConfigurationDiffers> Differences =>
         from comparison in _comparisons
@@ -39,7 +39,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     {
         switch (input.Event)
         {
-            case PeerDiffers { IsPassing: false } differs:
+            // Liveness hears late, and may still speak of a node that has been removed.
+            case PeerDiffers { IsPassing: false } differs when configuration.AllNodes.Contains(differs.Node):
                 OnPeerDiffers(differs, effects);
                 break;
             case PeerReconfigured peer:
@@ -48,6 +49,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
             case Reconfigured changed:
                 configuration = changed.Next;
                 Array.Clear(_comparisons);
+                configuration.AllNodes.MakeRoomIn(ref _comparisons);
                 break;
             case SettingsWanted wanted:
                 OnSettingsWanted(input.From, wanted, effects);
@@ -68,7 +70,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
 
     private void OnPeerDiffers(PeerDiffers differs, Effects effects)
     {
-        Invariant.That(configuration.AllNodes.Contains(differs.Node));
+        Invariant.That(differs.Node.Index < _comparisons.Length);
         Invariant.That(differs.Release == "" || differs.IsKeptOut);
         ref var comparison = ref _comparisons[differs.Node.Index];
         if (comparison?.Incarnation != differs.Incarnation)
@@ -131,7 +133,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
     /// <summary>A later life may have another configuration; if that differs too, its heartbeat says so.</summary>
     private void OnContactsChanged(ContactsChanged changed)
     {
-        Invariant.That(configuration.AllNodes.Contains(changed.Reachable));
+        Invariant.That(changed.Reachable.IndexLimit <= _comparisons.Length);
         foreach (var node in changed.Reachable)
             if (_comparisons[node.Index] is { } comparison && changed.LifeOf(node) > comparison.Incarnation)
                 _comparisons[node.Index] = null;

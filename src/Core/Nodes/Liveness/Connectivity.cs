@@ -32,6 +32,9 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     /// <summary>Nodes whose link to the owner has come and gone of late.</summary>
     public NodeSet Flapping { get; init; }
 
+    /// <summary>Zero for a node that was never heard, or that liveness has yet to learn of.</summary>
+    public ulong LifeOf(NodeId node) => node.Index < Said.Length ? Said[node.Index].Incarnation : 0;
+
     /// <summary>The nodes that the owner hears, or one of these, as it said last, if it is in contact.</summary>
     public NodeSet HeardBy(NodeSet nodes)
     {

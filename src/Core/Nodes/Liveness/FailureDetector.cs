@@ -9,7 +9,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func<NodeId, ILinkDetector?>? detectors)
 {
-    private readonly PeerState[] _peers = new PeerState[others.IndexLimit];
+    private PeerState[] _peers = new PeerState[others.IndexLimit];
 
     public Pace Pace { get; } = new(timing);
 
@@ -45,6 +45,15 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
     private TimeSpan Shortest => new(Pace.Heartbeat.Ticks + Pace.Heartbeat.Ticks / 4);
 
     public ref PeerState this[NodeId peer] => ref _peers[peer.Index];
+
+    /// <summary>The last life of a removed peer is kept, so that no earlier life is heard under its number.</summary>
+    public void Take(NodeSet next)
+    {
+        others = next;
+        next.MakeRoomIn(ref _peers);
+        (Hears, Returning, Suspects, Lossy) = (Hears & next, Returning & next, Suspects & next, Lossy & next);
+        Invariant.That(!Hears.Overlaps(Returning));
+    }
 
     /// <summary>How long a peer may be silent: a heartbeat and a bit after a hint that no more will come.</summary>
     public TimeSpan LimitOf(NodeId peer) => this[peer].IsClosed || this[peer].IsCutOff ? Shortest : UsualLimitOf(peer);

@@ -7,7 +7,7 @@ namespace Ocf.Nodes;
 /// How a node leaves: it says goodbye until no peer hears it any more, for a token at most. A peer that missed the
 /// goodbye of a node without quorum would take that node for lost, and have it fenced.
 /// </summary>
-internal sealed class Farewell(NodeSet others, TimingOptions timing)
+internal sealed class Farewell(TimingOptions timing)
 {
     private NodeSet _unaware;
     private Instant _until;
@@ -17,9 +17,9 @@ internal sealed class Farewell(NodeSet others, TimingOptions timing)
 
     public void Take(TimingOptions next) => timing = next;
 
-    /// <param name="peers">Those in contact with this node.</param>
-    public void Begin(Instant now, NodeSet peers, ulong incarnation, Effects effects)
+    public void Begin(Instant now, NodeSet others, Connectivity picture, ulong incarnation, Effects effects)
     {
+        var peers = picture.Reachable - picture.Self;
         Invariant.That(others.Contains(peers));
         if (HasBegun) return;
         HasBegun = true;

@@ -7,8 +7,8 @@ namespace Ocf.Nodes;
 /// <summary>Whether a node with that configuration and release can be a member beside this one.</summary>
 /// <remarks>
 /// Nodes take up a change at different moments, and stay in contact meanwhile. A life that was fit once still has the
-/// same nodes and components, because these cannot change within a life. No safety rests on how long other differences
-/// are borne: a view needs equal votes, and a plan needs equal resources.
+/// same components and numbers of nodes, because these cannot change within a life. No safety rests on how long other
+/// differences are borne: a view needs equal members and votes, and a plan needs equal resources.
 /// </remarks>
 /// <param name="configuration">The hash of the <see cref="SettingList"/> of this node.</param>
 internal sealed class Fitness(ulong configuration, TimingOptions timing)

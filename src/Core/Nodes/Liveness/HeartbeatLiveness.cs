@@ -16,12 +16,12 @@ public sealed class HeartbeatLiveness(
     Func<NodeId, ILinkDetector?>? detectors = null) : IComponent, IDescribed, IReported
 {
     private readonly FailureDetector _peers = new(members - self, timing, detectors);
-    private readonly Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
-    private readonly NodeSet _others = members - self;
     private readonly DiskWatch _disk = new(timing);
-    private readonly RoundTrips _trips = new(self, members - self);
-    private readonly Farewell _farewell = new(members - self, timing);
+    private readonly RoundTrips _trips = new(self, members);
+    private readonly Farewell _farewell = new(timing);
     private readonly Fitness _fitness = new(configuration, timing);
+    private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
+    private NodeSet _others = members - self;
     private ulong _incarnation;
     private BeaconSet _beacon = new(0, 0, NodeSet.Empty, false);
     private BeaconSet? _told;
@@ -85,7 +85,7 @@ public sealed class HeartbeatLiveness(
                 effects.Answer(request.Call, Reports.All(input.Now));
                 break;
             case Departing:
-                _farewell.Begin(input.Now, new Connectivity(self, [.. _heard]).Reachable - self, _incarnation, effects);
+                _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(input.Now, changed.Next, effects);
@@ -113,12 +113,19 @@ public sealed class HeartbeatLiveness(
 
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
     {
-        Invariant.That(next.AllNodes == members);
+        Invariant.That(next.AllNodes.Contains(self));
+        var hasOtherNodes = next.AllNodes - self != _others;
+        _others = next.AllNodes - self;
+        _heard = Heartbeat.Among(_heard, next.AllNodes);
+        _peers.Take(_others);
+        _trips.Take(next.AllNodes);
+        Reports.Take(_others, _heard);
         _peers.Pace.Take(now, next.Timing, _fitness.Take(now, next));
         _disk.Take(next.Timing);
         _farewell.Take(next.Timing);
         (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
         Beat(now, effects);
+        if (hasOtherNodes && !_farewell.HasBegun) Tell(effects);
     }
 
     private void OnHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
@@ -133,8 +140,8 @@ public sealed class HeartbeatLiveness(
         ref var peer = ref _peers[from];
         if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
-        // No node with this configuration says that: lives begin with one.
-        if (heartbeat.Incarnation == 0 || !members.Contains(heartbeat.Hears)) return;
+        if (heartbeat.Incarnation == 0) return; // Lives begin with one.
+        heartbeat = heartbeat.Among(_others + self); // The peer may have added a node already, or not removed one yet.
         if (heartbeat.Incarnation > peer.Incarnation)
             peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);

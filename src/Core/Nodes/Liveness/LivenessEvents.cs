@@ -34,6 +34,15 @@ public sealed partial record Heartbeat(
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
 
+    /// <summary>By node index: these heartbeats as if there were no other nodes, with a place for each node.</summary>
+    internal static Heartbeat[] Among(Heartbeat[] said, NodeSet nodes) =>
+    [
+        .. said.Select(each => each.Among(nodes)),
+        .. Enumerable.Repeat(None, Math.Max(0, nodes.IndexLimit - said.Length)),
+    ];
+
+    internal Heartbeat Among(NodeSet nodes) => nodes.Contains(Hears) ? this : this with { Hears = Hears & nodes };
+
     /// <summary>Whether only the round and its echo differ.</summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
         && Beacon == other.Beacon && Newest == other.Newest && Doubts == other.Doubts && Refuses == other.Refuses
@@ -93,7 +102,7 @@ public sealed record ConnectivityChanged(Connectivity Connectivity) : ContactsCh
 {
     public override NodeSet Reachable => Connectivity.Reachable;
 
-    public override ulong LifeOf(NodeId node) => Connectivity.Said[node.Index].Incarnation;
+    public override ulong LifeOf(NodeId node) => Connectivity.LifeOf(node);
 }
 
 /// <summary>

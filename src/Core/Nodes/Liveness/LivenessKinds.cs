@@ -39,7 +39,7 @@ public static class LivenessKinds
 
     private static HeartbeatLiveness Make(ComponentContext node, Func<NodeId, ILinkDetector?>? detectors) => new(
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
-        node.Configuration.NameOf, detectors)
+        peer => node.Configuration.NameOf(peer), detectors)
     {
         MayActAlone = LetsActAlone(node.Configuration),
     };

@@ -11,11 +11,18 @@ internal sealed class PeerReports(
     NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, Heartbeat[] heard,
     Func<NodeId, string> nameOf)
 {
-    private readonly Judgement[] _told = new Judgement[heard.Length];
+    private Judgement[] _told = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
 
     /// <summary>A heartbeat or a goodbye has brought news since the last report.</summary>
     public bool HasNews { get; set; }
+
+    public void Take(NodeSet peers, Heartbeat[] said)
+    {
+        Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
+        (others, heard) = (peers, said);
+        peers.MakeRoomIn(ref _told);
+    }
 
     /// <summary>
     /// Reports what has changed. Once in a heartbeat is often enough, and spares the log the moment in which only one

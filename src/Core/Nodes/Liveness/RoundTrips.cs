@@ -6,22 +6,30 @@ namespace Ocf.Nodes;
 /// How long a packet takes to each peer and back (paper 4.2.1), without a packet of its own. The first heartbeat of a
 /// round carries an <see cref="Echo"/>. It asks every peer, and answers one peer, each in its turn.
 /// </summary>
-internal sealed class RoundTrips(NodeId self, NodeSet others)
+internal sealed class RoundTrips(NodeId self, NodeSet nodes)
 {
     public const int KeptRounds = 8;
 
     private readonly Instant?[] _askedAt = new Instant?[KeptRounds];
-    private readonly (int Round, Instant At)[] _questions = new (int, Instant)[others.IndexLimit];
-    private readonly TimeSpan?[] _last = new TimeSpan?[others.IndexLimit];
+    private (int Round, Instant At)[] _questions = new (int, Instant)[nodes.IndexLimit];
+    private TimeSpan?[] _last = new TimeSpan?[nodes.IndexLimit];
     private NodeSet _asking;
     private NodeSet _answered;
 
     /// <summary>The last round trip to that peer; null before the first one.</summary>
     public TimeSpan? To(NodeId peer) => _last[peer.Index];
 
+    public void Take(NodeSet next)
+    {
+        Invariant.That(next.Contains(self));
+        (nodes, _asking) = (next, _asking & next);
+        next.MakeRoomIn(ref _questions);
+        next.MakeRoomIn(ref _last);
+    }
+
     public Echo BeginRound(Instant now, ulong round)
     {
-        Invariant.That(others.Contains(_asking));
+        Invariant.That(nodes.Contains(_asking));
         _askedAt[round % KeptRounds] = now;
         if (_asking.IsEmpty) return new Echo(self, 0, 0);
         if (_answered.Contains(_asking)) _answered = NodeSet.Empty;
@@ -34,7 +42,7 @@ internal sealed class RoundTrips(NodeId self, NodeSet others)
 
     public void Hear(Instant now, NodeId from, ulong round, Echo echo)
     {
-        Invariant.That(others.Contains(from) && echo.Round < KeptRounds);
+        Invariant.That(nodes.Contains(from) && echo.Round < KeptRounds);
         _questions[from.Index] = ((int)(round % KeptRounds), now);
         _asking += from;
         if (echo.Node != self || _askedAt[echo.Round] is not { } askedAt) return;

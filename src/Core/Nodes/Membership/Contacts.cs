@@ -12,9 +12,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The protocol level since which heartbeats tell of bad links, and the oldest member leads.</summary>
     public const int DoubtsSince = 2;
 
-    private readonly NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
+    private NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
-    private Votes _votes = new(configuration);
+    private Votes _votes = new(configuration.Nodes);
     private List<Break> _breaks = [];
     private List<Break> _earlierBreaks = [];
     private NodeSet _nodes = NodeSet.Of(self);
@@ -53,8 +53,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
     public void See(Instant now, Connectivity picture, View? view, NodeSet refused, bool isSpent, Effects effects)
     {
-        _nodes = picture.HeardBy(configuration.AllNodes) + self;
-        _heard = _nodes;
+        _heard = _nodes = picture.HeardBy(picture.Reachable) + self;
+        _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= DoubtsSince ? picture.SlowDisks : NodeSet.Empty;
         _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks);
         Members = NodeSet.Empty;
@@ -68,7 +68,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         var excluded = view?.Level >= DoubtsSince ? BadLinks(picture, view.Nodes, isSpent) : NodeSet.Empty;
         excluded |= Refused(picture, refused, picture.Reachable - excluded);
         // What an excluded node says it hears may be long gone.
-        var others = picture.HeardBy(configuration.AllNodes - excluded) - excluded;
+        var others = picture.HeardBy(picture.Reachable - excluded) - excluded;
         _nodes = (excluded.Contains(self) ? NodeSet.Empty : others) + self;
         // What a node hears that is heard only by others is known from these others.
         foreach (var node in _nodes)
@@ -84,7 +84,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _nodes -= spared;
         // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
         if (!spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isLeftOver)) && !isLeftOver) _nodes |= spared;
-        Invariant.That(_nodes.Contains(self) && configuration.AllNodes.Contains(_nodes));
+        Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes));
     }
 
     /// <summary>
@@ -143,9 +143,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     public void Take(ClusterConfiguration next) => configuration = next;
 
-    public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes);
+    public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes.Nodes);
 
-    public bool HaveMostVotes(NodeSet nodes) => 2 * _votes.Of(nodes) > _votes.All;
+    public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
 
     private void Choose(NodeSet among, ref NodeSet group)
     {
@@ -270,7 +270,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         }
 
         if (!HaveMostVotes(members - _lossy)) _lossy = NodeSet.Empty;
-        var others = (members & (picture.HeardBy(configuration.AllNodes) + self)) - bad;
+        var others = (members & _heard) - bad;
         if (2 * _votes.Of(others) <= _votes.Of(members)) return NodeSet.Empty;
         if (isSpent) return bad;
         foreach (var node in bad & members)

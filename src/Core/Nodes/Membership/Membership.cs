@@ -25,13 +25,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
+            typeof(NodesDismissed),
         ],
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged),
         ],
-        Commands = [typeof(RestartAnnounced)],
+        Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
 
     private readonly MembershipState _state;
@@ -115,19 +116,20 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case RestartAnnounced:
                 _changeover.OnAnnounced(input.Now, _state.Timing, effects);
                 return false;
+            case NodesDismissed dismissed:
+                _state.Take(dismissed);
+                return true;
             case Reconfigured changed:
+                _promise.MakeRoomFor(changed.Next.AllNodes);
                 _state.Take(changed.Next);
                 return true;
             case LookDue:
                 return true;
-            case Message:
+            case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRepeatDue(due, effects);
                 return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
-            case HeldTooLong { Held: Accept accept } held:
-                _agreement.OnAcceptHeld(accept, held.To, effects);
-                return false;
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
                 _promise.CatchUp(effects);
                 return false;
@@ -158,6 +160,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return false;
             case Accept accept:
                 return _agreement.OnAccept(input.Now, input.From, accept, effects);
+            case HeldTooLong { Held: Accept accept } held:
+                _agreement.OnAcceptHeld(accept, held.To, effects);
+                return false;
             case Reject reject:
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
             case Install install:

@@ -6,7 +6,7 @@ namespace Ocf.Nodes;
 /// <summary>"Let us be the members of the next view." Sent by the lowest node of the partition that it sees.</summary>
 /// <param name="Lives">By node index: the life of each member and remote node that is meant, else zero.</param>
 /// <param name="Level">The protocol level that is to be in force.</param>
-/// <param name="Votes">A hash of the votes of all nodes. The members of a view count its quorum alike.</param>
+/// <param name="Votes">A hash of the configured members and their votes, by which all count quorum.</param>
 [Wire(3, 0)]
 public sealed partial record Propose(
     ulong Epoch,
@@ -81,7 +81,7 @@ public sealed partial record LevelRecord([Max(int.MaxValue)] int Level) : Record
 /// <summary>The members have agreed, and this node is one of them.</summary>
 public sealed record ViewInstalled(View View) : Event;
 
-/// <summary>The view that is installed in this instant is judged by the votes of that configuration.</summary>
+/// <summary>The view that is installed in this instant is judged by the members and votes of that file.</summary>
 public sealed record VotesChanged(ClusterConfiguration Configuration) : Event;
 
 /// <summary>
@@ -96,6 +96,12 @@ public sealed record RemotesWanted(NodeSet Nodes, ViewId Outdated, NodeSet Yield
 
 /// <summary>Told by fencing: a device may cut these nodes off at any moment, so no view is to take them in.</summary>
 public sealed record NodesBarred(NodeSet Nodes) : Event;
+
+/// <summary>
+/// Told by the world before it writes a configuration without these nodes: no view is to take them in any more. The
+/// set takes the place of the last one.
+/// </summary>
+public sealed record NodesDismissed(NodeSet Nodes) : Event;
 
 /// <summary>These barred nodes are heard again, and would have joined.</summary>
 public sealed record NodesKeptOut(NodeSet Nodes) : Event;

@@ -13,6 +13,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private Connectivity? _withRemotes;
     private NodeSet _remotes;
     private ClusterConfiguration? _next;
+    private NodeSet _members = configuration.MemberNodes;
+    private NodeSet _dismissed;
 
     public NodeId Self => self;
 
@@ -23,7 +25,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>All members have taken up other votes than those of the view.</summary>
     public bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
 
-    public NodeSet Configured => configuration.MemberNodes;
+    /// <summary>The nodes with which this one may agree on a view.</summary>
+    public NodeSet Configured => _members - _dismissed;
 
     public TimingOptions Timing => configuration.Timing;
 
@@ -81,23 +84,32 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void See(Connectivity connectivity)
     {
         Invariant.That(connectivity.Self == self);
-        Invariant.That(connectivity.Said.Length >= Configured.IndexLimit);
         Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
         _withRemotes = connectivity;
-        // Remote nodes have no say in which nodes are members.
-        Connectivity = configuration.RemoteNodes.IsEmpty ? connectivity : connectivity.Among(Configured);
-        IsSpent |= View is { } view && !connectivity.Reachable.Contains(view.Nodes);
+        // Remote nodes have no say in which nodes are members. And liveness may have yet to learn of a removal.
+        var hasOthers = !configuration.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
+        Connectivity = hasOthers ? connectivity.Among(Configured) : connectivity;
+        IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         if (_next is not null) TakeTimeouts();
+    }
+
+    public void Take(NodesDismissed dismissed)
+    {
+        Invariant.That(!dismissed.Nodes.Contains(self));
+        _dismissed = dismissed.Nodes;
+        if (_withRemotes is { } picture) See(picture);
     }
 
     /// <summary>The layers above use one configuration in each view, so they need another view.</summary>
     public void Take(ClusterConfiguration next)
     {
-        Invariant.That(next.MemberNodes == Configured);
+        Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self));
         Invariant.That(next.Quorum.TwoNode == configuration.Quorum.TwoNode);
-        (_next, IsOutdated) = (next, View is not null);
+        (_next, IsOutdated, _members) = (next, View is not null, next.MemberNodes);
         Votes.Take(next);
-        TakeTimeouts();
+        Refusals.MakeRoomFor(_members);
+        if (_withRemotes is { } seen) See(seen);
+        else TakeTimeouts();
     }
 
     /// <summary>
@@ -126,7 +138,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>By node index: the lives of these members, and of the remote nodes that could work for them.</summary>
     public ulong[] LivesWith(NodeSet members)
     {
-        var lives = new ulong[configuration.AllNodes.IndexLimit];
+        var lives = new ulong[(_members | configuration.RemoteNodes).IndexLimit];
         foreach (var member in members)
         {
             lives[member.Index] = LifeOf(member);
@@ -162,7 +174,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
-    public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.Said[node.Index].Incarnation ?? 0;
+    public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
     /// <summary>Whether the proposal means the present life of each member.</summary>
     public bool AreCurrent(Propose propose)
@@ -222,7 +234,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         // No release before that level reads a configuration with remote nodes.
         var least = configuration.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
-        if (members != Configured) return Math.Min(least, Speaks.Newest);
+        if (members != _members) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
         foreach (var remote in configuration.RemoteNodes)
             newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said[remote.Index].Newest ?? 0));

@@ -8,12 +8,13 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Precedence(NodeSet configured)
 {
-    private readonly Place[] _places = new Place[configured.IndexLimit];
+    private Place[] _places = new Place[configured.IndexLimit];
 
     /// <param name="isNew">Members that have yet to install the view are about to.</param>
     public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow)
     {
-        Invariant.That(configured.Contains(nodes) && nodes.Contains(picture.Self));
+        Invariant.That(nodes.Contains(picture.Self));
+        nodes.MakeRoomIn(ref _places);
         foreach (var node in nodes)
         {
             var its = LastViewOf(node, picture, view, isNew);

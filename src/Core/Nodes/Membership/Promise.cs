@@ -8,7 +8,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Promise(NodeSet configured)
 {
-    private readonly ulong[] _lastSeen = new ulong[configured.IndexLimit];
+    private ulong[] _lastSeen = new ulong[configured.IndexLimit];
 
     /// <summary>
     /// This node may have forgotten what it promised: its store was empty when it first started, and no view of which
@@ -56,6 +56,14 @@ internal sealed class Promise(NodeSet configured)
             IsNew = promise.IsNew;
             LifeList.Merge(_lastSeen, promise.LastSeen);
         }
+    }
+
+    /// <summary>The last life of a removed node is kept, because it may be added again.</summary>
+    public void MakeRoomFor(NodeSet nodes)
+    {
+        configured |= nodes;
+        configured.MakeRoomIn(ref _lastSeen);
+        Invariant.That(_lastSeen.Length <= NodeSet.Capacity);
     }
 
     /// <summary>Whether it is the very proposal that was promised last.</summary>

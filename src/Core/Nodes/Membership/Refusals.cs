@@ -10,13 +10,22 @@ internal sealed class Refusals(NodeSet configured, TimeSpan first)
 {
     private const int MaxDoublings = 2;
 
-    private readonly Instant[] _until = new Instant[configured.IndexLimit];
-    private readonly int[] _count = new int[configured.IndexLimit];
+    private Instant[] _until = new Instant[configured.IndexLimit];
+    private int[] _count = new int[configured.IndexLimit];
 
     public NodeSet Nodes { get; private set; }
 
     /// <summary>How long a node is refused the first time.</summary>
     public TimeSpan First { get; set; } = first;
+
+    /// <summary>A removed node keeps its place, because its refusal has yet to end.</summary>
+    public void MakeRoomFor(NodeSet nodes)
+    {
+        configured |= nodes;
+        configured.MakeRoomIn(ref _until);
+        configured.MakeRoomIn(ref _count);
+        Invariant.That(_until.Length == _count.Length);
+    }
 
     public void Add(NodeId node, Instant now, Effects effects)
     {

@@ -11,6 +11,7 @@ namespace Ocf.Nodes;
 /// <remarks>
 /// The old and the new votes give no two disjoint partitions quorum (<see cref="VoteChange.CanSplit"/>). A third set
 /// is refused until a view with quorum has the second, and the members of that view never agree to the first again.
+/// To add or remove a node is such a change too, and a view has only nodes that its votes know.
 /// </remarks>
 internal sealed class VotesInForce(ClusterConfiguration first)
 {
@@ -20,7 +21,7 @@ internal sealed class VotesInForce(ClusterConfiguration first)
 
     public void Take(ClusterConfiguration next)
     {
-        Invariant.That(next.MemberNodes == _inForce.Configuration.MemberNodes);
+        Invariant.That(next.MemberNodes.Overlaps(_inForce.Members));
         var hash = VoteChange.HashOf(next);
         _next = hash == _inForce.Hash ? null : new Choice(next, hash);
         if (_next is null) _inForce = new Choice(next, hash);
@@ -40,16 +41,19 @@ internal sealed class VotesInForce(ClusterConfiguration first)
 
     /// <summary>The votes that this node proposes to these peers, as a hash.</summary>
     public ulong For(NodeSet peers, Connectivity? picture) =>
-        _next is { } next && AreDue(peers, picture) ? next.Hash : _inForce.Hash;
+        _next is { } next && (AreDue(peers, picture) || !_inForce.Members.Contains(peers))
+            ? next.Hash
+            : _inForce.Hash;
 
-    /// <summary>At protocol level 1 nothing changes, so all nodes in contact have the same votes.</summary>
-    public bool Knows(Propose propose) =>
-        propose.Level < Propose.VotesLevel || propose.Votes == _inForce.Hash || propose.Votes == _next?.Hash;
+    /// <summary>Protocol level 1 names no votes. Nothing changes there, so nodes in contact have the same.</summary>
+    public bool Knows(Propose propose) => propose.Votes == 0 || propose.Votes == _next?.Hash
+        || (propose.Votes == _inForce.Hash && _inForce.Members.Contains(propose.Members));
 
     public void Promise(Propose propose)
     {
         Invariant.That(Knows(propose));
-        _promised = propose.Level < Propose.VotesLevel || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
+        _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
+        Invariant.That(_promised.Value.Members.Contains(propose.Members));
     }
 
     /// <summary>The promised view is installed.</summary>
@@ -65,5 +69,8 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         return promised.Configuration;
     }
 
-    private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash);
+    private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash)
+    {
+        public NodeSet Members => Configuration.MemberNodes;
+    }
 }

@@ -27,7 +27,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         _ => new TwoNodeRule(),
         waitForAll: true);
 
-    private readonly NodeSet _configured;
+    private NodeSet _configured;
     private IQuorumRule _rule;
     private bool _waitForAll;
     private NodeSet _knownOff;
@@ -65,6 +65,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 Announce(effects);
                 break;
             case VotesChanged changed when _rule is MajorityRule:
+                _configured = changed.Configuration.MemberNodes;
                 _rule = new MajorityRule(changed.Configuration.Nodes);
                 break;
             case Reconfigured { Next.Quorum: var options }:
@@ -78,7 +79,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 Decide(effects);
                 break;
             case NodesKnownOff off:
-                Invariant.That(_configured.Contains(off.Nodes));
+                Invariant.That(off.Nodes.Contains(off.Fenced));
                 _knownOff = off.Nodes;
                 Decide(effects);
                 break;

@@ -7,29 +7,33 @@ namespace Ocf.Nodes;
 /// Tells programs on this node each change in the judgement of a peer (paper 4.2.1), and shows troubled peers in the
 /// status. Liveness does not keep the programs itself: it hears late, so their ends would pile up behind a slow disk.
 /// </summary>
-public sealed class LivenessWatch(NodeSet configured) : IComponent, IDescribed, IReported
+public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {
     public static ComponentKind Kind { get; } = new("liveness-watch", "local", 34)
     {
         RunsOnRemoteNodes = true,
-        Create = node => new LivenessWatch(node.Configuration.AllNodes),
+        Create = node => new LivenessWatch(node),
         Messages = [WatchLiveness.Wire],
         Hears = [typeof(PeerJudged), typeof(CallEnded)],
         Commands = [typeof(CallEnded)],
     };
 
-    private readonly PeerEvidence?[] _last = new PeerEvidence?[configured.IndexLimit];
     private readonly List<ClientCall> _watchers = [];
+    private PeerEvidence?[] _last = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
 
     public IEnumerable<StatusValue> Status =>
-        from peer in _last where peer is { IsWell: false } select new StatusValue(peer.Node, Text: peer.Verdict);
+        from peer in Peers where !peer.IsWell select new StatusValue(peer.Node, Text: peer.Verdict);
+
+    private IEnumerable<PeerEvidence> Peers =>
+        _last.OfType<PeerEvidence>().Where(peer => node.Configuration.FindNode(peer.Node) is not null);
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case PeerJudged judged:
-                Invariant.That(configured.Contains(judged.Peer));
+                Invariant.That(judged.Peer != node.Self);
+                NodeSet.Of(judged.Peer).MakeRoomIn(ref _last);
                 _last[judged.Peer.Index] = judged.Evidence;
                 foreach (var watcher in _watchers)
                     effects.Answer(watcher, new LivenessTold([judged.Evidence]), isLast: false);
@@ -37,7 +41,7 @@ public sealed class LivenessWatch(NodeSet configured) : IComponent, IDescribed, 
             case WatchLiveness watch:
                 Invariant.That(!_watchers.Contains(watch.Call));
                 _watchers.Add(watch.Call);
-                effects.Answer(watch.Call, new LivenessTold([.. _last.OfType<PeerEvidence>()]), isLast: false);
+                effects.Answer(watch.Call, new LivenessTold([.. Peers]), isLast: false);
                 break;
             case CallEnded ended:
                 _watchers.Remove(ended.Call);

@@ -55,7 +55,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
                 Tell(effects);
                 break;
             case VotesChanged changed:
-                _majority = new MajorityRule(changed.Configuration.Nodes);
+                (configuration, _majority) = (changed.Configuration, new MajorityRule(changed.Configuration.Nodes));
                 break;
             case NodesKnownOff off:
                 _knownOff = off.Nodes;

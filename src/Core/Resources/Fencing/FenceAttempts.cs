@@ -17,9 +17,9 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan BackoffFirst = TimeSpan.FromMilliseconds(500);
 
-    private readonly FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
-    private readonly FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
-    private readonly Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
+    private FenceAttempt?[] _attempts = new FenceAttempt?[configuration.Nodes.Count];
+    private FenceOrdered?[] _ordered = new FenceOrdered?[configuration.Nodes.Count];
+    private Instant?[] _joinsUntil = new Instant?[configuration.Nodes.Count];
     private NodeSet[] _doubters = new NodeSet[configuration.Fencing.Count];
     private ulong _incarnation;
     private ulong _nextId;
@@ -35,15 +35,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
     /// <summary>What the other components were told last.</summary>
     public FencingChanged Told { get; private set; } = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
 
-    public IEnumerable<FenceAttempt> All
-    {
-        get
-        {
-            foreach (var attempt in _attempts)
-                if (attempt is not null)
-                    yield return attempt;
-        }
-    }
+    public IEnumerable<FenceAttempt> All => _attempts.OfType<FenceAttempt>();
 
     public void Begin(ulong incarnation)
     {
@@ -52,7 +44,13 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         _incarnation = incarnation;
     }
 
-    public void Take(ClusterConfiguration next) => (configuration, _doubters) = (next, new NodeSet[next.Fencing.Count]);
+    public void Take(ClusterConfiguration next)
+    {
+        (configuration, _doubters, Wanted) = (next, new NodeSet[next.Fencing.Count], Wanted & next.AllNodes);
+        next.AllNodes.MakeRoomIn(ref _attempts);
+        next.AllNodes.MakeRoomIn(ref _ordered);
+        next.AllNodes.MakeRoomIn(ref _joinsUntil);
+    }
 
     public void Take(DeviceDoubted doubted) => _doubters[doubted.Device] = doubted.By;
 

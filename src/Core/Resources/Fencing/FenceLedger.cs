@@ -10,7 +10,7 @@ namespace Ocf.Resources;
 /// </summary>
 public sealed class FenceLedger(NodeSet configured)
 {
-    private readonly OffFact?[] _facts = new OffFact?[configured.IndexLimit];
+    private OffFact?[] _facts = new OffFact?[configured.IndexLimit];
     private OffFact[]? _known;
 
     /// <summary>All facts, also those out of date.</summary>
@@ -21,6 +21,14 @@ public sealed class FenceLedger(NodeSet configured)
             // Told to every view, and hardly ever changed.
             return _known ??= [.. _facts.OfType<OffFact>()];
         }
+    }
+
+    /// <summary>What is known of a removed node is kept, so that nothing waits for it if it is added again.</summary>
+    public void Take(NodeSet next)
+    {
+        Invariant.That(next.Overlaps(configured));
+        configured = next;
+        next.MakeRoomIn(ref _facts);
     }
 
     /// <summary>Takes a fact if it is newer than what is known; true if so.</summary>
@@ -51,6 +59,6 @@ public sealed class FenceLedger(NodeSet configured)
         foreach (var fact in _facts)
             if (fact is { } known && isMeant(known.Reason) && !view.Contains(known.Node) && IsOver(known.Node, view))
                 off += known.Node;
-        return off;
+        return off & configured;
     }
 }

@@ -12,12 +12,23 @@ internal sealed class FenceRate(int nodes)
 
     public static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
-    private readonly Queue<Instant>[] _times = [.. Enumerable.Range(0, nodes).Select(_ => new Queue<Instant>())];
+    private Queue<Instant>[] _times = [.. Enumerable.Range(0, nodes).Select(_ => new Queue<Instant>())];
 
-    private readonly ulong[] _lives = new ulong[nodes];
+    private ulong[] _lives = new ulong[nodes];
 
     /// <summary>The nodes of which there were too many.</summary>
     public NodeSet Unsteady { get; private set; }
+
+    public void Take(NodeSet configured)
+    {
+        configured.MakeRoomIn(ref _lives);
+        configured.MakeRoomIn(ref _times);
+        for (var i = 0; i < _times.Length; i++)
+            if (_times[i] is null || !configured.Contains(new NodeId((byte)i)))
+                _times[i] = new Queue<Instant>();
+        Unsteady &= configured;
+        Invariant.That(_times.Length == _lives.Length);
+    }
 
     /// <summary>True if the node is unsteady now, and for another <see cref="Window"/>.</summary>
     /// <param name="life">The last one of the node that is known.</param>

@@ -104,7 +104,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _off.IsLeaving = true;
                 break;
             case Reconfigured changed:
-                OnReconfigured(changed.Next);
+                OnReconfigured(changed.Next, effects);
                 break;
             case Started started:
                 OnStarted(started);
@@ -215,14 +215,16 @@ public sealed class Fencer : IFencing, IDescribed
     }
 
     /// <summary>An attempt that is under way here ends with the devices with which it began.</summary>
-    private void OnReconfigured(ClusterConfiguration next)
+    private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
-        Invariant.That(next.AllNodes == _configuration.AllNodes);
+        Invariant.That(next.AllNodes.Contains(_self));
         _configuration = next;
         _off.Take(next);
+        _rate.Take(next.AllNodes);
         _attempts.Take(next);
         _execution.Take(next);
         _orders.Take(next);
+        _attempts.Tell(effects);
     }
 
     private void NoteRate(Instant now, NodeId node, Effects effects)

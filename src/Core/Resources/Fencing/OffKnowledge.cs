@@ -11,8 +11,8 @@ namespace Ocf.Resources;
 internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configuration)
 {
     private readonly FenceLedger _ledger = new(configuration.AllNodes);
-    private readonly ViewId[] _noticed = new ViewId[configuration.Nodes.Count];
-    private readonly OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
+    private ViewId[] _noticed = new ViewId[configuration.Nodes.Count];
+    private OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
     private bool _noticesOverdue;
 
     public NodeId Self => self;
@@ -56,7 +56,14 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
     }
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void Take(ClusterConfiguration next)
+    {
+        Invariant.That(View is null || next.AllNodes.Contains(View.Nodes));
+        configuration = next;
+        _ledger.Take(next.AllNodes);
+        next.AllNodes.MakeRoomIn(ref _noticed);
+        next.AllNodes.MakeRoomIn(ref _early);
+    }
 
     public void Restore(IReadOnlyList<Record> records)
     {

@@ -60,7 +60,7 @@ internal abstract class KnownResources
     /// <summary>Takes another configuration. What is new is unknown, and what has changed is marked.</summary>
     protected void Rearrange(ClusterConfiguration next)
     {
-        Invariant.That(next.AllNodes == Configuration.AllNodes);
+        Invariant.That(next.AllNodes.Contains(Self));
         var all = new LocalResource[next.Resources.Count];
         foreach (var group in next.Groups)
         {

@@ -81,7 +81,7 @@ internal sealed class Coordinator
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
         (_lost, _said, Plan) = (new(_view), new(Configuration, _said), new(Configuration.Groups.Count));
-        Missing.IsRegrouping = true;
+        Missing.OnReconfigured(former.AllNodes);
         Replan(effects);
         Invariant.That(Actions.Count == 0 && !IsStable);
     }
@@ -247,7 +247,8 @@ internal sealed class Coordinator
         Members = _view.Members,
         Quorate = _view.IsQuorate,
         Reported = reports.Reported,
-        KnownOff = _fencing.KnownOff, Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
+        KnownOff = _fencing.KnownOff & Configuration.AllNodes,
+        Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
         Missed = Missing.Missed, Flapping = Missing.Flapping,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,

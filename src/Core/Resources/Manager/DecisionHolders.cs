@@ -25,14 +25,19 @@ public sealed partial record OperatorStateKept(ViewId View, ulong Epoch, ulong C
 internal sealed class DecisionHolders(ManagerView view)
 {
     // On the coordinator: the number of the state that each member is known to hold.
-    private readonly (ulong, ulong)?[] _held = new (ulong, ulong)?[view.Configuration.Nodes.Count];
+    private (ulong, ulong)?[] _held = new (ulong, ulong)?[view.Configuration.Nodes.Count];
 
     public bool IsLevelOne => view.Current is { Level: 1 };
 
     public static bool LeavesAlone(OperatorState state) =>
         !state.Maintenance.IsEmpty || state.Overrides.Any(each => each.IsManaged == false);
 
-    public void Begin() => Array.Clear(_held);
+    public void Begin()
+    {
+        Invariant.That(view.Current is not null);
+        Array.Clear(_held);
+        view.Members.MakeRoomIn(ref _held);
+    }
 
     public void OnHeld(NodeId node, (ulong Epoch, ulong Change) number)
     {

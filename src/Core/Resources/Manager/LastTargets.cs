@@ -29,6 +29,9 @@ internal sealed class LastTargets(int groups)
     {
         Invariant.That(_all.Length == former.Groups.Count);
         _all = [.. next.Groups.Select(group => former.FindGroup(group.Id) is >= 0 and var known ? _all[known] : null)];
+        for (var i = 0; i < _all.Length; i++)
+            if (_all[i] is { } node && !next.AllNodes.Contains(node))
+                _all[i] = null;
     }
 
     public void Take(in Situation situation, Plan plan)

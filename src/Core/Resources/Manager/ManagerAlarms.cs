@@ -7,7 +7,8 @@ namespace Ocf.Resources;
 public sealed record AskAgainDue(ViewId View) : Alarm;
 
 /// <summary>Nodes that were never seen have had their time to show up (<c>dc-deadtime</c>).</summary>
-public sealed record DeadtimeOver : Alarm;
+/// <param name="Turn">How often nodes have been added in this life.</param>
+public sealed record DeadtimeOver(int Turn = 0) : Alarm;
 
 /// <summary>A rule that asks for the date may say something else from now on.</summary>
 /// <param name="Changes">How often the configuration had changed in this life when the alarm was set.</param>

@@ -44,15 +44,14 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         Current = decided.View;
         // Once told what all members run, an administrator may change the votes again.
-        if (isNew)
-            _isOutdated = Current.Level >= Propose.VotesLevel && Current.Votes != VoteChange.HashOf(configuration);
+        if (isNew) _isOutdated = Current.Votes != 0 && Current.Votes != VoteChange.HashOf(configuration);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return isNew;
     }
 
     public void Take(ClusterConfiguration next)
     {
-        Invariant.That(next.AllNodes == configuration.AllNodes);
+        Invariant.That(next.AllNodes.Contains(Members + self));
         (configuration, _settings, _isOutdated) = (next, SettingList.Of(next).Hash, true);
     }
 

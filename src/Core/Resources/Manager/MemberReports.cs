@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class MemberReports(ManagerView view)
 {
-    private readonly int[] _reportedUpTo = new int[view.Configuration.Nodes.Count];
+    private int[] _reportedUpTo = new int[view.Configuration.Nodes.Count];
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
 
@@ -42,7 +42,8 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>What was reported is of the resources of the last configuration.</summary>
     public void OnReconfigured()
     {
-        Table = new ResourceTable(view.Configuration);
+        (Table, Seen) = (new ResourceTable(view.Configuration), Seen & view.Configuration.AllNodes);
+        view.Configuration.AllNodes.MakeRoomIn(ref _reportedUpTo);
         if (view.Current is { } current) Begin(current);
         Invariant.That(Reported.IsEmpty);
     }
@@ -75,7 +76,7 @@ internal sealed class MemberReports(ManagerView view)
     public void TakeMember(NodeId from, MemberReport report)
     {
         Invariant.That(view.Members.Contains(from));
-        Seen |= report.Seen;
+        Seen |= report.Seen & view.Configuration.AllNodes;
         Invariant.That(Seen.Contains(view.Members)); // Else a lost one would be taken for slow to boot.
         if (report.Leaving) Leaving += from;
         _membersReported += from;

@@ -15,12 +15,13 @@ internal sealed class MissingNodes(ManagerView view)
     private bool _isPatienceOver;
     private Instant _patientUntil;
     private bool _deadtimeRuns;
+    private int _additions;
 
     /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
     public bool IsDeadtimeOver { get; private set; }
 
     /// <summary>See <see cref="Situation.IsRegrouping"/>. It ends with the first quorate view that lasts.</summary>
-    public bool IsRegrouping { get; set; } = view.Configuration.Agreed.IsNew;
+    public bool IsRegrouping { get; private set; } = view.Configuration.Agreed.IsNew;
 
     /// <summary>
     /// Nodes that have been out of the view for longer than a view that is only in between would last.
@@ -59,7 +60,20 @@ internal sealed class MissingNodes(ManagerView view)
         IsRegrouping &= !_isPatienceOver;
         if (_deadtimeRuns) return;
         _deadtimeRuns = true;
-        effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver());
+        effects.After(view.Configuration.Properties.DcDeadtime, new DeadtimeOver(_additions));
+    }
+
+    /// <summary>
+    /// An added node gets <c>dc-deadtime</c> from the next view with quorum on, as each node does at the first start
+    /// (an-added-node-that-never-shows-up-is-fenced).
+    /// </summary>
+    public void OnReconfigured(NodeSet formerNodes)
+    {
+        (IsRegrouping, Missed) = (true, Missed & view.Configuration.AllNodes);
+        Invariant.That(formerNodes.Contains(Missed));
+        if (formerNodes.Contains(view.Configuration.AllNodes)) return;
+        (IsDeadtimeOver, _deadtimeRuns) = (false, false);
+        _additions++;
     }
 
     /// <summary>True if a new plan is needed, also without a new <see cref="Count"/>.</summary>
@@ -74,6 +88,8 @@ internal sealed class MissingNodes(ManagerView view)
                 return OnAgreementHeldUp(input.Now, effects);
             case ViewLasted lasted:
                 return OnViewLasted(input.Now, lasted);
+            case DeadtimeOver over when over.Turn != _additions:
+                return false;
             default:
                 Invariant.That(input.Event is DeadtimeOver && _deadtimeRuns && !IsDeadtimeOver);
                 (IsDeadtimeOver, IsRegrouping) = (true, false);

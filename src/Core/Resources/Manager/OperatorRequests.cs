@@ -22,7 +22,7 @@ internal sealed class OperatorRequests(
     private const int Level = 2;
 
     private readonly List<Unconfirmed> _unconfirmed = [];
-    private readonly long[] _takenUpTo = new long[view.Configuration.Nodes.Count];
+    private long[] _takenUpTo = new long[view.Configuration.Nodes.Count];
     private NodeSet _awaitingCalm;
     private ulong _lastWish;
 
@@ -30,6 +30,7 @@ internal sealed class OperatorRequests(
     {
         _unconfirmed.Clear();
         Array.Clear(_takenUpTo);
+        view.Members.MakeRoomIn(ref _takenUpTo);
         (_awaitingCalm, _lastWish) = (NodeSet.Empty, 0);
     }
 

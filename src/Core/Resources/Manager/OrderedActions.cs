@@ -11,8 +11,8 @@ namespace Ocf.Resources;
 internal sealed class OrderedActions
 {
     private readonly ManagerView _view;
-    private readonly int _width;
-    private readonly int[] _pendingOn;
+    private int _width;
+    private int[] _pendingOn;
     private PendingAction?[] _pending;
     private long _lastActionId;
 
@@ -41,7 +41,8 @@ internal sealed class OrderedActions
     public void OnReconfigured()
     {
         Invariant.That(_view.Configuration.Nodes.Count >= _view.Members.IndexLimit);
-        _pending = new PendingAction?[_view.Configuration.Resources.Count * _width];
+        _width = _view.Configuration.Nodes.Count;
+        (_pending, _pendingOn) = (new PendingAction?[_view.Configuration.Resources.Count * _width], new int[_width]);
         Forget();
     }
 

@@ -47,6 +47,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
         Invariant.That(_lost.Length == former.Resources.Count);
         var resources = view.Configuration.Resources;
         _lost = [.. resources.Select(each => former.FindResource(each.Id) is >= 0 and var i ? _lost[i] : default)];
+        for (var i = 0; i < _lost.Length; i++) _lost[i] &= view.Configuration.AllNodes;
         (_rounds, _notifying) = (new Round?[resources.Count], NotifyingIn(view.Configuration));
     }
 

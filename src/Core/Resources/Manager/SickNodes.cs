@@ -15,10 +15,14 @@ internal sealed class SickNodes(ManagerView view)
     /// </summary>
     private const int Convalescence = 10;
 
-    private readonly long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
+    private long[] _changes = new long[view.Configuration.AllNodes.IndexLimit];
     private NodeSet _withSymptoms;
 
-    public NodeSet Nodes { get => Handover > TimeSpan.Zero ? field : NodeSet.Empty; private set; }
+    public NodeSet Nodes
+    {
+        get => Handover > TimeSpan.Zero ? field & view.Configuration.AllNodes : NodeSet.Empty;
+        private set;
+    }
 
     /// <summary>For how long a node must show its symptoms; zero once the configuration has turned that off.</summary>
     private TimeSpan Handover => view.Configuration.Properties.SickNodeHandover;
@@ -29,6 +33,8 @@ internal sealed class SickNodes(ManagerView view)
         var found = Handover > TimeSpan.Zero ? contacts.SlowDisks | WithOtherSymptoms(contacts) : NodeSet.Empty;
         // Else resources would flee from the node that noticed first (no-resource-moves-when-all-disks-are-slow).
         if (found.Contains(contacts.Hears + contacts.Self)) found = NodeSet.Empty;
+        found &= view.Configuration.AllNodes; // Liveness may have yet to learn of a removal.
+        found.MakeRoomIn(ref _changes);
         foreach (var node in (found - _withSymptoms) | (_withSymptoms - found))
         {
             var wait = found.Contains(node) ? Handover : new TimeSpan(Convalescence * Handover.Ticks);

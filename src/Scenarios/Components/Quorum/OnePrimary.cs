@@ -79,7 +79,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         {
             if (!truth.Quorate(node) || _lives[node.Index] == truth.LifeOf(node)) continue;
             if (truth.ViewOf(node) is not { } view) continue;
-            if (AreOff(truth.Cluster.MemberNodes - view.Nodes))
+            if (AreOff(MissingIn(view)))
             {
                 // What it may do now it may go on doing when they come back.
                 Remember(node, view);
@@ -87,11 +87,13 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             }
 
             return $"{truth.Cluster.NameOf(node)} is quorate and has not seen "
-                + $"{truth.Cluster.NamesOf(truth.Cluster.MemberNodes - view.Nodes)} since it started";
+                + $"{truth.Cluster.NamesOf(MissingIn(view))} since it started";
         }
 
         return null;
     }
+
+    private NodeSet MissingIn(View view) => truth.Cluster.MemberNodes - truth.RemovedNodes - view.Nodes;
 
     private void Remember(NodeId node, View view)
     {
@@ -113,7 +115,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     /// </summary>
     private bool HasSeenAll(View view)
     {
-        if (_gone.Contains(truth.Cluster.MemberNodes - view.Nodes)) return true;
+        if (_gone.Contains(MissingIn(view))) return true;
         foreach (var member in view.Nodes)
             if (_lives[member.Index] == truth.LifeOf(member) || HadSeenAll(member, view))
                 return true;

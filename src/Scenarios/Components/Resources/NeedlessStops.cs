@@ -60,7 +60,7 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     {
         // Until all its members have new votes, a view counts by the old ones.
         if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
-            && view.Votes != VoteChange.HashOf(truth.Cluster)) return true;
+            && view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))) return true;
         var (well, uncounted) = (NodeSet.Empty, NodeSet.Empty);
         foreach (var each in truth.Cluster.AllNodes)
         {

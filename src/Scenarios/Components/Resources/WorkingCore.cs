@@ -9,7 +9,7 @@ internal sealed class WorkingCore(ITruth truth)
     public NodeSet Find()
     {
         var well = NodeSet.Empty;
-        foreach (var node in truth.Cluster.MemberNodes)
+        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes)
             if (truth.IsWell(node))
                 well += node;
         var core = NodeSet.Empty;
@@ -39,7 +39,7 @@ internal sealed class WorkingCore(ITruth truth)
     public bool TryFindSick(NodeSet core, out NodeSet sick)
     {
         sick = NodeSet.Empty;
-        foreach (var outsider in truth.Cluster.AllNodes - core)
+        foreach (var outsider in truth.Cluster.AllNodes - truth.RemovedNodes - core)
         {
             var hampered = NodeSet.Empty;
             foreach (var node in core - truth.RemoteNodes)

@@ -21,7 +21,8 @@ public sealed class StateTransfersTests
         table.Add("g", Donor, new MemberEntry(default, default, MemberState.Kept));
         table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
         var seat = new GroupSeat(
-            StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true), TestConfiguration.Of(2, new()));
+            StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true),
+            new Hosting.ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         seat.TellAll(1, table.MembersOf("g"), new Effects());
         seats.Add(seat);
         _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));

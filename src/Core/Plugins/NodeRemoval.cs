@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Plugins;
+
+/// <summary>
+/// When a node may take up a configuration that lacks other nodes (paper 4.7). A removed node cannot be fenced any
+/// more, and no recovery waits for it. So it must be off, also if it has joined again since the operator looked
+/// (a-node-that-joins-again-holds-up-its-removal).
+/// </summary>
+/// <remarks>
+/// A quorum by the new nodes shares a member with the last quorum that had the removed node. That member knew the node
+/// to be off when it dismissed the node, and has agreed to no view with it since.
+/// </remarks>
+/// <param name="tell">Gives the node a command before its next step.</param>
+public sealed class NodeRemoval(Stack stack, Action<Event> tell)
+{
+    private NodeSet _dismissed;
+
+    /// <summary>Called between two steps for each change, until it is true. Only then the file is written.</summary>
+    public bool TryPrepare(ClusterConfiguration next)
+    {
+        var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
+        var dismissed = removed.IsEmpty || AreOff(removed) || IsLeftBehind() ? removed : NodeSet.Empty;
+        if (dismissed != _dismissed) tell(new NodesDismissed(_dismissed = dismissed));
+        return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
+    }
+
+    private bool HasMemberAmong(NodeSet nodes) => stack.Of<IMembership>().View?.Nodes.Overlaps(nodes) == true;
+
+    private bool AreOff(NodeSet nodes) => stack.Context.Configuration.Properties.FencingEnabled
+        ? stack.Of<IFencing>().KnownOff.Contains(nodes)
+        : !HasMemberAmong(nodes);
+
+    /// <summary>A node that was away cannot learn what is off: the others keep it out until it follows.</summary>
+    private bool IsLeftBehind() =>
+        !stack.Of<IQuorum>().IsQuorate && stack.Of<IConfigurationComparison>().Differences.Any(each => each.IsKeptOut);
+}
