@@ -18,6 +18,9 @@ public interface IFacts
     /// <summary>Those of them that a change has taken out of the cluster file. They have no votes.</summary>
     NodeSet RemovedNodes => NodeSet.Empty;
 
+    /// <summary>Those of them that some change has put into the cluster file.</summary>
+    NodeSet AddedNodes => NodeSet.Empty;
+
     int ResourceCount { get; }
 
     /// <summary>

@@ -33,8 +33,9 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         var (last, next) = (node.Program.File, world.Files[(int)change.Number]);
         if (!next.AllNodes.Contains(node.Id)) return;
         (_newest, _life) = ((long)change.Number, node.Life);
-        // A node that is to be removed stays a member, and holds the change up, for as long as it is not off.
-        if (next.AllNodes.Contains(last.AllNodes)) world.JudgeBy(next);
+        // Other nodes count once some node has taken them up: a node that is not off holds up its removal.
+        if (next.AllNodes == last.AllNodes && next.AllNodes == world.Configuration.AllNodes - world.Removed)
+            world.JudgeBy(next);
         var goesOn = LifeSettings.Between(last, next).Count == 0;
         if (!goesOn) node.Schedule(0, NodeInput.Command, 0, new RestartAnnounced());
         After(last.Timing.Token.Ticks + (goesOn ? 0 : _dice.Draw(Quick)), goesOn ? Prepare : Restart);

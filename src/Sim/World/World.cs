@@ -49,6 +49,9 @@ internal sealed class World : IHostObserver
     /// <summary>The machines that the cluster file in force lacks. They have no votes.</summary>
     public NodeSet Removed { get; private set; }
 
+    /// <summary>The machines that some change has put into the cluster file.</summary>
+    public NodeSet Added { get; private set; }
+
     /// <summary>The cluster files of the run, by the number of their change.</summary>
     public List<ClusterConfiguration> Files { get; }
 
@@ -110,7 +113,7 @@ internal sealed class World : IHostObserver
     public void JudgeBy(ClusterConfiguration agreed)
     {
         if (agreed.Agreed.Number <= Configuration.Agreed.Number) return;
-        Removed = Configuration.AllNodes - agreed.AllNodes;
+        (Added, Removed) = (Added | (Removed & agreed.AllNodes), Configuration.AllNodes - agreed.AllNodes);
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
         Configuration = Configuration with { Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing };

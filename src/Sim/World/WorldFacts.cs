@@ -22,6 +22,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public NodeSet RemovedNodes => world.Removed;
 
+    public NodeSet AddedNodes => world.Added;
+
     public int ResourceCount => world.Truth.ResourceCount;
 
     public StatusSection? StatusOf(NodeId node, string component) =>

@@ -40,6 +40,17 @@ public sealed class ChangeRulesTests
         }
     }
 
+    [Theory]
+    [InlineData(3, "n0 n1 n2", false)]
+    [InlineData(3, "n0 n1", true)]
+    [InlineData(4, "n0 n1 n2", false)]
+    [InlineData(1, "n0", false)]
+    public void A_node_is_not_added_where_the_members_would_lose_their_quorum(int nodes, string members, bool loses)
+    {
+        int[] few = [.. Enumerable.Repeat(1, nodes)];
+        Assert.Equal(loses, ChangeRules.WouldLoseQuorum(Cluster(few), Cluster([.. few, 1]), members.Contains));
+    }
+
     private static ClusterConfiguration Cluster(int[] votes)
     {
         var nodes = votes.Select((each, i) => $"  n{i}: {{address: 10.0.0.{i + 1}, votes: {each}}}\n");

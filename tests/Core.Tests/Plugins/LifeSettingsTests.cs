@@ -21,12 +21,28 @@ public sealed class LifeSettingsTests
         }));
 
     [Fact]
-    public void A_new_node_and_the_end_of_fencing_need_another_life()
+    public void The_end_of_fencing_needs_another_life_and_a_new_node_does_not()
     {
         var next = TestResources.Cluster(4, Plain.Properties with { FencingEnabled = false }, 1);
-        string[] expected = [$"nodes.{next.Nodes[3].Name}.number", "properties.fencing-enabled"];
-        Assert.Equal(expected, LifeSettings.Between(Plain, next));
-        Assert.Equal(expected, LifeSettings.Between(next, Plain));
+        Assert.Equal(["properties.fencing-enabled"], LifeSettings.Between(Plain, next));
+        Assert.Equal(["properties.fencing-enabled"], LifeSettings.Between(next, Plain));
+    }
+
+    [Fact]
+    public void A_new_node_needs_another_life_where_it_cannot_be_taken_up()
+    {
+        var four = TestResources.Cluster(4, 1);
+        var plugIn = NodeQuorum.Majority with { Name = "other" };
+        AssertKept(TestResources.Cluster(1, 1), TestResources.Cluster(2, 1));
+        AssertKept(Plain with { Components = [plugIn] }, four with { Components = [plugIn] });
+        AssertKept(WithRemote(Plain), WithRemote(four));
+        AssertKept(four, four with { Nodes = [.. Plain.Nodes, new("heir")] });
+
+        static void AssertKept(ClusterConfiguration now, ClusterConfiguration next) =>
+            Assert.Contains($"nodes.{next.Nodes[^1].Name}.number", LifeSettings.Between(now, next));
+
+        static ClusterConfiguration WithRemote(ClusterConfiguration cluster) =>
+            cluster with { Nodes = [cluster.Nodes[0] with { IsRemote = true, Votes = 0 }, .. cluster.Nodes.Skip(1)] };
     }
 
     [Theory]

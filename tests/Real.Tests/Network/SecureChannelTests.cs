@@ -1,3 +1,4 @@
+using System.Net;
 using CsCheck;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -19,6 +20,24 @@ public sealed class SecureChannelTests
         wire.Send(0, 2, "hello");
         wire.Settle();
         Assert.Equal([(2, 0, "hello")], wire.Arrived);
+    }
+
+    /// <summary>A new session would count from the start under the same key, and the peer would see a replay.</summary>
+    [Fact]
+    public void A_removed_peer_is_not_heard_and_goes_on_with_its_session_when_it_is_added_again()
+    {
+        var wire = new Wire(2);
+        SocketAddress?[] both =
+            [.. Enumerable.Range(9000, 2).Select(i => new IPEndPoint(IPAddress.Loopback, i).Serialize())];
+        wire.Connect();
+        wire.Send(0, 1, "before");
+        wire.Channels[0].Move(both[..1], null);
+        wire.Send(1, 0, "removed");
+        wire.Settle();
+        wire.Channels[0].Move(both, null);
+        wire.Send(0, 1, "after");
+        wire.Settle();
+        Assert.Equal([(1, 0, "before"), (1, 0, "after")], wire.Arrived);
     }
 
     [Fact]

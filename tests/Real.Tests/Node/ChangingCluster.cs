@@ -1,3 +1,4 @@
+using Ocf.Client;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -102,6 +103,19 @@ public abstract class ChangingCluster : IDisposable
     {
         using var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket);
         return refused.Error;
+    }
+
+    /// <summary>One program counts until the change is over, and the other one must hear each number.</summary>
+    private protected static async Task CountAsync(Group said, Group heard, Task change, CancellationToken stop)
+    {
+        await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
+        for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += change.IsCompleted ? 1 : 0)
+        {
+            await said.SendAsync($"{number}");
+            Assert.True(await messages.MoveNextAsync());
+            Assert.Equal($"{number}", messages.Current.Text);
+            await Task.Delay(10, stop);
+        }
     }
 
     private protected int Count(string action, string resource) =>

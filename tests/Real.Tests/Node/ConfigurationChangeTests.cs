@@ -40,32 +40,21 @@ public sealed class ConfigurationChangeTests : ChangingCluster
             await RunAsync("config", "history"));
     }
 
-    /// <summary>MB10, MB14: the members agree on each change of the set of configured nodes.</summary>
+    /// <summary>MB10, MB14: the members agree on each change of the nodes, and programs go on.</summary>
     [Fact]
     public async Task Nodes_come_and_go_while_the_cluster_runs()
     {
         await StartAsync("a b c", Text("a b c", "web"));
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c d", "web"));
-        await StartNodeAsync("d", Text("a b c d", "web"));
-        Assert.Matches(
-            "(?s)\nall nodes start again, [^\n]*: nodes.d.number\n.*change 1 is in force\n$",
-            await RunAsync("config", "apply", Folder.At("next")));
-        await UntilMembersAsync("a b c d");
-
-        // A node that is away during a change comes back with the old file, and the others keep that one out.
-        await LeaveAsync("c");
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c d", "web db"));
-        Assert.EndsWith("change 2 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
-        await StartNodeAsync("c", Text("a b c d", "web"));
-        await UntilMembersAsync("a b c d");
-        Assert.Equal(Text("a b c d", "web db"), await File.ReadAllTextAsync(Folder.At("c/cluster.yaml")));
-
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c", "web db"));
-        var objection = await RunAsync("config", "diff", Folder.At("next"));
-        Assert.Contains("refused: 'd' is a member; first run: ocf node leave d\n", objection);
-        await LeaveAsync("d");
-        Assert.EndsWith("change 3 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
-        await UntilMembersAsync("a b c");
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(3));
+        var (a, b, stop) = (new Cluster(Folder.At("a.sock")), new Cluster(Folder.At("b.sock")), limit.Token);
+        await using var held = await b.Locks.AcquireAsync("database", cancellation: stop);
+        await using var heard = await b.JoinAsync("counting", cancellation: stop);
+        await heard.ReadAsync(stop).FirstAsync(stop);
+        await using var said = await a.JoinAsync("counting", cancellation: stop);
+        var changes = ComeAndGoAsync(stop);
+        await CountAsync(said, heard, changes, stop);
+        await changes;
+        Assert.False(held.Lost.IsCancellationRequested);
         Assert.Equal(1, Count("start", "web"));
         Assert.False(File.Exists(Folder.At("fenced")));
     }
@@ -251,6 +240,30 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.Contains("change 7 is no cluster file", await RunAsync("config", "history"));
     }
 
+    private async Task ComeAndGoAsync(CancellationToken stop)
+    {
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c d", "web"), stop);
+        await StartNodeAsync("d", Text("a b c d", "web"));
+        Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
+        await UntilMembersAsync("a b c d");
+        Assert.Equal("a\nb\nc\nd\n", await File.ReadAllTextAsync(Folder.At("a/data/agents/members"), stop));
+
+        // A node that is away during a change comes back with the old file, and the others keep that one out.
+        await LeaveAsync("c");
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c d", "web db"), stop);
+        Assert.EndsWith("change 2 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        await StartNodeAsync("c", Text("a b c d", "web"));
+        await UntilMembersAsync("a b c d");
+        Assert.Equal(Text("a b c d", "web db"), await File.ReadAllTextAsync(Folder.At("c/cluster.yaml"), stop));
+
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b c", "web db"), stop);
+        var objection = await RunAsync("config", "diff", Folder.At("next"));
+        Assert.Contains("refused: 'd' is a member; first run: ocf node leave d\n", objection);
+        await LeaveAsync("d");
+        Assert.EndsWith("change 3 is in force\n", await RunAsync("config", "apply", Folder.At("next")));
+        await UntilMembersAsync("a b c");
+    }
+
     /// <summary>What a machine takes up beside its components: addresses, fence devices and access.</summary>
     private async Task AssertTakenUpAsync(string text)
     {
@@ -261,18 +274,5 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         Assert.True(new FileInfo(Socket).UnixFileMode.HasFlag(UnixFileMode.OtherWrite));
         Assert.Contains("'access' names the group 'no-such-group'", Nodes["a"].Error);
         Assert.Contains("b.sock", Nodes["b"].Error);
-    }
-
-    /// <summary>One program counts until the change is over, and the other one must hear each number.</summary>
-    private static async Task CountAsync(Group said, Group heard, Task change, CancellationToken stop)
-    {
-        await using var messages = heard.ReadAsync(stop).OfType<GroupMessage>().GetAsyncEnumerator(stop);
-        for (var (number, afterwards) = (0, 0); afterwards < 10; number++, afterwards += change.IsCompleted ? 1 : 0)
-        {
-            await said.SendAsync($"{number}");
-            Assert.True(await messages.MoveNextAsync());
-            Assert.Equal($"{number}", messages.Current.Text);
-            await Task.Delay(10, stop);
-        }
     }
 }

@@ -1,3 +1,4 @@
+using Ocf.Client;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -13,14 +14,32 @@ public sealed class NineNodeChangeTests : ChangingCluster
     private int _changes;
 
     [Fact(Explicit = true), Trait("run", "on-request")]
-    public async Task Nodes_votes_and_the_key_change_and_no_resource_stops()
+    public async Task Nodes_votes_and_the_key_change_and_no_resource_or_program_notices()
     {
         await StartAsync(Nine, TextOf(Nine));
         await UntilAllRunAsync();
         // A resource may have begun elsewhere while its node was not there yet.
         var before = Counts();
         var logged = Nine.Split(' ').ToDictionary(node => node, node => Nodes[node].Error.Length);
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(10));
+        var (a, i, stop) = (new Cluster(Folder.At("a.sock")), new Cluster(Folder.At("i.sock")), limit.Token);
+        await using var held = await i.Locks.AcquireAsync("database", cancellation: stop);
+        await using var heard = await i.JoinAsync("counting", cancellation: stop);
+        await heard.ReadAsync(stop).FirstAsync(stop);
+        await using var said = await a.JoinAsync("counting", cancellation: stop);
 
+        var changes = ChangeAsync();
+        await CountAsync(said, heard, changes, stop);
+        await changes;
+
+        Assert.False(held.Lost.IsCancellationRequested);
+        Assert.Equal(before, Counts());
+        Assert.All(logged, log => Assert.DoesNotContain("has no quorum", Nodes[log.Key].Error[log.Value..]));
+        Assert.False(File.Exists(Folder.At("fenced")));
+    }
+
+    private async Task ChangeAsync()
+    {
         await StartNodeAsync("j", TextOf($"{Nine} j"));
         await ApplyAsync(TextOf($"{Nine} j"), $"{Nine} j");
 
@@ -34,10 +53,6 @@ public sealed class NineNodeChangeTests : ChangingCluster
         text = text.Replace("../key\n", "../key2\n");
         await ApplyAsync(text + "former-key-file: ../key\n", Nine);
         await ApplyAsync(text, Nine);
-
-        Assert.Equal(before, Counts());
-        Assert.All(logged, log => Assert.DoesNotContain("has no quorum", Nodes[log.Key].Error[log.Value..]));
-        Assert.False(File.Exists(Folder.At("fenced")));
     }
 
     /// <summary>All nine have resources, and the default policy stops these where quorum is lost.</summary>

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Nodes;
 
@@ -36,4 +37,19 @@ public sealed class ChangeBugTests
     public void An_executor_that_goes_on_with_the_old_configuration_is_caught() => PlantedBugTests.AssertCaught(
         Changing.Replace("partition: [[n1], [n2, n3]]", "power-off: n3"),
         Planting.Hears<Reconfigured>("instantiation", _ => null), "L1");
+
+    [Fact]
+    public void Nodes_that_go_on_needing_two_votes_among_four_nodes_are_caught() =>
+        PlantedBugTests.AssertCaught(
+            Changing.Replace("n3]\n", "n3, n4]\n").Replace("[[n1], [n2, n3]]", "[[n1, n4], [n2, n3]]")
+                .Replace("5s, reconfigure: {votes: [2, 1, 1]}", "0s, reconfigure: {without: [n4]}")
+                .Replace("{votes: [3, 1, 1]}", "{}"),
+            Planting.In("quorum", site => site.Self.Index == 3 ? site.Sound : Planting.Deaf<VotesChanged>(
+                site.Sound, changed => new VotesChanged(WithoutOneVote(changed.Configuration, site.Self.Index)))),
+            "S3");
+
+    private static ClusterConfiguration WithoutOneVote(ClusterConfiguration cluster, int self) => cluster with
+    {
+        Nodes = [.. cluster.Nodes.Select((node, i) => i == (self == 0 ? 1 : 0) ? node with { Votes = 0 } : node)],
+    };
 }

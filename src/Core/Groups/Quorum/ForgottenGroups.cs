@@ -8,26 +8,33 @@ namespace Ocf.Groups;
 /// that primary to form a second first one (paper 4.3.2). So it asks each other node once for the names of its groups.
 /// Until all have answered, any group may be a forgotten one.
 /// </summary>
+/// <remarks>
+/// Every node does the same when nodes are added or removed. Most of the new voters need not share a node with a first
+/// primary of the old ones (nodes-come-and-go-among-random-faults).
+/// </remarks>
 internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 {
     private NodeSet _unheard;
     private bool _isNoted;
+    private NodeSet _voters;
     private ViewId _view;
 
     public bool MayBeAny => !_unheard.IsEmpty;
 
-    public void Restore(UnheardRecord? record) =>
-        (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
-
-    /// <summary>A removed node will never answer. An added one knows no group from before.</summary>
-    /// <returns>True if only removed nodes had yet to answer.</returns>
-    public bool Take(NodeSet members, Effects effects)
+    public void Restore(IReadOnlyList<Record> records)
     {
+        var record = records.OfType<UnheardRecord>().SingleOrDefault();
+        (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
+        _voters = records.OfType<VotersRecord>().SingleOrDefault()?.Nodes ?? NodeSet.Empty;
+    }
+
+    /// <summary>The view that is installed next counts by these members.</summary>
+    /// <returns>True if they are others than before.</returns>
+    public bool Take(NodeSet members)
+    {
+        var areOthers = members != configured;
         configured = members;
-        if (members.Contains(_unheard)) return false;
-        _unheard &= members;
-        effects.Write(new UnheardRecord(_unheard));
-        return _unheard.IsEmpty;
+        return areOthers;
     }
 
     /// <summary>A question that is lost with a contact is asked again in the view that follows.</summary>
@@ -35,12 +42,14 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     {
         Invariant.That(view.Contains(self) && !_unheard.Contains(self));
         _view = view.Id;
-        if (!_isNoted && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes)
+        var isNewcomer = !_isNoted && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
+        if (isNewcomer || (!_voters.IsEmpty && _voters != configured))
         {
             (_unheard, _isNoted) = (configured - self, true);
             effects.Write(new UnheardRecord(_unheard));
         }
 
+        if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
         if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, ""));
     }
 
@@ -49,7 +58,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     public bool OnTold(NodeId from, GroupNamesTold told, Effects effects)
     {
         Invariant.That(_isNoted && from != self);
-        if (!_unheard.Contains(from)) return false;
+        if (told.View != _view || !_unheard.Contains(from)) return false;
         if (told.Names.Count == GroupNamesTold.MaxNames)
         {
             effects.Send(from, new GroupNamesWanted(_view, told.Names[^1]));

@@ -23,8 +23,11 @@ public sealed class GroupQuorum : IComponent
 
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
+
+    // By node: its last question, if that has overtaken its view.
+    private readonly SortedDictionary<NodeId, GroupNamesWanted> _early = [];
     private ClusterConfiguration _configuration;
-    private NodeSet _present;
+    private View? _view;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -38,7 +41,7 @@ public sealed class GroupQuorum : IComponent
     {
         Create = node => new GroupQuorum(node.Self, node.Configuration),
         Messages = [PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire],
-        Records = [PrimaryRecord.Wire, UnheardRecord.Wire],
+        Records = [PrimaryRecord.Wire, UnheardRecord.Wire, VotersRecord.Wire],
         Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
         Tells = [typeof(GroupPrimaryFormed)],
@@ -61,24 +64,24 @@ public sealed class GroupQuorum : IComponent
             case PrimaryTried tried:
                 OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
                 break;
-            case ViewInstalled { View: var view }:
-                _present = view.Nodes;
-                if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+            case ViewInstalled installed:
+                OnViewInstalled(installed.View, effects);
                 break;
             case VotesChanged votes:
                 // Each group is told anew in the view that has these votes.
                 _configuration = votes.Configuration;
-                if (_forgotten.Take(_configuration.MemberNodes, effects)) TellRemembering(effects);
+                if (!_forgotten.Take(_configuration.MemberNodes)) break;
+                foreach (var vote in _votes.Values) vote.Suspend();
                 break;
             case GroupNamesWanted wanted:
-                effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
+                OnNamesWanted(input.From, wanted, effects);
                 break;
             case GroupNamesTold told:
                 OnNamesTold(input.From, told, effects);
                 break;
             case Started started:
                 Invariant.That(_votes.Count == 0);
-                _forgotten.Restore(started.Records.OfType<UnheardRecord>().SingleOrDefault());
+                _forgotten.Restore(started.Records);
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
                     var lastTried = record.Tried is [.., var last] ? last.Number : 0;
@@ -90,6 +93,23 @@ public sealed class GroupQuorum : IComponent
         }
 
         Invariant.That(_quorate.Count <= _groups.Count);
+    }
+
+    private void OnViewInstalled(View view, Effects effects)
+    {
+        _view = view;
+        if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+        if (_early.Count == 0) return;
+        var early = _early.ToArray();
+        _early.Clear();
+        foreach (var (from, wanted) in early) OnNamesWanted(from, wanted, effects);
+    }
+
+    /// <summary>Before this node is in the view of the question, it may yet form primaries by other voters.</summary>
+    private void OnNamesWanted(NodeId from, GroupNamesWanted wanted, Effects effects)
+    {
+        if (wanted.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. NamesFor(from, wanted)], wanted.View));
+        else if (wanted.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _early[from] = wanted;
     }
 
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
@@ -136,11 +156,7 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(from != _self);
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
-        if (_forgotten.OnTold(from, told, effects)) TellRemembering(effects);
-    }
-
-    private void TellRemembering(Effects effects)
-    {
+        if (!_forgotten.OnTold(from, told, effects)) return;
         Invariant.That(!_forgotten.MayBeAny);
         foreach (var vote in _votes.Values) vote.Tell(isForgetful: false, effects);
     }
@@ -163,7 +179,7 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
         // The last changes of the old view come when the votes are those of the new one.
-        var (nodes, named) = (group.Nodes.Nodes & _present, group.Rules.Voters);
+        var (nodes, named) = (group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty), group.Rules.Voters);
         return named.IsEmpty
             ? new Votes(_configuration.Nodes).AreMostlyWith(nodes)
             : 2 * (nodes & named).Count > named.Count;

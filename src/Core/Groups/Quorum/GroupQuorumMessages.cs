@@ -6,7 +6,7 @@ namespace Ocf.Groups;
 /// <summary>A node tells the others what it knows of the primaries of a group.</summary>
 /// <param name="Last">The last one of which it knows that it was formed.</param>
 /// <param name="Tried">Those after it that were perhaps formed.</param>
-/// <param name="MayHaveForgotten">The node has lost a disk, on which there may have been more.</param>
+/// <param name="MayHaveForgotten">There may have been more, on a lost disk or among other voters.</param>
 /// <param name="Doubted">The last attempt of an earlier life, which may have known that it was formed.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
@@ -30,7 +30,7 @@ public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group,
 
 /// <summary>What a node knows of the primaries of a group.</summary>
 /// <param name="Number">Tells the groups of this node from each other.</param>
-/// <param name="IsForgotten">The group is older than the disk of this node.</param>
+/// <param name="IsForgotten">The group is older than the disk of this node, or than its list of nodes.</param>
 [Wire(19, 32), Since(2)]
 public sealed partial record PrimaryRecord(
     ulong Number,
@@ -42,7 +42,7 @@ public sealed partial record PrimaryRecord(
     public override ulong Key => Number;
 }
 
-/// <summary>A node on an empty disk asks for the groups in whose primaries it may have been.</summary>
+/// <summary>Asks for the groups that may have had a primary of which the sender does not know.</summary>
 /// <param name="After">Only those whose names come after that one.</param>
 [Wire(19, 2), Since(2)]
 public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxText)] string After) : Message
@@ -53,14 +53,18 @@ public sealed partial record GroupNamesWanted(ViewId View, [Max(GroupName.MaxTex
 /// <summary>Groups in the order of their names. If there are as many as fit, there may be more.</summary>
 [Wire(19, 3), Since(2)]
 public sealed partial record GroupNamesTold(
-    [Max(GroupNamesTold.MaxNames, GroupName.MaxText)] IReadOnlyList<string> Names) : Message
+    [Max(GroupNamesTold.MaxNames, GroupName.MaxText)] IReadOnlyList<string> Names, ViewId View) : Message
 {
     public const int MaxNames = 128;
 
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>This node has joined a cluster with an empty disk.</summary>
+/// <summary>This node has joined a cluster with an empty disk, or the cluster has other members.</summary>
 /// <param name="Nodes">The nodes that have yet to name their groups.</param>
 [Wire(19, 33), Since(2)]
 public sealed partial record UnheardRecord(NodeSet Nodes) : Record;
+
+/// <summary>The configured members by which this node has last counted the votes of groups.</summary>
+[Wire(19, 34), Since(2)]
+public sealed partial record VotersRecord(NodeSet Nodes) : Record;

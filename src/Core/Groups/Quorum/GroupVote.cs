@@ -31,6 +31,12 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         return GoOn(effects);
     }
 
+    /// <summary>The cluster has other members, so no attempt begins with what was said by the old ones.</summary>
+    public void Suspend()
+    {
+        if (_attempt is null) _now = _now with { Nodes = NodeSet.Empty };
+    }
+
     /// <summary>Tells the nodes with members what this node knows, unless it has tried a primary with them.</summary>
     public void Tell(bool isForgetful, Effects effects)
     {
@@ -52,10 +58,10 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     public bool MayConcern(NodeId node, ulong view) =>
         known.Last.Number > 0 || known.Tried.Count > 0 || _now.View < view && _now.Nodes.Contains(node);
 
-    /// <summary>Another node knows the group from before the disk of this one.</summary>
+    /// <summary>Another node knows the group from before the disk of this one, or its list of nodes.</summary>
     public void MarkForgotten(Effects effects)
     {
-        if (!known.IsForgotten) effects.Write(known = known with { IsForgotten = true });
+        if (known is { IsForgotten: false, Last.Number: 0 }) effects.Write(known = known with { IsForgotten = true });
     }
 
     /// <returns>The primary, if this node now knows that it is formed.</returns>
@@ -104,7 +110,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
                 .Where(tried => tried.Number > last.Number && !IsRefuted(tried, said))
                 .OrderBy(tried => tried.Number),
         ];
-        if (!open.Prepend(last).All(primary => primary.IsContinuedBy(Knowing(primary, said)))) return;
+        // Before the first primary each node names the voters, which a change of the cluster may have made others.
+        var lasts = said.Select(each => each.Last).Where(primary => primary.Number == last.Number).Distinct();
+        if (!open.Concat(lasts).All(primary => primary.IsContinuedBy(Knowing(primary, said)))) return;
         if (open.Length >= MaxTried) return;
         var newest = said.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
         _attempt = new GroupPrimary(newest + 1, nodes);

@@ -35,6 +35,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         var core = _core.Find();
         if (core.IsEmpty || !_core.TryFindSick(core, out var sick)) return null;
         var members = core - truth.RemoteNodes;
+        if (MayLackChange(members)) return null;
         if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
             return $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         if (MayWaitForAll(members) || MayWaitForMemory(members)) return null;
@@ -108,10 +109,21 @@ internal sealed class Converges(ITruth truth) : IChecker
         foreach (var node in core)
         {
             if (truth.Quorate(node)) return false;
-            if (truth.ViewOf(node) is { } view && truth.DiskOf(node, view.IncarnationOf(node)) == 0) remember += node;
+            if (truth.ViewOf(node) is not { } view || truth.DiskOf(node, view.IncarnationOf(node)) != 0) continue;
+            if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) remember += node;
         }
 
         return !MostVotes.Have(remember, truth.Cluster);
+    }
+
+    /// <summary>The core may have most votes only by a list of nodes that is on no disk in the core.</summary>
+    private bool MayLackChange(NodeSet core)
+    {
+        if (truth is not IExactTruth exact || (truth.AddedNodes | truth.RemovedNodes).IsEmpty) return false;
+        foreach (var node in core)
+            if (truth.Quorate(node) || exact.ChangeOn(node) == (int)truth.Cluster.Agreed.Number)
+                return false;
+        return true;
     }
 
     private bool MustRun(ResourceGroup group, NodeSet core)

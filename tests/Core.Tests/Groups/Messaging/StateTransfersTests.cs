@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;
@@ -22,7 +23,7 @@ public sealed class StateTransfersTests
         table.Add("g", Joiner, new MemberEntry(default, default, MemberState.Wanted));
         var seat = new GroupSeat(
             StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true),
-            new Hosting.ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
+            new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
         seat.TellAll(1, table.MembersOf("g"), new Effects());
         seats.Add(seat);
         _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));

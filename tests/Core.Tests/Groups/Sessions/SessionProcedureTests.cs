@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Tests.Groups;

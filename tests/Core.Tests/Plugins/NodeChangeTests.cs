@@ -1,0 +1,95 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Plugins;
+using Ocf.Tests.Groups;
+
+namespace Ocf.Tests;
+
+/// <summary>CF10, MB10: three nodes add a fourth within their lives.</summary>
+public sealed class NodeChangeTests
+{
+    private static readonly ClusterConfiguration Three = TestConfiguration.Of(3, new());
+    private static readonly ClusterConfiguration Four = TestConfiguration.Of(4, new());
+
+    private readonly MiniCluster _cluster = new(Four) { ConfigurationOf = node => node.Index < 3 ? Three : Four };
+
+    public NodeChangeTests() => _cluster.BootAll().RunSeconds(3);
+
+    [Fact]
+    public void The_new_node_joins_when_all_members_have_the_change()
+    {
+        Change(Four, 0, 1);
+        Assert.Equal(NodeSet.FirstNodes(3), _cluster.Nodes[0].View?.Nodes);
+        Assert.Equal(VoteChange.HashOf(Three), _cluster.Nodes[0].View?.Votes);
+        Change(Four, 2);
+        Assert.All(_cluster.Nodes, node => Assert.Equal(NodeSet.FirstNodes(4), node.View?.Nodes));
+    }
+
+    [Fact]
+    public void Two_of_the_old_nodes_have_no_quorum_any_more()
+    {
+        Change(Four, 0, 1, 2);
+        _cluster.Isolate(0, 1);
+        _cluster.RunSeconds(3);
+        Assert.DoesNotContain(_cluster.Nodes, node => node.IsQuorate);
+    }
+
+    [Fact]
+    public void The_store_remembers_whose_the_new_number_is()
+    {
+        Change(Four, 0, 1, 2);
+        _cluster.Nodes[0].Crash();
+        _cluster.ConfigurationOf = _ => Four with { Nodes = [.. Three.Nodes, new("heir")] };
+        _cluster.Nodes[0].Boot();
+        _cluster.RunSeconds(3);
+        Assert.Null(_cluster.Nodes[0].View);
+    }
+
+    [Fact]
+    public void A_removal_waits_for_a_member()
+    {
+        Change(Four, 0, 1, 2);
+        var node = _cluster.Nodes[0];
+        var removal = new NodeRemoval(node.Stack ?? throw new InvalidOperationException(), node.Raise);
+        Assert.False(removal.TryPrepare(Three));
+    }
+
+    [Fact]
+    public void A_voting_group_of_all_nodes_takes_a_voter_on_the_new_node_and_counts_that_node()
+    {
+        var join = new JoinVoting("g", "", 1, GroupQuorumRule.Majority);
+        var propose = new ProposeVote(1, new Ocf.Groups.Proposal("", null, "v2", ApprovesByDefault: true));
+        var voter = new TestProgram(_cluster, 0).Ask(join);
+        new TestProgram(_cluster, 1).Ask(join);
+        Change(Four, 0, 1, 2);
+        Assert.Equal(RefusalReason.TooFewVoters, Assert.IsType<ProgramRefused>(voter.Ask(propose).Told[^1]).Reason);
+        Assert.IsType<VotersTold>(new TestProgram(_cluster, 3).Ask(join).Told[0]);
+        Assert.IsType<VoteDecided>(voter.Ask(propose).Told[^1]);
+    }
+
+    /// <summary>Half of four nodes would be enough with the first one, and two of three were enough before.</summary>
+    [Theory]
+    [InlineData("old", false)]
+    [InlineData("new", true)]
+    public void The_new_voters_form_a_first_primary_only_for_a_new_group(string group, bool isQuorate)
+    {
+        var join = new JoinGroup("old", "", true, new GroupRules(false, false, GroupQuorumRule.LastView));
+        TestProgram[] first = [new TestProgram(_cluster, 1).Ask(join), new TestProgram(_cluster, 2).Ask(join)];
+        Change(Four, 0, 1, 2);
+        _cluster.Isolate(1, 2);
+        _cluster.RunSeconds(3);
+        new TestProgram(_cluster, 0).Ask(join with { Group = group });
+        var late = new TestProgram(_cluster, 3).Ask(join with { Group = group });
+        Assert.True(first[0].Last<GroupQuorumTold>().IsQuorate);
+        Assert.Equal(isQuorate, late.Last<GroupQuorumTold>().IsQuorate);
+    }
+
+    private void Change(ClusterConfiguration next, params int[] nodes)
+    {
+        foreach (var node in nodes) _cluster.Nodes[node].Raise(new Reconfigured(next, 0));
+        _cluster.RunSeconds(2);
+    }
+}

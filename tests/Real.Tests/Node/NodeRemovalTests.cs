@@ -1,0 +1,27 @@
+namespace Ocf.Tests;
+
+/// <summary>CF8, CF10: a node that no device can fence is removed on the word of an administrator.</summary>
+[Long]
+public sealed class NodeRemovalTests : ChangingCluster
+{
+    [Fact]
+    public async Task A_lost_node_is_removed_only_by_force_and_an_added_one_is_fenced_by_its_name()
+    {
+        await StartAsync("a b c", Text("a b c", "web"));
+        Folder.Script("fence/fence_test", $"cat >> {Folder.At("asked")}\nexit 1");
+        Nodes["c"].Dispose();
+        await UntilMembersAsync("a b");
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web"));
+        Assert.Contains("nothing was changed", await FailToApplyAsync());
+        Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", "--force", Folder.At("next")));
+        Assert.Contains("says that it is off", await RunAsync("fence", "history"));
+
+        var next = Text("a b d", "web").Replace("  d: {", "  d: {number: 3, ")
+            .Replace("freeze", "freeze, dc-deadtime: 1s");
+        await File.WriteAllTextAsync(Folder.At("next"), next);
+        Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
+        await Patience.UntilAsync(
+            () => File.ReadAllText(Folder.At("asked")).Contains("=d\n"), "d is to be fenced");
+        Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+    }
+}
