@@ -140,8 +140,10 @@ public sealed class HeartbeatLiveness(
         ref var peer = ref _peers[from];
         if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
-        if (heartbeat.Incarnation == 0) return; // Lives begin with one.
-        heartbeat = heartbeat.Among(_others + self); // The peer may have added a node already, or not removed one yet.
+        // Lives begin with one. And only a peer with another configuration can hear nodes that this one lacks.
+        var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
+        if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
+        heartbeat = heartbeat.Among(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
             peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);

@@ -16,7 +16,8 @@ public sealed class SessionProcedureTests
     private readonly Random _random = new(1);
     private ulong _digest;
 
-    public SessionProcedureTests() => _editor = new(_machine, TestConfiguration.Of(4, new QuorumOptions()));
+    public SessionProcedureTests() =>
+        _editor = new(_machine, new ComponentContext(default, TestConfiguration.Of(4, new QuorumOptions())));
 
     /// <param name="digest">
     /// Of all states on the way. Members of two releases must come to the same ones, so it changes only with the level.
