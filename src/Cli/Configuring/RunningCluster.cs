@@ -68,7 +68,7 @@ internal sealed class RunningCluster(string? socket, TimeSpan patience, Cancella
     public async Task ConfirmOffAsync(string node)
     {
         using var waiting = Limited();
-        await new Cluster(socket).Fencing.ConfirmOffAsync(node, FenceCommand.Operator(), waiting.Token);
+        await new Cluster(socket).Fencing.ConfirmOffAsync(node, LocalNode.Operator(), waiting.Token);
     }
 
     /// <summary>Returns when nothing of a group runs any more.</summary>

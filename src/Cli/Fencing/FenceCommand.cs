@@ -28,7 +28,7 @@ internal static class FenceCommand
                     return;
                 }
 
-                await cluster.Fencing.FenceAsync(target, Operator(), stop);
+                await cluster.Fencing.FenceAsync(target, LocalNode.Operator(), stop);
                 terminal.Output.WriteLine($"{target}: off");
             });
         command.Add(dryRun);
@@ -51,7 +51,7 @@ internal static class FenceCommand
             async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetRequiredValue(node);
-                await cluster.Fencing.ConfirmOffAsync(target, Operator(), stop);
+                await cluster.Fencing.ConfirmOffAsync(target, LocalNode.Operator(), stop);
                 terminal.Output.WriteLine($"{target}: counts as off, by your word");
             });
     }
@@ -84,13 +84,5 @@ internal static class FenceCommand
             return ExitCode.Success;
         });
         return command;
-    }
-
-    /// <summary>Who gives the order: behind <c>sudo</c> stands a person.</summary>
-    public static string Operator()
-    {
-        var person = Environment.GetEnvironmentVariable("SUDO_USER");
-        var user = person is null or "" ? Environment.UserName : $"{person} as {Environment.UserName}";
-        return $"{user} on {Environment.MachineName}";
     }
 }

@@ -123,7 +123,7 @@ internal sealed class PowerCycle
 
         // The cluster fences the lost node too, and would cut the power that this test gives back.
         var fencing = new Cluster(LocalNode.PathOf(_site.Socket)).Fencing;
-        await fencing.FenceAsync(_node, FenceCommand.Operator(), stop);
+        await fencing.FenceAsync(_node, LocalNode.Operator(), stop);
         _output.WriteLine($"the cluster has lost {_node}, and knows that it is off");
         return null;
     }

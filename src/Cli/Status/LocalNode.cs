@@ -65,4 +65,12 @@ internal static class LocalNode
 
     private static CommandFailure NoAnswer(string path, Exception fault) =>
         new(ExitCode.NotConnected, $"the node at {path} does not answer: {fault.Message}");
+
+    /// <summary>Who gives the order: behind <c>sudo</c> stands a person.</summary>
+    public static string Operator()
+    {
+        var person = Environment.GetEnvironmentVariable("SUDO_USER");
+        var user = person is null or "" ? Environment.UserName : $"{person} as {Environment.UserName}";
+        return $"{user} on {Environment.MachineName}";
+    }
 }

@@ -23,6 +23,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
     public void Restore(IReadOnlyList<Record> records)
     {
+        Invariant.That(_view == ViewId.None);
         var record = records.OfType<UnheardRecord>().SingleOrDefault();
         (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
         _voters = records.OfType<VotersRecord>().SingleOrDefault()?.Nodes ?? NodeSet.Empty;
@@ -32,6 +33,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// <returns>True if they are others than before.</returns>
     public bool Take(NodeSet members)
     {
+        Invariant.That(members.Contains(self));
         var areOthers = members != configured;
         configured = members;
         return areOthers;
@@ -50,6 +52,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         }
 
         if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
+        Invariant.That(configured.Contains(_unheard)); // A removed node would never answer.
         if (_unheard.Overlaps(view.Nodes)) effects.Send(_unheard & view.Nodes, new GroupNamesWanted(_view, ""));
     }
 

@@ -97,6 +97,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnViewInstalled(View view, Effects effects)
     {
+        Invariant.That(_configuration.MemberNodes.Contains(view.Nodes));
         _view = view;
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
         if (_early.Count == 0) return;
@@ -108,6 +109,7 @@ public sealed class GroupQuorum : IComponent
     /// <summary>Before this node is in the view of the question, it may yet form primaries by other voters.</summary>
     private void OnNamesWanted(NodeId from, GroupNamesWanted wanted, Effects effects)
     {
+        Invariant.That(from != _self);
         if (wanted.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. NamesFor(from, wanted)], wanted.View));
         else if (wanted.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _early[from] = wanted;
     }

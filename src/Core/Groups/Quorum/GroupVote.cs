@@ -34,6 +34,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     /// <summary>The cluster has other members, so no attempt begins with what was said by the old ones.</summary>
     public void Suspend()
     {
+        Invariant.That(_attempt is null || _attempt.Value.Nodes == _now.Nodes);
         if (_attempt is null) _now = _now with { Nodes = NodeSet.Empty };
     }
 
