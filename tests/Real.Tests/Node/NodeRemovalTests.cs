@@ -1,22 +1,24 @@
 namespace Ocf.Tests;
 
 /// <summary>CF8, CF10: a node that no device can fence is removed on the word of an administrator.</summary>
-[Long]
 public sealed class NodeRemovalTests : ChangingCluster
 {
+    private const int Network = 200;
+
     [Fact]
     public async Task A_lost_node_is_removed_only_by_force_and_an_added_one_is_fenced_by_its_name()
     {
-        await StartAsync("a b c", Text("a b c", "web"));
+        await StartAsync("a b c", Text("a b c", "web", Network));
         Folder.Script("fence/fence_test", $"cat >> {Folder.At("asked")}\nexit 1");
         Nodes["c"].Dispose();
+        Nodes.Remove("c");
         await UntilMembersAsync("a b");
-        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web"));
+        await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web", Network));
         Assert.Contains("nothing was changed", await FailToApplyAsync());
         Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", "--force", Folder.At("next")));
         Assert.Contains("says that it is off", await RunAsync("fence", "history"));
 
-        var next = Text("a b d", "web").Replace("  d: {", "  d: {number: 3, ")
+        var next = Text("a b d", "web", Network).Replace("  d: {", "  d: {number: 3, ")
             .Replace("freeze", "freeze, dc-deadtime: 1s");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
