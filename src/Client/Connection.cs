@@ -22,6 +22,10 @@ internal sealed class Connection : IDisposable
     /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
     public bool ReadsInPlace { get; set; }
 
+    /// <summary>A whole answer has come, so the next read needs no system call.</summary>
+    public bool HasAnswer => _end - _begin >= ClientFrames.HeaderLength
+        && ClientFrames.LengthOf(_bytes.AsSpan(_begin), _end - _begin - ClientFrames.HeaderLength) is not null;
+
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
     public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation)
     {

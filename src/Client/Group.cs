@@ -39,14 +39,14 @@ public sealed class Group : IAsyncDisposable
         _sender = new GroupSender(connection, name, Place);
         if (_handler is null)
         {
-            _working = Task.WhenAll(HearAsync(), _sender.RunAsync(_ending.Token));
+            _working = HearAsync();
             return;
         }
 
         // The thread begins last, because the handler may leave the group at once.
         connection.ReadsInPlace = true;
         var hearing = new Task<Task>(HearAsync, TaskCreationOptions.LongRunning);
-        _working = Task.WhenAll(hearing.Unwrap(), _sender.RunAsync(_ending.Token));
+        _working = hearing.Unwrap();
         hearing.Start(TaskScheduler.Default);
     }
 
@@ -209,6 +209,7 @@ public sealed class Group : IAsyncDisposable
         {
             while (_refusal is null && await _connection.ReadAsync(_ending.Token).ConfigureAwait(false) is { } told)
             {
+                if (_handler is not null) _sender.Gather();
                 if (told.Answer is SaidInGroup { Outcome: var outcome })
                 {
                     if (told.Call != Place) _sender.OnSaid(told.Call, outcome);
@@ -218,6 +219,7 @@ public sealed class Group : IAsyncDisposable
                 foreach (var happened in _reader.Read(told.Answer))
                     if (_handler is not null) Handle(_handler, happened);
                     else await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
+                if (_handler is not null && !_connection.HasAnswer) _sender.Flush();
             }
         }
         catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)

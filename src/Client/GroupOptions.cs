@@ -44,8 +44,9 @@ public sealed record GroupOptions
 
     /// <summary>
     /// Is called with each event, on a thread that only reads this group. That saves several changes of thread for each
-    /// message. The handler may send, but must not wait for the group. <see cref="Group.ReadAsync"/> then gives no
-    /// events: it ends with the place in the group, or throws what the handler has thrown.
+    /// message. The handler may send, but must not wait for the group: its messages leave together, once it has had the
+    /// events that came together. <see cref="Group.ReadAsync"/> then gives no events: it ends with the place in the
+    /// group, or throws what the handler has thrown.
     /// </summary>
     public Action<Group, GroupEvent>? Handler { get; init; }
 

@@ -10,18 +10,26 @@ namespace Ocf.Client;
 /// <summary>
 /// Sends messages to a group. While the node works on earlier ones, later ones gather and travel in one request.
 /// </summary>
-internal sealed class GroupSender(Connection connection, string group, ulong place)
+internal sealed class GroupSender(Connection connection, string group, ulong place) : IThreadPoolWorkItem
 {
     /// <summary>Requests without an answer yet.</summary>
     public const int MaxOpen = 32;
 
     private readonly Channel<Item> _waiting = System.Threading.Channels.Channel.CreateBounded<Item>(4096);
     private readonly ConcurrentDictionary<ulong, Item[]> _open = new();
-    private readonly SemaphoreSlim _mayAsk = new(MaxOpen);
     private readonly SemaphoreSlim _turn = new(1);
     private readonly GatheredFrame _frame = new();
     private readonly int _overhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
     private ulong _requests;
+    private int _unanswered;
+    private bool _isDue;
+    private bool _isWriting;
+    private bool _isOver;
+
+    // The thread that has promised to flush; zero for none.
+    private volatile int _gatherer;
+
+    private bool CanAsk => Volatile.Read(ref _unanswered) < MaxOpen && _waiting.Reader.Count > 0;
 
     /// <summary>Says something, or does something else that is about a member.</summary>
     public Task SendAsync(
@@ -34,7 +42,9 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         if (content.Length > GroupItem.MaxContent || !_turn.Wait(0)) return SendInTurnAsync(whole);
         var isTaken = _waiting.Writer.TryWrite(whole);
         _turn.Release();
-        return isTaken ? done.Task : SendInTurnAsync(whole);
+        if (!isTaken) return SendInTurnAsync(whole);
+        FlushSoon();
+        return done.Task;
     }
 
     private async Task SendInTurnAsync(Item whole)
@@ -61,35 +71,30 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         await whole.Done.Task.ConfigureAwait(false);
     }
 
-    /// <summary>Sends what waits, until the program leaves the group.</summary>
-    public async Task RunAsync(CancellationToken ending)
-    {
-        try
-        {
-            while (await _waiting.Reader.WaitToReadAsync(ending).ConfigureAwait(false))
-            {
-                await _mayAsk.WaitAsync(ending).ConfigureAwait(false);
-                var items = Gather();
-                if (items.Length == 0) break; // The end of the connection has taken them.
-                var call = place + ++_requests;
-                _open[call] = items;
-                await AskAsync(items, call, ending).ConfigureAwait(false);
-            }
-        }
-        catch (Exception end) when (
-            end is NodeUnavailableException or OperationCanceledException or ObjectDisposedException)
-        {
-            // The program leaves, or the connection has ended.
-        }
+    /// <summary>
+    /// What the calling thread sends from now on waits for its <see cref="Flush"/>, and wakes no thread of the pool. On
+    /// a busy machine such a thread waits for milliseconds to do the work of microseconds.
+    /// </summary>
+    public void Gather() => _gatherer = Environment.CurrentManagedThreadId;
 
-        // The reader tells all that wait, but not those that were gathered at that moment.
-        End();
+    /// <summary>Writes what waits, as far as the node takes requests. Does not block.</summary>
+    public void Flush()
+    {
+        _gatherer = 0;
+        _ = WriteAsync();
+    }
+
+    void IThreadPoolWorkItem.Execute()
+    {
+        Interlocked.Exchange(ref _isDue, false);
+        _ = WriteAsync();
     }
 
     public void OnSaid(ulong call, GroupOutcome outcome)
     {
         if (!_open.TryRemove(call, out var items)) return;
-        _mayAsk.Release();
+        Interlocked.Decrement(ref _unanswered);
+        if (CanAsk) FlushSoon();
         foreach (var item in items)
             if (outcome != GroupOutcome.Done) item.Done.TrySetException(FaultOf(outcome));
             else if (!item.IsPart) item.Done.TrySetResult();
@@ -98,6 +103,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     /// <summary>No more answers will come.</summary>
     public void End()
     {
+        Interlocked.Exchange(ref _isOver, true);
         var fault = new NodeUnavailableException("the place in the group is lost; the message may have been heard");
         _waiting.Writer.TryComplete(fault);
         foreach (var items in _open.Values)
@@ -106,11 +112,44 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         while (_waiting.Reader.TryRead(out var item)) item.Done.TrySetException(fault);
     }
 
+    private void FlushSoon()
+    {
+        if (_gatherer != Environment.CurrentManagedThreadId && !Interlocked.Exchange(ref _isDue, true))
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+    }
+
+    /// <summary>One thread writes at a time. The writer looks again at its end, for threads that gave up.</summary>
+    private async Task WriteAsync()
+    {
+        while (CanAsk && !Interlocked.Exchange(ref _isWriting, true))
+        {
+            try
+            {
+                while (CanAsk && TakeRequest() is [_, ..] items)
+                {
+                    var call = place + ++_requests;
+                    _open[call] = items;
+                    Interlocked.Increment(ref _unanswered);
+                    // The end of the connection has not seen these items.
+                    if (Volatile.Read(ref _isOver)) End();
+                    else await AskAsync(items, call).ConfigureAwait(false);
+                }
+            }
+            catch (ObjectDisposedException)
+            {
+                End();
+            }
+
+            Interlocked.Exchange(ref _isWriting, false);
+        }
+    }
+
     private async ValueTask AddAsync(Item item)
     {
         try
         {
             await _waiting.Writer.WriteAsync(item).ConfigureAwait(false);
+            FlushSoon();
         }
         catch (ChannelClosedException end)
         {
@@ -118,12 +157,12 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         }
     }
 
-    private Task AskAsync(Item[] items, ulong call, CancellationToken ending)
+    private Task AskAsync(Item[] items, ulong call)
     {
         var (content, _, kind, to, how, about, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
-                new ActInGroup(group, place, kind, to, new Payload(content.ToArray()), isPart, about), ending, call);
+                new ActInGroup(group, place, kind, to, new Payload(content.ToArray()), isPart, about), default, call);
         var say = new SayInGroup(
             group, place, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
@@ -140,7 +179,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     };
 
     /// <summary>As much as fits one message between nodes; a part of a long message ends it.</summary>
-    private Item[] Gather()
+    private Item[] TakeRequest()
     {
         var items = new List<Item>();
         var bytes = 0;

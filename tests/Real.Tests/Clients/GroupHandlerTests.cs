@@ -38,6 +38,32 @@ public sealed class GroupHandlerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_handler_and_other_threads_send_more_than_may_wait_and_each_keeps_its_order()
+    {
+        const int Each = 10_000;
+        var heard = new List<int>();
+        var bursts = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var group = await Cluster.JoinAsync("flood", new GroupOptions { Handler = Hear });
+        var others = Enumerable.Range(1, 2).Select(sender => Task.Run(() => Burst(group, sender))).ToList();
+        await Task.WhenAll([bursts.Task.Unwrap(), .. others]).WaitAsync(Patience);
+        await group.SendAsync(BitConverter.GetBytes(-1)).WaitAsync(Patience);
+        lock (heard)
+            foreach (var sender in Enumerable.Range(0, 3))
+                Assert.Equal(
+                    Enumerable.Range(sender * Each, Each), heard.Where(each => each >= 0 && each / Each == sender));
+
+        static Task Burst(Group own, int sender) => Task.WhenAll(
+            Enumerable.Range(sender * Each, Each).Select(number => own.SendAsync(BitConverter.GetBytes(number))));
+
+        void Hear(Group own, GroupEvent happened)
+        {
+            if (happened is GroupMembers) bursts.SetResult(Burst(own, 0));
+            if (happened is not GroupMessage message) return;
+            lock (heard) heard.Add(BitConverter.ToInt32(message.Content.Span));
+        }
+    }
+
+    [Fact]
     public async Task A_member_with_a_handler_gives_its_state()
     {
         await using var first = await Cluster.JoinAsync(
