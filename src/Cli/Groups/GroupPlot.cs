@@ -3,34 +3,34 @@ using ScottPlot.TickGenerators;
 
 namespace Ocf.Cli;
 
-/// <summary>Group messages beside Corosync: the greatest rates above, and the delays at equal load below.</summary>
+/// <summary>Group messages beside Corosync: the rates above, and their delays below.</summary>
 internal static class GroupPlot
 {
     private static readonly string[] Colors = ["#4477AA", "#EE6677", "#CCBB44"];
 
     public static void Save(IReadOnlyList<GroupFigure> figures, string path)
     {
+        GroupFigure[] unpaced = [.. figures.Where(each => each.Offered == 0)];
         var plots = new Multiplot();
         plots.AddPlots(2);
-        Draw(plots.GetPlot(0), [.. figures.Where(each => each.Offered == 0)], each => each.Rate, "messages a second");
-        Draw(plots.GetPlot(1), [.. figures.Where(each => each.Offered > 0)], each => each.Most, "p99, microseconds");
-        plots.SavePng(path, 1100, 760);
+        Draw(plots.GetPlot(0), unpaced, each => each.Rate, "messages a second");
+        Draw(plots.GetPlot(1), unpaced, each => each.Most, "p99, microseconds");
+        plots.SavePng(path, 1400, 800);
     }
 
     /// <summary>As points on a logarithmic axis, because the rates span three powers of ten.</summary>
     private static void Draw(Plot plot, GroupFigure[] figures, Func<GroupFigure, long> value, string label)
     {
-        var loads = figures.Select(each => (each.Bytes, each.Senders)).Distinct().ToList();
+        var loads = figures.Select(LoadOf).Distinct().ToList();
         foreach (var (index, stack) in figures.GroupBy(each => each.Stack).Index())
         {
-            double[] places = [.. stack.Select(each => loads.IndexOf((each.Bytes, each.Senders)) + (index - 1) * 0.12)];
+            double[] places = [.. stack.Select(each => loads.IndexOf(LoadOf(each)) + (index - 1) * 0.12)];
             double[] heights = [.. stack.Select(each => Math.Log10(Math.Max(1, value(each))))];
             var points = plot.Add.ScatterPoints(places, heights, Color.FromHex(Colors[index % Colors.Length]));
             (points.MarkerSize, points.LegendText) = (12, stack.Key);
         }
 
-        plot.Axes.Bottom.TickGenerator = new NumericManual(
-            [.. loads.Select((load, at) => new Tick(at, $"{load.Bytes} B\n{Words.Count(load.Senders, "sender")}"))]);
+        plot.Axes.Bottom.TickGenerator = new NumericManual([.. loads.Select((load, at) => new Tick(at, load))]);
         plot.Axes.Left.TickGenerator = new NumericManual(
         [
             .. from power in Enumerable.Range(1, 6)
@@ -41,4 +41,7 @@ internal static class GroupPlot
         plot.YLabel(label);
         plot.ShowLegend(Edge.Right);
     }
+
+    private static string LoadOf(GroupFigure figure) =>
+        $"{figure.Bytes} B\n{Words.Count(figure.Senders, "sender")}\n{figure.Window} each";
 }

@@ -4,8 +4,10 @@ using System.Globalization;
 namespace Ocf.Cli;
 
 /// <summary>What one stack has done under one load, over all senders. Delays are in microseconds.</summary>
+/// <param name="Window">The most messages that each sender has under way.</param>
 /// <param name="Offered">Messages a second of all senders; zero for as many as the nodes take.</param>
-internal sealed record GroupFigure(string Stack, int Bytes, int Senders, int Offered, long Rate, long Half, long Most)
+internal sealed record GroupFigure(
+    string Stack, int Bytes, int Senders, int Window, int Offered, long Rate, long Half, long Most)
 {
     public bool IsOurs => Stack == "Ocf";
 }
@@ -45,15 +47,23 @@ internal static class GroupReport
     [
         .. from line in File.ReadLines(path).Select((text, index) => Parse(text, $"{path}:{index + 1}"))
            group line by line.Figure with { Rate = 0, Half = 0, Most = 0 } into load
-           orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Stack descending
+           orderby load.Key.Offered > 0, load.Key.Bytes, load.Key.Senders, load.Key.Window, load.Key.Stack descending
            let rounds = load.GroupBy(each => each.Round, each => each.Figure)
            select load.Key with
            {
-               Rate = MedianOf(rounds.Select(round => round.Sum(each => each.Rate))),
+               Rate = MedianOf(rounds.Select(round => RateOf([.. round], path))),
                Half = MedianOf(rounds.Select(round => round.Max(each => each.Half))),
                Most = MedianOf(rounds.Select(round => round.Max(each => each.Most))),
            },
     ];
+
+    /// <summary>Without a sender that has failed, the others would seem to have shorter delays.</summary>
+    private static long RateOf(GroupFigure[] senders, string path) => senders.Length == senders[0].Senders
+        ? senders.Sum(each => each.Rate)
+        : throw new CommandFailure(
+            ExitCode.Usage,
+            $"{path}: a round of {senders[0].Stack} with {senders[0].Bytes} bytes has {senders.Length} of "
+            + $"{senders[0].Senders} senders; measure again");
 
     private static long MedianOf(IEnumerable<long> values) => values.Order().ElementAt(values.Count() / 2);
 
@@ -61,9 +71,9 @@ internal static class GroupReport
     {
         var fields = line.Split(',');
         int[] numbers = [.. fields.Skip(1).Select(text => int.TryParse(text, out var number) ? number : -1)];
-        return numbers is [var round, var bytes, var senders, _, var offered, var rate, var half, var most]
+        return numbers is [var round, var bytes, var senders, var window, var offered, var rate, var half, var most]
             && numbers.Min() >= 0
-            ? (round, new GroupFigure(fields[0], bytes, senders, senders * offered, rate, half, most))
+            ? (round, new GroupFigure(fields[0], bytes, senders, window, senders * offered, rate, half, most))
             : throw new CommandFailure(ExitCode.Usage, $"{place}: a line has a name and eight numbers, with commas");
     }
 
@@ -76,37 +86,49 @@ internal static class GroupReport
         "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
         "The stacks take turns for several rounds, and each figure is the median of its rounds.",
         "[Groups](../docs/GROUPS.md#where-the-time-goes) says where the time goes.", "",
-        "![Messages a second, and delays at equal load](groups.png)", "",
+        "![Messages a second and delays, with the small and the large window](groups.png)", "",
         "## The bars", "",
-        "Corosync's rate is that of its faster transport. At full load its p99 is that of the same transport, and",
-        "at an equal offered load that of the transport with the lower p99.", "",
-        "| bytes | senders | times Corosync's rate | bar | p99 at full load, Ocf : Corosync | at equal load |",
-        "|--:|--:|--:|---|---|---|",
-        .. figures.GroupBy(each => (each.Bytes, each.Senders)).Select(load => BarsOf([.. load])),
+        "A sender has a *window* of messages under way. A larger window gives a higher rate and longer delays, so each",
+        "stack is measured with a small and a large one. Corosync's figures are those of its faster transport with the",
+        "large window, which floods it. Ocf's are those of its fastest window that has a lower p99 than that.", "",
+        "| bytes | senders | Corosync, flooded | Ocf | window | times the rate | bar, at a lower p99 |",
+        "|--:|--:|--:|--:|--:|--:|---|",
+        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(BarOf),
+        "", "## The same load for both", "",
+        "Each line compares Ocf with the transport of Corosync that is faster under that load, or at a fixed rate with",
+        "the one that has the lower p99.", "",
+        "| bytes | senders | window | offered/s | times the rate | p99, Ocf : Corosync |", "|--:|--:|--:|--:|--:|---|",
+        .. figures.GroupBy(PlaceOf).Select(load => $"{load.Key} {Compare([.. load])} |"),
         "", "## All figures", "",
-        "| bytes | senders | offered/s | stack | messages/s | p50 | p99 |", "|--:|--:|--:|---|--:|--:|--:|",
-        .. from each in figures
-           select $"| {each.Bytes} | {each.Senders} | {(each.Offered == 0 ? "all" : each.Offered)} | {each.Stack} | "
-               + $"{each.Rate} | {each.Half} us | {each.Most} us |",
+        "| bytes | senders | window | offered/s | stack | messages/s | p50 | p99 |",
+        "|--:|--:|--:|--:|---|--:|--:|--:|",
+        .. figures.Select(each => $"{PlaceOf(each)} {each.Stack} | {each.Rate} | {each.Half} us | {each.Most} us |"),
     ];
 
-    private static string BarsOf(GroupFigure[] load)
+    private static string PlaceOf(GroupFigure figure) =>
+        $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
+
+    private static string BarOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
     {
-        var (flood, paced) = (load.Where(each => each.Offered == 0), load.Where(each => each.Offered > 0));
-        var ours = flood.FirstOrDefault(each => each.IsOurs);
-        var theirs = flood.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
-        var ratio = (double?)ours?.Rate / theirs?.Rate;
-        int? bar = load[0].Bytes switch { <= 1024 => 5, <= 16384 => 2, _ => null };
-        var verdict = bar is null ? "none" : $"{bar}: {(ratio >= bar ? "met" : "missed")}";
-        var atEqualLoad = Compare(
-            paced.FirstOrDefault(each => each.IsOurs), paced.Where(each => !each.IsOurs).MinBy(each => each.Most));
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {load[0].Bytes} | {load[0].Senders} | {ratio:F1} | {verdict} | {Compare(ours, theirs)} | "
-            + $"{atEqualLoad} |");
+        var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
+        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => (each.Window, each.Rate));
+        var ours = load.Where(each => each.IsOurs).MaxBy(each => (each.Most < theirs?.Most, each.Rate));
+        if (ours is null || theirs is null) return $"{place} | | | | not measured |";
+        int? bar = load.Key.Bytes switch { <= 1024 => 5, <= 16384 => 2, _ => null };
+        var isMet = ours.Rate >= bar * theirs.Rate && ours.Most < theirs.Most;
+        return $"{place} {theirs.Rate}/s, p99 {theirs.Most} us | {ours.Rate}/s, p99 {ours.Most} us | {ours.Window} | "
+            + $"{RatioOf(ours, theirs)} | {(bar is null ? "none" : $"{bar}: {(isMet ? "met" : "missed")}")} |";
     }
 
-    private static string Compare(GroupFigure? ours, GroupFigure? theirs) => ours is null || theirs is null
-        ? "not measured"
-        : $"{ours.Most} : {theirs.Most} us, {(ours.Most < theirs.Most ? "lower" : "not lower")}";
+    private static string Compare(GroupFigure[] load)
+    {
+        var ours = load.FirstOrDefault(each => each.IsOurs);
+        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Offered == 0 ? each.Rate : -each.Most);
+        if (ours is null || theirs is null) return "| not measured";
+        var verdict = ours.Most < theirs.Most ? "lower" : "not lower";
+        return $"{RatioOf(ours, theirs)} | {ours.Most} : {theirs.Most} us, {verdict}";
+    }
+
+    private static string RatioOf(GroupFigure ours, GroupFigure theirs) =>
+        ((double)ours.Rate / theirs.Rate).ToString("F1", CultureInfo.InvariantCulture);
 }
