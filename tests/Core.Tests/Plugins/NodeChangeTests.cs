@@ -57,6 +57,22 @@ public sealed class NodeChangeTests
         Assert.False(removal.TryPrepare(Three));
     }
 
+    /// <summary>The founder has installed that view, and the others must not wait for it until they give up.</summary>
+    [Fact]
+    public void A_view_with_a_dismissed_node_is_not_installed_and_not_waited_for()
+    {
+        _cluster.Lose = (_, _, message) => message is Install { View.Members.Count: 4 };
+        foreach (var node in _cluster.Nodes[..3]) node.Raise(new Reconfigured(Four, 0));
+        _cluster.Run(Four.Timing.Token / 2);
+        Assert.Equal(MembershipPhase.Promised, _cluster.Nodes[1].Stack?.Of<Membership>().Phase);
+        _cluster.Lose = (_, _, _) => false;
+        foreach (var node in _cluster.Nodes[..3]) node.Raise(new NodesDismissed(NodeSet.Of(new NodeId(3))));
+        Assert.Equal(MembershipPhase.Stable, _cluster.Nodes[1].Stack?.Of<Membership>().Phase);
+        _cluster.RunSeconds(1);
+        Assert.All(_cluster.Nodes[..3], node => Assert.Equal(NodeSet.FirstNodes(3), node.View?.Nodes));
+        Assert.DoesNotContain(_cluster.Views, each => each.Node.Index == 1 && each.View.Members.Count == 4);
+    }
+
     [Fact]
     public void A_voting_group_of_all_nodes_takes_a_voter_on_the_new_node_and_counts_that_node()
     {

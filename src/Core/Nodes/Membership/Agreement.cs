@@ -18,6 +18,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>The view that this node has proposed and not yet installed or given up.</summary>
     public Proposal? Proposal { get; private set; }
 
+    /// <summary>False once a member of the promised view is dismissed: this node would not install that view.</summary>
+    public bool CanInstall => state.Configured.Contains(_promised);
+
     public bool MayProposeAt(Instant now) => now >= _proposeFrom;
 
     /// <summary>Nothing comes of the proposal; the members that have accepted it need not wait for its view.</summary>
@@ -36,6 +39,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         var level = Math.Max(promise.HighestLevel, state.CommonLevel(members));
         var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
+        _promised = members;
         state.Votes.Promise(Proposal.Propose);
         promise.Give(Proposal.Propose, state.Self, effects);
         state.Tell(promise.Level, effects);

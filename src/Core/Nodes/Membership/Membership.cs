@@ -207,7 +207,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (Phase == MembershipPhase.Promised)
         {
             var founder = _promise.Founder;
-            var waits = (Reachable - _state.Refusals.Nodes).Contains(founder);
+            var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
             if (waits && _state.LifeOf(founder) == _promise.FounderLife) return;
             _state.Phase = MembershipPhase.Stable;
         }
