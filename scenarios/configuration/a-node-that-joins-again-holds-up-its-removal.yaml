@@ -13,7 +13,7 @@ cluster:
     - {id: db, agent: "ocf:heartbeat:Dummy", prefer: {n4: INFINITY}}
 
 steps:
-  - {at: 3s, restart: {node: n4, down-for: 4s..6s}}
+  - {at: 3s, restart: {node: n4, down-for: 3600ms..4800ms}}
   - {at: 8s, id: remove, reconfigure: {without: [n4]}}
 
 expect:

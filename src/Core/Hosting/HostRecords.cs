@@ -5,6 +5,8 @@ namespace Ocf.Hosting;
 /// <summary>How often this node has started. Written before anything is said, so no two lives share a number.</summary>
 /// <param name="Self">The node that the store belongs to.</param>
 /// <param name="Members">The names of all nodes by their numbers, as this life knows them; "" for a gap.</param>
+/// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
 [Wire(0, 32)]
 public sealed partial record BootRecord(
-    ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members) : Record;
+    ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
+    [Since(2)] bool HadOtherNodes = false) : Record;

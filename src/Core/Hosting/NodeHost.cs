@@ -83,8 +83,9 @@ public sealed class NodeHost
 
         SetLevel(level);
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
-        Write(_boot = StoreOwner.Note(incarnation, Self, configuration));
-        var started = new Started(incarnation, []) { Boot = machine, Date = date, Speaks = Speaks, Level = level };
+        Write(_boot = StoreOwner.Note(last, incarnation, Self, configuration));
+        var started = new Started(incarnation, [])
+            { Boot = machine, Date = date, Speaks = Speaks, Level = level, HadOtherNodes = _boot.HadOtherNodes };
         for (var i = 0; i < _stack.Components.Length; i++)
             Tell(i, _routes.RecordsOf(i, records) is [_, ..] own ? started with { Records = own } : started, _written);
         Drain();
@@ -110,8 +111,7 @@ public sealed class NodeHost
         }
 
         if (command is Reconfigured changed) _stack.Context.Configuration = changed.Next;
-        if (command is Reconfigured { Next: var next } && !IsHalted && StoreOwner.Renew(_boot, next) is { } boot)
-            Write(_boot = boot);
+        if (!IsHalted && StoreOwner.Renew(_boot, (command as Reconfigured)?.Next) is { } boot) Write(_boot = boot);
         var hearers = _routes.HearersOf(command.GetType());
         Invariant.That(hearers.Length > 0);
         foreach (var hearer in hearers) Tell(hearer, command, 0);

@@ -9,12 +9,18 @@ namespace Ocf.Hosting;
 /// </summary>
 internal static class StoreOwner
 {
-    public static BootRecord Note(ulong life, NodeId self, ClusterConfiguration configuration) =>
-        new(life, self, [.. configuration.Nodes.Select(node => node.Name)]);
+    public static BootRecord Note(BootRecord? last, ulong life, NodeId self, ClusterConfiguration configuration)
+    {
+        string[] names = [.. configuration.Nodes.Select(node => node.Name)];
+        return new(life, self, names, last is not null && (last.HadOtherNodes || !last.Members.SequenceEqual(names)));
+    }
 
     /// <summary>The record of a life that goes on with other nodes; null if the nodes are the same.</summary>
-    public static BootRecord? Renew(BootRecord? last, ClusterConfiguration next) =>
-        last is not null && Note(last.Incarnation, last.Self, next) is var boot && boot != last ? boot : null;
+    public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next) =>
+        last is not null && next is not null
+        && Note(last, last.Incarnation, last.Self, next) is var boot && boot != last
+            ? boot
+            : null;
 
     /// <summary>What forbids it and what to do, in a sentence; empty if nothing does.</summary>
     /// <param name="last">The last start that the store knows of.</param>

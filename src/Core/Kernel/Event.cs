@@ -101,4 +101,7 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     /// <summary>In seconds since 1970, as the clock of the machine has it now.</summary>
     public long Date { get; init; }
+
+    /// <summary>The cluster has had other nodes since the store of this node began.</summary>
+    public bool HadOtherNodes { get; init; }
 }

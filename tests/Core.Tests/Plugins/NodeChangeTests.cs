@@ -88,13 +88,17 @@ public sealed class NodeChangeTests
 
     /// <summary>Half of four nodes would be enough with the first one, and two of three were enough before.</summary>
     [Theory]
-    [InlineData("old", false)]
-    [InlineData("new", true)]
-    public void The_new_voters_form_a_first_primary_only_for_a_new_group(string group, bool isQuorate)
+    [InlineData("old", false, false)]
+    [InlineData("old", true, false)]
+    [InlineData("new", false, true)]
+    public void The_new_voters_form_a_first_primary_only_for_a_new_group(string group, bool isAway, bool isQuorate)
     {
         var join = new JoinGroup("old", "", true, new GroupRules(false, false, GroupQuorumRule.LastView));
         TestProgram[] first = [new TestProgram(_cluster, 1).Ask(join), new TestProgram(_cluster, 2).Ask(join)];
-        Change(Four, 0, 1, 2);
+        if (isAway) _cluster.Nodes[0].Crash();
+        _cluster.ConfigurationOf = _ => Four;
+        if (isAway) _cluster.Nodes[0].Boot();
+        Change(Four, isAway ? [1, 2] : [0, 1, 2]);
         _cluster.Isolate(1, 2);
         _cluster.RunSeconds(3);
         new TestProgram(_cluster, 0).Ask(join with { Group = group });

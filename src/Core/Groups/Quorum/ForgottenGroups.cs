@@ -21,12 +21,13 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 
     public bool MayBeAny => !_unheard.IsEmpty;
 
-    public void Restore(IReadOnlyList<Record> records)
+    public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None);
-        var record = records.OfType<UnheardRecord>().SingleOrDefault();
+        var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
-        _voters = records.OfType<VotersRecord>().SingleOrDefault()?.Nodes ?? NodeSet.Empty;
+        _voters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
+            ?? (started.HadOtherNodes ? NodeSet.Empty : configured);
     }
 
     /// <summary>The view that is installed next counts by these members.</summary>
@@ -45,7 +46,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         Invariant.That(view.Contains(self) && !_unheard.Contains(self));
         _view = view.Id;
         var isNewcomer = !_isNoted && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
-        if (isNewcomer || (!_voters.IsEmpty && _voters != configured))
+        if (isNewcomer || _voters != configured)
         {
             (_unheard, _isNoted) = (configured - self, true);
             effects.Write(new UnheardRecord(_unheard));

@@ -81,7 +81,7 @@ public sealed class GroupQuorum : IComponent
                 break;
             case Started started:
                 Invariant.That(_votes.Count == 0);
-                _forgotten.Restore(started.Records);
+                _forgotten.Restore(started);
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
                     var lastTried = record.Tried is [.., var last] ? last.Number : 0;

@@ -65,6 +65,6 @@ public sealed partial record GroupNamesTold(
 [Wire(19, 33), Since(2)]
 public sealed partial record UnheardRecord(NodeSet Nodes) : Record;
 
-/// <summary>The configured members by which this node has last counted the votes of groups.</summary>
+/// <summary>The configured members by which this node has counted since they last changed.</summary>
 [Wire(19, 34), Since(2)]
 public sealed partial record VotersRecord(NodeSet Nodes) : Record;
