@@ -126,6 +126,7 @@ public sealed class Group : IAsyncDisposable
     {
         if (_ending.IsCancellationRequested) return;
         await _ending.CancelAsync().ConfigureAwait(false);
+        await _sender.EndAsync().ConfigureAwait(false);
         // Without this the others would take it for dead.
         await _connection.AskAsync(null, default, Place).ConfigureAwait(false);
         _connection.Dispose();

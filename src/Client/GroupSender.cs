@@ -112,6 +112,13 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         while (_waiting.Reader.TryRead(out var item)) item.Done.TrySetException(fault);
     }
 
+    /// <summary>Ends, and waits for a request that is half written: another frame must not land within it.</summary>
+    public async Task EndAsync()
+    {
+        End();
+        while (Volatile.Read(ref _isWriting)) await Task.Delay(1).ConfigureAwait(false);
+    }
+
     private void FlushSoon()
     {
         if (_gatherer != Environment.CurrentManagedThreadId && !Interlocked.Exchange(ref _isDue, true))

@@ -64,6 +64,23 @@ public sealed class GroupHandlerTests : IDisposable
     }
 
     [Fact]
+    public async Task To_leave_frees_a_handler_that_waits_for_its_own_message()
+    {
+        var sending = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var group = await Cluster.JoinAsync("stuck", new GroupOptions { Handler = Wait });
+        var sent = await sending.Task.WaitAsync(Patience);
+        await group.DisposeAsync().AsTask().WaitAsync(Patience);
+        await Assert.ThrowsAsync<NodeUnavailableException>(() => sent);
+
+        void Wait(Group own, GroupEvent happened)
+        {
+            var message = own.SendAsync("never heard");
+            sending.SetResult(message);
+            message.Wait();
+        }
+    }
+
+    [Fact]
     public async Task A_member_with_a_handler_gives_its_state()
     {
         await using var first = await Cluster.JoinAsync(
