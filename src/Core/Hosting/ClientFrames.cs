@@ -21,23 +21,24 @@ public static class ClientFrames
 
     // To grow a buffer for each frame would take more than to encode it.
     [ThreadStatic] private static WireWriter? _writer;
-    [ThreadStatic] private static byte[]? _frame;
 
     public static byte[] Encode<T>(T frame)
-        where T : IWirePart<T> => EncodeForNow(frame).ToArray();
+        where T : IWirePart<T>
+    {
+        Span<byte> header = stackalloc byte[HeaderLength];
+        var content = EncodeForNow(frame, header);
+        return [.. header, .. content];
+    }
 
-    /// <summary>Good until this thread encodes the next frame.</summary>
-    public static ReadOnlySpan<byte> EncodeForNow<T>(T frame)
+    /// <returns>What follows the header, until this thread encodes the next frame.</returns>
+    public static ReadOnlySpan<byte> EncodeForNow<T>(T frame, scoped Span<byte> header)
         where T : IWirePart<T>
     {
         var writer = _writer ??= new WireWriter();
         writer.Clear();
         frame.Encode(writer);
-        var length = HeaderLength + writer.Length;
-        var bytes = _frame?.Length >= length ? _frame : _frame = new byte[2 * length];
-        BinaryPrimitives.WriteInt32BigEndian(bytes, writer.Length);
-        writer.Written.CopyTo(bytes.AsSpan(HeaderLength));
-        return bytes.AsSpan(0, length);
+        BinaryPrimitives.WriteInt32BigEndian(header, writer.Length);
+        return writer.Written;
     }
 
     /// <summary>The length of the frame that begins with this header; null if it is longer than it may be.</summary>

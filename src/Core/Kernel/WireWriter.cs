@@ -16,7 +16,12 @@ public sealed class WireWriter(int capacity = 256)
     /// <summary>The largest encoded message, in bytes; what a datagram carries with its envelope.</summary>
     public const int MaxLength = 60_000;
 
+    private const int Places = 64;
+
+    // By depth and key of a part: how many bytes beyond one its length took last time. A wrong guess costs a move.
+    private Widths _wider;
     private byte[] _buffer = new byte[Math.Max(1, capacity)];
+    private uint _depth;
 
     /// <summary>The protocol level in force: fields that are newer are left out.</summary>
     public int Level { get; set; } = ProtocolLevel.Newest;
@@ -25,7 +30,7 @@ public sealed class WireWriter(int capacity = 256)
 
     public ReadOnlySpan<byte> Written => _buffer.AsSpan(0, Length);
 
-    public void Clear() => Length = 0;
+    public void Clear() => (Length, _depth) = (0, 0);
 
     /// <summary>An unsigned number in groups of seven bits, lowest first.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -96,16 +101,17 @@ public sealed class WireWriter(int capacity = 256)
     /// </summary>
     public WirePart Begin(uint key)
     {
-        var start = Length;
+        var (start, place) = (Length, (int)((key / 8 + 11 * _depth++) % Places));
         UInt(key);
-        UInt(0);
-        return new WirePart(start, Length);
+        var prefix = Length;
+        Reserve(1 + _wider[place]);
+        return new WirePart(start, prefix, Length, place);
     }
 
     /// <summary>Ends a field that is left out if nothing was written into it.</summary>
     public void End(WirePart part)
     {
-        if (Length == part.Body) Length = part.Start;
+        if (Length == part.Body) (Length, _depth) = (part.Start, _depth - 1);
         else EndAlways(part);
     }
 
@@ -113,19 +119,18 @@ public sealed class WireWriter(int capacity = 256)
     public void EndAlways(WirePart part)
     {
         var length = Length - part.Body;
-        var more = 0;
-        for (var rest = length >> 7; rest > 0; rest >>= 7) more++;
-        if (more > 0)
+        var wider = BitOperations.Log2((uint)length) / 7;
+        var body = part.Prefix + 1 + wider;
+        if (body != part.Body)
         {
-            // One byte was left for the length, which is enough for nearly all.
-            Reserve(more);
-            _buffer.AsSpan(part.Body, length).CopyTo(_buffer.AsSpan(part.Body + more));
+            Reserve(Math.Max(0, body - part.Body));
+            _buffer.AsSpan(part.Body, length).CopyTo(_buffer.AsSpan(body));
+            _wider[part.Place] = (byte)wider;
         }
 
-        var end = Length;
-        Length = part.Body - 1;
+        Length = part.Prefix;
         UInt((ulong)length);
-        Length = end;
+        (Length, _depth) = (body + length, _depth - 1);
     }
 
     private static string Fitting(string value, int max)
@@ -149,6 +154,7 @@ public sealed class WireWriter(int capacity = 256)
         bytes[^1] &= 0x7f;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Span<byte> Reserve(int count)
     {
         var needed = Length + count;
@@ -157,7 +163,14 @@ public sealed class WireWriter(int capacity = 256)
         Length = needed;
         return span;
     }
+
+    [InlineArray(Places)]
+    private struct Widths
+    {
+        private byte _first;
+    }
 }
 
-/// <summary>Where a field with a length began, and where what it holds begins.</summary>
-public readonly record struct WirePart(int Start, int Body);
+/// <summary>Where a field with a length begins, where that length does, and where its contents do.</summary>
+/// <param name="Place">Where the writer remembers the width of such a length.</param>
+public readonly record struct WirePart(int Start, int Prefix, int Body, int Place);

@@ -137,9 +137,11 @@ internal sealed class ClientSession(
 
     private void Add(ClientTold told)
     {
-        var frame = ClientFrames.EncodeForNow(told);
-        _hasLongAnswers |= MayUse && frame.Length >= LongAnswer;
-        _gathered.AddRange(frame);
+        Span<byte> header = stackalloc byte[ClientFrames.HeaderLength];
+        var content = ClientFrames.EncodeForNow(told, header);
+        _hasLongAnswers |= MayUse && content.Length >= LongAnswer;
+        _gathered.AddRange(header);
+        _gathered.AddRange(content);
     }
 
     /// <summary>False if the program is to be sent away.</summary>

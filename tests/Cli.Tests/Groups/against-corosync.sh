@@ -10,10 +10,12 @@ seconds=${1:-2}
 # Bytes of a message, senders, and for each sender the messages under way and those in a second (0: as many as it can).
 # The fixed rates are about half of what Corosync carries.
 loads=${LOADS:-"64,1,4096,0 1024,1,1024,0 16384,1,128,0 65536,1,32,0 64,3,1024,0 1024,3,256,0 16384,3,32,0 65536,3,8,0
-    64,1,512,0 1024,1,256,0 16384,1,16,0 65536,1,4,0 64,3,128,0 1024,3,64,0 16384,3,4,0 65536,3,2,0
+    64,1,512,0 1024,1,256,0 16384,1,16,0 65536,1,4,0 64,3,128,0 1024,3,128,0 16384,3,4,0 65536,3,2,0
     64,1,4096,12000 1024,1,1024,12000 16384,1,128,1200 65536,1,32,300
     64,3,1024,4000 1024,3,256,4000 16384,3,32,400 65536,3,8,100"}
 nodes="1 2 3"
+# A sender that is compiled while it runs would spend its few seconds on that.
+export OCF_NATIVE=1
 ocf=${OCF:-$root/ocf}
 . "$here/../network.sh"
 

@@ -50,6 +50,26 @@ public sealed class WireTests
     }
 
     [Fact]
+    public void The_bytes_of_a_part_do_not_depend_on_the_parts_that_were_written_before()
+    {
+        var used = new WireWriter(capacity: 1);
+        int[] lengths = [0, 1, 124, 125, 127, 128, 16_380, 16_384];
+        foreach (var length in lengths.SelectMany(first => lengths.SelectMany(second => new[] { first, second })))
+            Assert.Equal(Write(new WireWriter(), length), Write(used, length));
+
+        static byte[] Write(WireWriter writer, int length)
+        {
+            writer.Clear();
+            var outer = writer.Begin(10);
+            var inner = writer.Begin(10);
+            for (var i = 0; i < length; i++) writer.UInt((ulong)i % 100);
+            writer.End(inner);
+            writer.EndAlways(outer);
+            return writer.Written.ToArray();
+        }
+    }
+
+    [Fact]
     public void A_text_is_cut_between_characters()
     {
         var writer = new WireWriter();

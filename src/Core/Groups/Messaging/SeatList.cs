@@ -14,7 +14,8 @@ internal sealed class SeatList
 
     public IEnumerable<GroupSeat> All => _groups.Values.SelectMany(seats => seats);
 
-    public IReadOnlyList<GroupSeat> Of(string group) => _groups.GetValueOrDefault(group, Nobody);
+    /// <summary>Not an interface, whose enumerator would be allocated for each message.</summary>
+    public List<GroupSeat> Of(string group) => _groups.GetValueOrDefault(group, Nobody);
 
     public GroupSeat? Find(string group, ProgramCall id) => Of(group).FirstOrDefault(seat => seat.Id == id);
 
