@@ -38,7 +38,7 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 
-    /// <summary>Events that programs publish and read under a name. There is no need to make a topic first.</summary>
+    /// <summary>Events that programs publish and read under a name. Only administrators make a new topic.</summary>
     public Topic Topic(string name) => new(this, name);
 
     /// <summary>Messages of which each goes to one of several programs. There is no need to make it first.</summary>

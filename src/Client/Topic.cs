@@ -28,15 +28,20 @@ public sealed class Topic
         ? this
         : new(_cluster, _name, await InsistAsync(TopicAct.Bind, "", null, cancellation).ConfigureAwait(false));
 
+    /// <summary>An administrator makes the topic if there is none. Other users can then publish to it.</summary>
+    public Task CreateAsync(CancellationToken cancellation = default) =>
+        UseAsync(TopicAct.Create, "", null, cancellation);
+
     /// <summary>
-    /// Gives the name to a new, empty topic, and drops the cursors. Programs that read or have opened the old topic go
-    /// on with it among themselves.
+    /// An administrator gives the name to a new, empty topic, and drops the cursors. Programs that read or have opened
+    /// the old topic go on with it among themselves.
     /// </summary>
     public Task UnlinkAsync(CancellationToken cancellation = default) =>
         UseAsync(TopicAct.Unlink, "", null, cancellation);
 
     /// <summary>Adds an event, once, also if this node ends meanwhile.</summary>
     /// <returns>Its number, when the event is on the disks of most nodes.</returns>
+    /// <exception cref="RequestRefusedException">There is no such topic, and this user is no administrator.</exception>
     public Task<ulong> PublishAsync(string text, CancellationToken cancellation = default) =>
         PublishAsync(new NewEvent(text), cancellation);
 
@@ -54,7 +59,13 @@ public sealed class Topic
                 _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest, _generation,
                 bytes, news.Reference),
             cancellation).ConfigureAwait(false);
-        return result.Revision;
+        return result.Outcome == StateOutcome.Done
+            ? result.Revision
+            : throw new RequestRefusedException(
+                $"there is no topic '{_name}'; an administrator makes it with 'ocf event create'")
+            {
+                IsForbidden = true,
+            };
     }
 
     /// <summary>Drops an event before its retention is over.</summary>
@@ -93,37 +104,48 @@ public sealed class Topic
         foreach (var subject in wanted.Subjects) TextLimit.Check(subject, Topics.MaxName, "a filter");
         if (wanted.Subjects.Count > ReadEvents.MaxSubjects)
             throw new RequestRefusedException($"a reader has at most {ReadEvents.MaxSubjects} filters");
-        var open = await OpenAsync(cancellation).ConfigureAwait(false);
-        var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
-            .ConfigureAwait(false);
+        if (wanted.OtherTopics.Count > OtherTopics.MaxTopics)
+            throw new RequestRefusedException($"a reader has at most {OtherTopics.MaxTopics} other topics");
+        var (topics, places) = (new List<Topic>(), new List<TopicPlace>());
+        foreach (var topic in wanted.OtherTopics.Except([_name]).Select(_cluster.Topic).Prepend(this))
+        {
+            var open = await topic.OpenAsync(cancellation).ConfigureAwait(false);
+            var last = await open.InsistAsync(TopicAct.Open, wanted.Cursor, wanted.After, cancellation)
+                .ConfigureAwait(false);
+            topics.Add(open);
+            places.Add(new TopicPlace(open._name, last, open._generation));
+        }
+
         return new TopicReading(
-            open.FollowAsync(wanted, last, CancellationToken.None),
+            FollowAsync(wanted, [.. places], CancellationToken.None),
             (done, stop) => wanted.Cursor == ""
                 ? Task.CompletedTask
-                : open.InsistAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
+                : topics.First(topic => topic._name == done.Topic)
+                    .InsistAsync(TopicAct.Acknowledge, wanted.Cursor, done.Number, stop));
     }
 
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
-        Subscription wanted, ulong last, [EnumeratorCancellation] CancellationToken cancellation)
+        Subscription wanted, TopicPlace[] places, [EnumeratorCancellation] CancellationToken cancellation)
     {
-        var missed = 0UL;
+        var missed = new ulong[places.Length];
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-            while (await NextAsync(connection, wanted, last, cancellation).ConfigureAwait(false) is { } told)
+            while (await NextAsync(connection, wanted, places, cancellation).ConfigureAwait(false) is { } told)
             {
                 if (told.IsLeaving && wanted.EndsWithNode) yield break;
                 if (told.IsLeaving) break;
-                (last, missed) = (told.Last, missed + told.Lost);
+                var i = told.Place;
+                (places[i], missed[i]) = (places[i] with { After = told.Last }, missed[i] + told.Lost);
                 foreach (var next in told.Events)
                 {
                     var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
                     DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);
-                    yield return new TopicEvent(number, text, missed, subject, priority, publisher, node, time)
+                    yield return new TopicEvent(number, text, missed[i], subject, priority, publisher, node, time)
                     {
-                        Topic = _name, Id = id, Reference = reference, Binary = bytes,
+                        Topic = places[i].Topic, Id = id, Reference = reference, Binary = bytes,
                     };
-                    missed = 0;
+                    missed[i] = 0;
                 }
             }
 
@@ -132,10 +154,12 @@ public sealed class Topic
     }
 
     /// <summary>Null if the node has ended.</summary>
-    private async Task<EventsTold?> NextAsync(
-        Connection connection, Subscription wanted, ulong after, CancellationToken cancellation)
+    private static async Task<EventsTold?> NextAsync(
+        Connection connection, Subscription wanted, TopicPlace[] places, CancellationToken cancellation)
     {
-        var read = new ReadEvents(_name, after, wanted.Subjects, wanted.Priority, _generation);
+        var (name, after, generation) = places[0];
+        var others = places.Length > 1 ? new OtherTopics(places[1..]) : null;
+        var read = new ReadEvents(name, after, wanted.Subjects, wanted.Priority, generation, others);
         await connection.AskAsync(read, cancellation).ConfigureAwait(false);
         var answer = (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer;
         return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;

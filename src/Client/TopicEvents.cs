@@ -73,6 +73,12 @@ public sealed record Subscription
     /// </summary>
     public string Cursor { get; init; } = "";
 
+    /// <summary>
+    /// Up to 15 more topics. The events of all come in one order, which is the same for every reader on every node.
+    /// The other options hold for each of them.
+    /// </summary>
+    public IReadOnlyList<string> OtherTopics { get; init; } = [];
+
     /// <summary>Up to 16 subjects; none for all. A <c>*</c> at the beginning or end stands for any text.</summary>
     public IReadOnlyList<string> Subjects { get; init; } = [];
 

@@ -34,6 +34,7 @@ internal sealed class LabCluster : IDisposable
             new NodeId((byte)i), node.Name, shell, Network, Path.Combine(folder, "nodes", node.Name), installed))];
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
         Operator = new LabOperator(this, _ending.Token);
+        Programs = new LabPrograms(this);
         Switches = new LabSwitches(this, scenario);
         _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
         File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Cluster));
@@ -55,6 +56,8 @@ internal sealed class LabCluster : IDisposable
     public LabAgents Agents { get; }
 
     public LabOperator Operator { get; }
+
+    public LabPrograms Programs { get; }
 
     public LabNetwork Network { get; }
 
@@ -95,6 +98,7 @@ internal sealed class LabCluster : IDisposable
     {
         _ending.Cancel();
         _switch.Dispose();
+        Programs.Dispose();
         foreach (var node in Nodes) node.PowerOff();
         _children.Dispose();
     }

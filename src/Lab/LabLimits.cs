@@ -36,9 +36,12 @@ public static class LabLimits
                     if (WhyNot(act) is { } reason)
                         refused.Add($"{scenario.FileName}:{step.Line}: {verb.Kind} {NotForReal}: {reason}");
         foreach (var workload in scenario.Workloads.Where(each => each.Kind.Command is null))
-            refused.Add(
-                $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: the agents " +
-                "of a lab serve no clients");
+            if (!PortableWorkloads.Has(workload.Kind))
+                refused.Add(
+                    $"{scenario.FileName}:{workload.Line}: workload '{workload.Id}' cannot be run for real: "
+                    + (workload.Kind == WorkloadKind.KvRegister
+                        ? "the agents of a lab serve no clients"
+                        : $"programs of the kind {workload.Kind.Name} need a simulated node"));
         return [.. refused.Distinct()];
     }
 

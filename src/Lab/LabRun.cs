@@ -15,6 +15,7 @@ public sealed class LabRun
     private readonly LabCluster _lab;
     private readonly StepDriver _steps;
     private readonly CommandClients _commands;
+    private readonly IClientWorkload[] _programs;
     private readonly ClaimJudge _judge;
     private readonly PromiseJudge _promises;
     private readonly MeterPanel _meters;
@@ -31,12 +32,19 @@ public sealed class LabRun
         _scenario = scenario;
         _seed = seed;
         _listener = listener;
-        _judge = new ClaimJudge(scenario);
         StepDriver? steps = null;
         _lab = new LabCluster(scenario, folder, seed, step => steps?.IsDone(step) ?? false, Tell)
         {
             LogFormat = logs,
         };
+        _programs =
+        [
+            .. from workload in scenario.Workloads
+               where workload.Kind.Command is null
+               select PortableWorkloads.Make(_lab.Programs, workload, keepsLatencies: true),
+        ];
+        _lab.Truth.Clients = [.. _programs.Select(workload => workload.Seen).OfType<IClientTimes>()];
+        _judge = new ClaimJudge(scenario) { Histories = PortableWorkloads.HistoriesOf(_programs) };
         _promises = new PromiseJudge(
             _lab.Truth, scenario.Testbed, scenario.Expect, offence => Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_lab.Truth, scenario.Testbed);
@@ -63,6 +71,7 @@ public sealed class LabRun
         loop.RestartClock();
         _steps.Begin();
         _commands.Begin();
+        foreach (var workload in _programs) workload.Begin();
         loop.Run(IsOver, _lab.Truth.Look, Judge);
         var values = _meters.Finish();
         return new LabResult(
@@ -90,7 +99,7 @@ public sealed class LabRun
     {
         var now = _lab.Loop.Now;
         if (_isStopped || now >= _scenario.Limit || _promises.AnyFailed || _judge.AnyFailed) return true;
-        if (!_steps.AllDone || !_commands.AreOver) return false;
+        if (!_steps.AllDone || !_commands.AreOver || _programs.Any(workload => !workload.IsOver)) return false;
         var isDue = now - _steps.LastDeed > ConvergenceBound + _scenario.Cluster.Properties.FencingTimeout;
         if (!_promises.IsComplete(isDue))
         {

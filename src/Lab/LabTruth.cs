@@ -12,7 +12,7 @@ namespace Ocf.Lab;
 /// witness log, and only views and quorum by what the nodes say. Reports of two nodes are never of the same instant, so
 /// what needs one (<see cref="IExactTruth"/>) is not known here.
 /// </summary>
-internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepDone) : ITruth
+internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepDone) : IProgramTruth
 {
     private readonly NodeStatus?[] _statuses = new NodeStatus?[lab.Nodes.Length];
     private readonly View?[] _views = new View?[lab.Nodes.Length];
@@ -43,10 +43,13 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public IReadOnlyList<InstalledView> NewlyInstalled => _installed;
 
-    /// <summary>No resource of a lab serves clients.</summary>
-    public IReadOnlyList<IClientTimes> Clients => [];
+    public IReadOnlyList<IClientTimes> Clients { get; set; } = [];
 
-    public string? WrongAnswer => lab.Operator.Offence;
+    public IReadOnlyList<RaisedEvent> NewlyRaised => lab.Programs.Talk;
+
+    public IReadOnlyDictionary<string, List<EntryHolder>> Holders => lab.Programs.Holders;
+
+    public string? WrongAnswer => lab.Operator.Offence ?? lab.Programs.Offence;
 
     public bool AreSwitchesHealthy => lab.Switches.AreHealthy;
 
@@ -82,6 +85,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool IsUp(NodeId node) => lab.Nodes[node.Index].Daemon != 0;
 
     public bool IsWell(NodeId node) => IsUp(node) && !lab.Nodes[node.Index].IsPaused;
+
+    public bool IsListening(NodeId node) => IsUp(node) && _statuses[node.Index] is not null;
+
+    public bool OwesAnswers(NodeId node) => IsWell(node) && Quorate(node);
 
     public int DiskOf(NodeId node, ulong incarnation) =>
         _firstLives[node.Index].FindLastIndex(first => first <= incarnation);
@@ -186,7 +193,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     /// <summary>Reads the log and looks at every state file; true if anything is not as it was.</summary>
     public bool Look()
     {
-        var changed = _installed.Count > 0;
+        var changed = lab.Programs.Look() || _installed.Count > 0;
         foreach (var entry in _log.ReadNew())
         {
             Apply(entry);
@@ -216,6 +223,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public void Observed()
     {
         _installed.Clear();
+        lab.Programs.Talk.Clear();
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }

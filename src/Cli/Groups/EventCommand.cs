@@ -14,8 +14,10 @@ internal static class EventCommand
         var cursor = new Argument<string>("CURSOR") { Description = "Its name" };
         return new Command("event", "Publish and read the events of topics")
         {
+            ClientCommand.Create("create", "Make a topic, so that users who are no administrators can publish", [topic],
+                (parsed, cluster, stop) => cluster.Topic(parsed.GetRequiredValue(topic)).CreateAsync(stop)),
             Publish(topic),
-            Read(topic, terminal),
+            Read(terminal),
             ListTopics(terminal),
             ClientCommand.Create("clear", "Drop one event", [topic, number], (parsed, cluster, stop) =>
                 cluster.Topic(parsed.GetRequiredValue(topic)).ClearAsync(parsed.GetRequiredValue(number), stop)),
@@ -58,8 +60,13 @@ internal static class EventCommand
         }).With(subject, priority, retention);
     }
 
-    private static Command Read(Argument<string> topic, Terminal terminal)
+    private static Command Read(Terminal terminal)
     {
+        var topics = new Argument<string[]>("TOPIC")
+        {
+            Description = "Its name; the events of several topics come in one order",
+            Arity = ArgumentArity.OneOrMore,
+        };
         var after = Option<ulong?>(
             "--after", "NUMBER", "Begin after that event; 0 for all that are kept (default: new ones only)");
         var cursor = Option<string>("--cursor", "NAME", "Go on where the last reader with this name has stopped");
@@ -67,18 +74,20 @@ internal static class EventCommand
         var priority = Option<int?>("--priority", "0..3", "Only this priority and higher ones; 0 is the highest");
         var isLong = new Option<bool>("--long") { Description = "Also print time, publisher, priority and subject" };
         var command = ClientCommand.CreateEndless(
-            "read", "Print the events of a topic, until the command is stopped", [topic],
+            "read", "Print the events of a topic, until the command is stopped", [topics],
             async (parsed, cluster, stop) =>
             {
+                var names = parsed.GetRequiredValue(topics);
                 var wanted = new Subscription
                 {
+                    OtherTopics = names[1..],
                     After = parsed.GetValue(after),
                     Cursor = parsed.GetValue(cursor) ?? "",
                     Subjects = parsed.GetValue(subjects) ?? [],
                     Priority = parsed.GetValue(priority),
                 };
-                await foreach (var told in cluster.Topic(parsed.GetRequiredValue(topic)).ReadAsync(wanted, stop))
-                    Print(told, parsed.GetValue(isLong), terminal);
+                await foreach (var told in cluster.Topic(names[0]).ReadAsync(wanted, stop))
+                    Print(told, names.Length > 1 ? $"{told.Topic} " : "", parsed.GetValue(isLong), terminal);
                 return ExitCode.Success;
             });
         return command.With(after, cursor, subjects, priority, isLong);
@@ -87,12 +96,12 @@ internal static class EventCommand
     private static Option<T> Option<T>(string name, string value, string description) =>
         new(name) { HelpName = value, Description = description };
 
-    private static void Print(TopicEvent told, bool isLong, Terminal terminal)
+    private static void Print(TopicEvent told, string topic, bool isLong, Terminal terminal)
     {
-        if (told.Missed > 0) terminal.Output.WriteLine($"({Words.Count((long)told.Missed, "event")} not kept)");
+        if (told.Missed > 0) terminal.Output.WriteLine($"{topic}({Words.Count((long)told.Missed, "event")} not kept)");
         var header = $" {told.At:u} {told.Publisher}@{told.Node} p{told.Priority} {told.Subject}".TrimEnd();
         var text = told.IsBinary ? $"base64:{Convert.ToBase64String(told.Data.Span)}" : told.Text;
-        terminal.Output.WriteLine($"{told.Number}{(isLong ? header : "")}: {text}");
+        terminal.Output.WriteLine($"{topic}{told.Number}{(isLong ? header : "")}: {text}");
         terminal.Output.Flush();
     }
 }

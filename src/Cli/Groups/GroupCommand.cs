@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ocf.Client;
-using Ocf.Groups;
 
 namespace Ocf.Cli;
 
@@ -43,26 +42,15 @@ internal static class GroupCommand
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = _ => "",
         };
-        var onExpel = new Option<string>("--on-expel")
-        {
-            Description = "A shell command that is run if another member expels this one",
-            HelpName = "COMMAND",
-        };
+        var onExpel = ExpelOption.Create();
         return ClientCommand.CreateEndless(
             "join", "Be a member until the command is stopped, and print what happens", [group, about],
             async (parsed, cluster, stop) =>
             {
-                try
-                {
-                    var (name, text) = (parsed.GetRequiredValue(group), parsed.GetRequiredValue(about));
-                    return await PrintAsync(await cluster.JoinAsync(name, text, stop), terminal, stop);
-                }
-                catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled)
-                {
-                    if (parsed.GetValue(onExpel) is { } script)
-                        await HeldProgram.RunAsync(["/bin/sh", "-c", script], 0, stop);
-                    throw;
-                }
+                var (name, text) = (parsed.GetRequiredValue(group), parsed.GetRequiredValue(about));
+                var place = await cluster.JoinAsync(name, text, stop);
+                await ExpelOption.WatchAsync(PrintAsync(place, terminal, stop), parsed.GetValue(onExpel), stop);
+                return ExitCode.Success;
             }).With(onExpel);
     }
 
@@ -78,7 +66,9 @@ internal static class GroupCommand
                     GroupMessage message => $"(no member): {message.Text}",
                     GroupMembers members => $"members: {string.Join(", ", members.Members.Select(NameOf))}",
                     GroupTransition end => $"going on together: {string.Join(", ", end.Together.Select(NameOf))}",
-                    _ => "",
+                    GroupQuorumChanged quorum => quorum.HasQuorum ? "the group has quorum" : "the group has no quorum",
+                    GroupApplication asks => $"wants to join: {NameOf(asks.Program)}",
+                    _ => $"{happened}",
                 });
                 terminal.Output.Flush();
             }

@@ -41,6 +41,7 @@ internal static class VoteCommand
             Description = "The voters decide on each new one, whose node is OCF_APPLICANT; so long may a phase take",
             HelpName = "SECONDS",
         };
+        var onExpel = ExpelOption.Create();
         var command = ClientCommand.CreateEndless(
             "join", "Vote by a command, which gets OCF_PROPOSAL, OCF_STATE, OCF_PHASE and OCF_TOKEN", [group, program],
             async (parsed, cluster, stop) =>
@@ -55,10 +56,11 @@ internal static class VoteCommand
                 {
                     await using var place = await cluster.JoinVotingAsync(
                         parsed.GetRequiredValue(group), options, parsed.GetValue(weight) ?? 1, stop);
-                    await VoteUntilLostAsync(place, words, terminal, stop);
+                    var voting = VoteUntilLostAsync(place, words, terminal, stop);
+                    await ExpelOption.WatchAsync(voting, parsed.GetValue(onExpel), stop);
                 }
             });
-        return command.With(weight, admit);
+        return command.With(weight, admit, onExpel);
     }
 
     private static Command Propose(Terminal terminal)

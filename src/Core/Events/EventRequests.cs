@@ -3,7 +3,10 @@ using Ocf.Kernel;
 
 namespace Ocf.Events;
 
-/// <summary>A program adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event.</summary>
+/// <summary>
+/// A program adds an event to a topic. A <see cref="StateChanged"/> gives the number of the event. The first event of
+/// an administrator creates the topic. Other users are answered with a conflict while there is no such topic.
+/// </summary>
 /// <param name="Subject">What filters look at, such as <c>disk/full</c>.</param>
 /// <param name="Publisher">The name that the program gives itself.</param>
 /// <param name="Priority">From 0, the highest, to 3. A full topic drops its oldest event of the lowest one.</param>
@@ -47,7 +50,8 @@ public sealed partial record UseTopic(
     ulong? Generation = null) : ClientRequest
 {
     public override ClientAccess Needs =>
-        Topics.IsSecret(Topic) || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
+        Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink
+        || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
             ? ClientAccess.Administer
             : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" ? ClientAccess.Read
             : ClientAccess.Use;
@@ -78,6 +82,9 @@ public enum TopicAct
 
     /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound programs keep the old one.</summary>
     Unlink,
+
+    /// <summary>Makes the topic if there is none, so that users who are no administrators can publish to it.</summary>
+    Create,
 }
 
 /// <summary>
@@ -90,29 +97,50 @@ public enum TopicAct
 /// </param>
 /// <param name="Priority">Events of a lower priority, which is a greater number, are left out; absent for none.</param>
 /// <param name="Generation">See <see cref="TopicAct.Bind"/>.</param>
+/// <param name="Others">
+/// More topics to read. Their events come in one order with those of this topic: by id, and then by topic.
+/// </param>
 [Wire(26, 18), Since(2)]
 public sealed partial record ReadEvents(
     [Max(Topics.MaxName)] string Topic,
     ulong After,
     [Max(ReadEvents.MaxSubjects, Topics.MaxName)] IReadOnlyList<string> Subjects,
     int? Priority = null,
-    ulong? Generation = null) : ClientRequest
+    ulong? Generation = null,
+    OtherTopics? Others = null) : ClientRequest
 {
     public const int MaxSubjects = 16;
 
-    public override ClientAccess Needs => Topics.IsSecret(Topic) ? ClientAccess.Administer : ClientAccess.Read;
+    public override ClientAccess Needs =>
+        Places.Any(place => Topics.IsSecret(place.Topic)) ? ClientAccess.Administer : ClientAccess.Read;
+
+    /// <summary>Where the program is in each of its topics. <see cref="EventsTold.Place"/> counts these.</summary>
+    public IEnumerable<TopicPlace> Places => (Others?.Places ?? []).Prepend(new TopicPlace(Topic, After, Generation));
 }
+
+[Wire]
+public sealed partial record OtherTopics([Max(OtherTopics.MaxTopics)] IReadOnlyList<TopicPlace> Places)
+{
+    public const int MaxTopics = 15;
+}
+
+/// <summary>How far a program has read a topic. The fields are those of <see cref="ReadEvents"/>.</summary>
+[Wire]
+public readonly partial record struct TopicPlace(
+    [Max(Topics.MaxName)] string Topic, ulong After, ulong? Generation = null);
 
 /// <summary>The next events of a topic, in the order of their numbers.</summary>
 /// <param name="Lost">So many events before these are not kept any more. Whether they matched is not known.</param>
 /// <param name="Last">The number after which the program goes on reading.</param>
 /// <param name="IsLeaving">There are no events, and this node leaves the cluster.</param>
+/// <param name="Place">Their topic: zero for that of the request, and from one on for its others.</param>
 [Wire(26, 19), Since(2)]
 public sealed partial record EventsTold(
     ulong Lost,
     [Max(Topics.MaxEvents)] IReadOnlyList<EventTold> Events,
     ulong Last,
-    bool IsLeaving = false) : ClientAnswer;
+    bool IsLeaving = false,
+    [Max(OtherTopics.MaxTopics)] int Place = 0) : ClientAnswer;
 
 /// <param name="Number">Each event of a topic has the next one.</param>
 /// <param name="Node">The node on which the event was published.</param>

@@ -135,7 +135,9 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
             "a '*' stands only at the beginning or the end of a filter",
         PublishEvent publish => Topics.Objection(publish.Topic),
         UseTopic use => Topics.Objection(use.Topic),
-        ReadEvents read => Topics.Objection(read.Topic),
+        ReadEvents read when read.Places.DistinctBy(place => place.Topic).Count() < read.Places.Count() =>
+            "a reader names each topic once",
+        ReadEvents read => read.Places.Select(place => Topics.Objection(place.Topic)).OfType<string>().FirstOrDefault(),
         _ => null,
     };
 
@@ -158,7 +160,8 @@ public sealed class EventService(NodeId self, ClusterConfiguration configuration
                 var until = _now + publish.Retention?.Ticks / TimeSpan.TicksPerSecond + 2 ?? 0;
                 var header = new EventHeader(
                     publish.Subject, publish.Publisher, publish.Priority, _now, until, null, publish.Generation,
-                    IsBinary: publish.Bytes is not null, Reference: publish.Reference);
+                    IsBinary: publish.Bytes is not null, Reference: publish.Reference,
+                    NeedsTopic: publish.IsRestricted);
                 var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
                 var command = Publishing(publish.Topic, text, header, publish.Once);
                 effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));

@@ -16,9 +16,9 @@ internal sealed class TopicCopy
     public TopicHead Head { get; set; } = new(0, []);
 
     /// <summary>The events that follow what a program knows, up to the next gap. Both may be none.</summary>
-    public EventsTold Next(ReadEvents read)
+    public EventsTold Next(ReadEvents read, TopicPlace place)
     {
-        var (told, lost, last, size) = (new List<EventTold>(), 0UL, read.After, 0);
+        var (told, lost, last, size) = (new List<EventTold>(), 0UL, place.After, 0);
         var index = Events.Count;
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         for (; last < Head.Last && size < MaxAnswer; index++)
@@ -29,13 +29,13 @@ internal sealed class TopicCopy
             if (gap > 0 && told.Count > 0) break;
             (lost, last) = (lost + gap, next?.Number ?? Head.Last);
             if (next is null || next.Priority > read.Priority) continue;
-            if (generation != (read.Generation ?? Head.Generation)) continue;
+            if (generation != (place.Generation ?? Head.Generation)) continue;
             if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, next.Subject))) continue;
             told.Add(next);
             size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
         }
 
-        Invariant.That(lost + (ulong)told.Count <= last - read.After);
+        Invariant.That(lost + (ulong)told.Count <= last - place.After);
         return new EventsTold(lost, told, last);
     }
 

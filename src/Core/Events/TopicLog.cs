@@ -35,6 +35,7 @@ internal sealed class TopicLog
     {
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
+        if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, 0);
         if (header.IsLasting && Events.FirstOrDefault(each => HeaderOf(each).Publisher == header.Publisher) is { } same)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
@@ -51,7 +52,7 @@ internal sealed class TopicLog
 
         _kept[header.Priority]++;
         NodeId? node = _state.Caller.Life > 0 ? _state.Caller.Node : null;
-        header = header with { Node = node, Generation = header.Generation ?? _generation };
+        header = header with { Node = node, Generation = header.Generation ?? _generation, NeedsTopic = false };
         _state.Put(StateTopic.KeyOf(_key, ++_last), text, header.Pack());
         Invariant.That(_kept.Sum() <= Topics.MaxEvents);
         return Save(_last);
@@ -95,8 +96,10 @@ internal sealed class TopicLog
                 Invariant.That(_kept.Sum() == 0);
                 _isRemoved = true;
                 break;
-            case TopicAct.Unlink when _state.Room < Overhead:
+            case TopicAct.Unlink or TopicAct.Create when _state.Room < Overhead:
                 return new StateResult(StateOutcome.Full, 0);
+            case TopicAct.Create:
+                return Save(number, isCreated: true);
             case TopicAct.Unlink:
                 RemoveCursors();
                 _generation++;
@@ -120,11 +123,11 @@ internal sealed class TopicLog
         _state.Remove(entry.Key);
     }
 
-    private StateResult Save(ulong number)
+    private StateResult Save(ulong number, bool isCreated = false)
     {
         Invariant.That(number <= _last);
         // A user who may only read must not be able to fill the state with empty topics.
-        var isNeeded = _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
+        var isNeeded = isCreated || _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
             || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
         var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack();
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);

@@ -8,7 +8,7 @@ namespace Ocf.Events;
 internal sealed class TopicReaders(ClusterConfiguration configuration)
 {
     private readonly SortedDictionary<string, TopicCopy> _topics = new(StringComparer.Ordinal);
-    private readonly List<(string Key, ReadEvents Read)> _waiting = [];
+    private readonly List<Reader> _waiting = [];
 
     // By the end of their retention and their revision: the topics of the events that have a retention.
     private readonly SortedDictionary<(long Until, ulong Revision), string> _retained = [];
@@ -30,21 +30,15 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
     public IReadOnlyList<EventTold> EventsOf(string topic) =>
         [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.Events.Values.Select(each => each.Told) ?? []];
 
-    public void Read(ReadEvents read, Effects effects)
-    {
-        var key = Topics.KeyOf(read.Topic);
-        var told = _topics.GetValueOrDefault(key)?.Next(read);
-        Invariant.That(told is null || told.Last >= read.After);
-        if (told is { Lost: > 0 } or { Events.Count: > 0 }) effects.Answer(read.Call, told);
-        else _waiting.Add((key, read with { After = told?.Last ?? read.After }));
-    }
+    public void Read(ReadEvents read, Effects effects) =>
+        Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
 
     public void End(ClientCall call) => _waiting.RemoveAll(each => each.Read.Call == call);
 
     /// <summary>This node leaves the cluster, and no program is left waiting.</summary>
     public void Dismiss(Effects effects)
     {
-        foreach (var (_, read) in _waiting) effects.Answer(read.Call, new EventsTold(0, [], read.After, true));
+        foreach (var (read, _) in _waiting) effects.Answer(read.Call, new EventsTold(0, [], read.After, true));
         _waiting.Clear();
     }
 
@@ -63,12 +57,51 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
         if (_waiting.Count == 0) return;
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);
-        foreach (var (_, read) in woken) Read(read, effects);
+        foreach (var reader in woken) Read(reader, effects);
         Invariant.That(!_waiting.Exists(HasNews));
     }
 
-    private bool HasNews((string Key, ReadEvents Read) waiting) =>
-        _topics.GetValueOrDefault(waiting.Key)?.Head.Last > waiting.Read.After;
+    /// <summary>How an event sorts among those of all topics. Only the events of one command share an id.</summary>
+    private static int Compare(EventTold one, string key, EventTold other, string otherKey) =>
+        one.Id != other.Id ? one.Id.CompareTo(other.Id) : string.CompareOrdinal(key, otherKey);
+
+    /// <summary>
+    /// Tells the events of one topic that come before the next event of any other. The copies of all topics are those
+    /// of one revision, so no earlier event can come later.
+    /// </summary>
+    private void Read(Reader reader, Effects effects)
+    {
+        var news = new List<(string Key, EventsTold Told)>();
+        for (var i = 0; i < reader.Places.Length; i++)
+        {
+            var (key, place) = reader.Places[i];
+            if (_topics.GetValueOrDefault(key)?.Next(reader.Read, place) is not { } next) continue;
+            Invariant.That(next.Last >= place.After);
+            if (next is { Lost: > 0 } or { Events.Count: > 0 }) news.Add((key, next with { Place = i }));
+            else reader.Places[i].Place = place with { After = next.Last };
+        }
+
+        if (news.Count == 0) _waiting.Add(reader);
+        else effects.Answer(reader.Read.Call, news.Find(each => each.Told.Events is []).Told ?? Earliest(news));
+    }
+
+    private static EventsTold Earliest(List<(string Key, EventsTold Told)> news)
+    {
+        news.Sort((one, other) => Compare(one.Told.Events[0], one.Key, other.Told.Events[0], other.Key));
+        var (key, told) = news[0];
+        if (news is not [_, var (nextKey, next), ..]) return told;
+        EventTold[] before = [.. told.Events.TakeWhile(each => Compare(each, key, next.Events[0], nextKey) < 0)];
+        Invariant.That(before.Length > 0);
+        return told with { Events = before, Last = before[^1].Number };
+    }
+
+    private bool HasNews(Reader reader)
+    {
+        foreach (var (key, place) in reader.Places)
+            if (_topics.GetValueOrDefault(key)?.Head.Last > place.After)
+                return true;
+        return false;
+    }
 
     private void Copy(StateEntry entry, bool isThere)
     {
@@ -85,7 +118,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             return;
         }
 
-        var (subject, publisher, priority, at, until, node, generation, _, isBinary, reference) =
+        var (subject, publisher, priority, at, until, node, generation, _, isBinary, reference, _) =
             entry.Data.Unpack<EventHeader>();
         var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
@@ -103,4 +136,7 @@ internal sealed class TopicReaders(ClusterConfiguration configuration)
             _retained.Remove((until, entry.Created));
         }
     }
+
+    /// <param name="Places">By the key of each topic: how far it has nothing for this reader.</param>
+    private sealed record Reader(ReadEvents Read, (string Key, TopicPlace Place)[] Places);
 }

@@ -16,6 +16,7 @@ public sealed partial record TopicHead(
 /// <param name="Generation">Absent only in a request, for the present one.</param>
 /// <param name="IsLasting">See <see cref="LastingEvent"/>.</param>
 /// <param name="IsBinary">The text is bytes in base64.</param>
+/// <param name="NeedsTopic">Only in a request: the publisher may not create the topic.</param>
 [Wire]
 public sealed partial record EventHeader(
     [Max(Topics.MaxName)] string Subject,
@@ -27,7 +28,8 @@ public sealed partial record EventHeader(
     ulong? Generation = null,
     bool IsLasting = false,
     bool IsBinary = false,
-    ulong Reference = 0);
+    ulong Reference = 0,
+    bool NeedsTopic = false);
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
 /// <param name="Now">If above zero, the events are cleared whose retention is over by that time.</param>

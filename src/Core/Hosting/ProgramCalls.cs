@@ -85,7 +85,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
             return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
         _open.Add(call);
         _hasUsed |= request.Needs >= ClientAccess.Use;
-        return request with { Call = new ClientCall(session, call) };
+        return request with { Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer };
     }
 
     /// <returns>What the program is to be told; null if it does not wait for that any more.</returns>

@@ -18,6 +18,9 @@ public abstract record ClientRequest : Message
 
     /// <summary>What the answers name; it does not travel, for the host knows it.</summary>
     public ClientCall Call { get; init; }
+
+    /// <summary>Its user is no administrator. It does not travel either, so no program can choose it.</summary>
+    public bool IsRestricted { get; init; }
 }
 
 /// <summary>What a user may do on the local socket; each includes those before it.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Sockets;
 using Ocf.Resources;
 
@@ -15,8 +16,17 @@ internal sealed class ControlServer : IDisposable
     /// <summary>More than there can be commands that wait for their answer.</summary>
     public const int MaxClients = 2 * OperatorCommand.MaxWaiting;
 
-    /// <summary>The most clients with those that hold something. These are never sent away to make room.</summary>
-    private const int MaxPrograms = 1024;
+    /// <summary>
+    /// So many clients with the same rights always have room, with those that hold something. These are never sent away
+    /// to make room.
+    /// </summary>
+    private const int MinPrograms = 1024;
+
+    /// <summary>More have room up to so many in all, because a .NET program has a connection for each group.</summary>
+    private const int MaxPrograms = 16_384;
+
+    /// <summary>Those further clients leave so many descriptors to other users, to the store and to agents.</summary>
+    private const int SpareDescriptors = 4096;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -25,6 +35,7 @@ internal sealed class ControlServer : IDisposable
     private readonly Socket _listener;
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<ControlSession> _sessions = [];
+    private readonly long _room = Math.Min(MaxPrograms, DescriptorLimit() - SpareDescriptors);
     private PeerAccess _access;
 
     public ControlServer(string path, ControlCommands commands, PeerAccess access)
@@ -88,6 +99,11 @@ internal sealed class ControlServer : IDisposable
         File.Delete(_path);
     }
 
+    private static long DescriptorLimit() => long.Parse(
+        File.ReadLines("/proc/self/limits").First(line => line.StartsWith("Max open files", StringComparison.Ordinal))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
+        CultureInfo.InvariantCulture);
+
     private void SetMode()
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
@@ -131,9 +147,9 @@ internal sealed class ControlServer : IDisposable
     {
         lock (_sessions)
         {
-            var rivals = _sessions.Where(each => each.Access == session.Access).ToList();
-            var isFull = rivals.Count >= MaxPrograms;
-            rivals.RemoveAll(each => each.IsHolding);
+            var isFull = _sessions.Count >= _room
+                && _sessions.Count(each => each.Access == session.Access) >= MinPrograms;
+            var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
             if (isFull || rivals.Count >= MaxClients)
             {
                 var silent = rivals.Where(each => !each.IsBusy).MinBy(each => each.LastAsked);

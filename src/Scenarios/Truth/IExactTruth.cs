@@ -6,16 +6,8 @@ namespace Ocf.Scenarios;
 /// What only a world can know that sees all its machines at one instant, and into them. A promise whose checker needs
 /// it is undecided elsewhere.
 /// </summary>
-public interface IExactTruth : ITruth
+public interface IExactTruth : IProgramTruth
 {
-    /// <summary>
-    /// The events that slices observe (<see cref="TestbedSlice.Observes"/>), raised since the checkers last looked.
-    /// </summary>
-    IReadOnlyList<RaisedEvent> NewlyRaised { get; }
-
-    /// <summary>The programs that hold each exclusive entry of the replicated state, by its key.</summary>
-    IReadOnlyDictionary<string, List<EntryHolder>> Holders { get; }
-
     /// <summary>What programs have been told of their locks.</summary>
     LockLedger Locks { get; }
 
@@ -70,11 +62,6 @@ public interface IExactTruth : ITruth
 
     /// <summary>Did an action of a resource agent fail there? That alone is a reason to fence it.</summary>
     bool HasFailedAction(NodeId node);
+
+    bool IProgramTruth.OwesAnswers(NodeId node) => WellSince(node) is not null;
 }
-
-/// <summary>An event, and the node that raised it.</summary>
-public readonly record struct RaisedEvent(NodeId Node, Event Raised);
-
-/// <summary>A program that holds an exclusive entry.</summary>
-/// <param name="Token">What tells it from holders before and after it.</param>
-public readonly record struct EntryHolder(NodeId Node, ulong Token);

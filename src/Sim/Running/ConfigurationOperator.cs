@@ -11,7 +11,7 @@ namespace Ocf.Sim;
 /// at a node whose members all run the last change. MODEL: one change is made at a time, and of those that wait only
 /// the newest. The operator tries again until the change is agreed on.
 /// </summary>
-internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : ISimProgram
+internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : IProgram
 {
     private static readonly long Pause = TimeSpan.FromMilliseconds(200).Ticks;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);

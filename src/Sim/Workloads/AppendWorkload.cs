@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Programs that append to lists in the stores of several nodes, in transactions, and others that look after what they
 /// leave behind. MODEL: a program reaches the stores of all nodes, and dies with the connection to its own.
 /// </summary>
-internal sealed class AppendWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class AppendWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     /// <summary>To judge the history takes longer the longer it is.</summary>
     private const int EndsBetweenLooks = 200;
@@ -19,7 +19,7 @@ internal sealed class AppendWorkload(World world, Workload workload) : ProgramWo
     private int _ends;
 
     /// <summary>Somebody looks after the stores for as long as the run lasts.</summary>
-    protected internal override bool HasMore => true;
+    public override bool HasMore => true;
 
     public static string NameOf(SimNode store) =>
         string.Create(CultureInfo.InvariantCulture, $"store-{store.Id.Index}");

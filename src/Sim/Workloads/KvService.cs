@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -41,6 +42,3 @@ internal sealed class KvService(World world, IReadOnlyList<int> resources, int k
         else if (!request.IsRefused) cached = _storage[request.Key] = request.Given;
     }
 }
-
-/// <summary>The service as it runs on one node, from its start to its end.</summary>
-internal sealed record KvCopy(long?[] Memory);

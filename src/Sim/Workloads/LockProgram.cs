@@ -197,7 +197,7 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
     private sealed record Conversion(long? Value);
 
     /// <summary>Ends the program when its node gives up all locks.</summary>
-    private sealed class Sentinel : ISimProgram
+    private sealed class Sentinel : IProgram
     {
         private readonly LockProgram _program;
         private readonly SimNode _node;

@@ -8,7 +8,7 @@ namespace Ocf.Sim;
 /// whose daemon runs, and works with the lock once it has it. It stops at once when it is told that it has lost the
 /// lock, and when its daemon ends. A frozen daemon stops no program.
 /// </summary>
-internal sealed class LockWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class LockWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     private long _lastValue;
     private uint _lastPriority;

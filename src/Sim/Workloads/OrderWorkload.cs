@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Programs on the nodes that move, restart or clean up a resource. MODEL: each gives its order on some node, and again
 /// on others until it hears that it is done. Then it may give the order once more, as if that answer had been lost.
 /// </summary>
-internal sealed class OrderWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class OrderWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     private readonly string _resource = workload.Via;
     private long _last;

@@ -6,7 +6,7 @@ namespace Ocf.Sim;
 /// Programs on the nodes that run transactions (paper 4.3.6), and others that look after what they leave behind. The
 /// latter go on until no store is in doubt.
 /// </summary>
-internal sealed class TransactionWorkload : ProgramWorkload, IWorker
+internal sealed class TransactionWorkload : SimWorkload, IWorker
 {
     private static readonly long Round = TimeSpan.FromSeconds(5).Ticks;
 
@@ -21,7 +21,7 @@ internal sealed class TransactionWorkload : ProgramWorkload, IWorker
 
     public SimSuperior Superior => field ??= new SimSuperior(World);
 
-    protected internal override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
+    public override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
 
     /// <summary>A transaction has ended, and its client begins another one.</summary>
     public void End(Dice dice)
@@ -36,7 +36,7 @@ internal sealed class TransactionWorkload : ProgramWorkload, IWorker
         _spare ??= new Dice(World.Choices, "workload", $"{Id}/spare");
         if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
         _hasBegunAny = false;
-        if (HasMore) World.Simulation.Schedule(Round, new Occurrence(this, 0, Content: this));
+        if (HasMore) Stage.Wake(Round, this);
     }
 
     protected override void BeginOn(SimNode node, Dice dice)

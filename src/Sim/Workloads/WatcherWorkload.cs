@@ -9,7 +9,7 @@ namespace Ocf.Sim;
 /// Programs on the nodes that watch the replicated state, each with its own habit of reading. Whatever a program misses
 /// it must be told of: those that know everything up to the same revision know the same.
 /// </summary>
-internal sealed class WatcherWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class WatcherWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
     private const int MaxRevisions = 100_000;
 

@@ -16,13 +16,7 @@ internal sealed class WorkloadPanel
                where workload.Kind.Command is null
                select Make(world, workload, keepsLatencies),
         ];
-        Histories =
-        [
-            .. from workload in _workloads
-               let seen = workload.Seen
-               where seen is not null
-               select new WorkloadHistory(workload.Id, seen.History),
-        ];
+        Histories = PortableWorkloads.HistoriesOf(_workloads);
     }
 
     /// <summary>Written on as the run goes on.</summary>
@@ -55,19 +49,14 @@ internal sealed class WorkloadPanel
 
     private static IClientWorkload Make(World world, Workload workload, bool keepsLatencies)
     {
+        if (PortableWorkloads.Has(workload.Kind))
+            return PortableWorkloads.Make(new SimProgramStage(world), workload, keepsLatencies);
         if (workload.Kind == WorkloadKind.KvRegister) return new KvWorkload(world, workload, keepsLatencies);
-        if (workload.Kind == WorkloadKind.StateRegister) return new StateWorkload(world, workload, keepsLatencies);
-        if (workload.Kind == WorkloadKind.StateHolder) return new HolderWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StateWatcher) return new WatcherWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Transactions) return new TransactionWorkload(world, workload);
         if (workload.Kind == WorkloadKind.RepeatedOrders) return new OrderWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StoreTransactions) return new AppendWorkload(world, workload);
-        if (workload.Kind == WorkloadKind.GroupMember) return new GroupWorkload(world, workload);
-        if (workload.Kind == VotingTestbed.Voters) return new VoterWorkload(world, workload);
-        if (workload.Kind == BarriersTestbed.Parties) return new BarrierWorkload(world, workload);
-        if (workload.Kind == QueuesTestbed.Users) return new QueueWorkload(world, workload);
-        if (workload.Kind == EventsTestbed.Users) return new EventWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");
     }
 }

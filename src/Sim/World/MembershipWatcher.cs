@@ -1,6 +1,7 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -8,7 +9,7 @@ namespace Ocf.Sim;
 /// A program on a simulated node that watches the membership for as long as the daemon lives, and compares what it is
 /// told with the view of its node.
 /// </summary>
-internal sealed class MembershipWatcher(World world, NodeId id) : ISimProgram
+internal sealed class MembershipWatcher(World world, NodeId id) : IProgram
 {
     private MembershipTold? _last;
 

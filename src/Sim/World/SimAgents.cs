@@ -274,7 +274,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         public Journey? Journey { get; init; }
     }
 
-    private sealed record ScoreTold(Action Then) : ISimProgram
+    private sealed record ScoreTold(Action Then) : IProgram
     {
         public void Told(ClientAnswer answer, bool isLast) => Then();
 

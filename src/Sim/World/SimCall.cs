@@ -1,10 +1,11 @@
 using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
 /// <summary>One request of a program to a simulated node, with its one answer.</summary>
 /// <param name="then">Gets null if no answer will come.</param>
-internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : ISimProgram
+internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgram
 {
     private ClientCall _call;
     private bool _isOver;

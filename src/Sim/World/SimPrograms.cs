@@ -2,6 +2,7 @@ using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -11,7 +12,7 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class SimPrograms : IClients
 {
-    private readonly SortedDictionary<ulong, ISimProgram> _programs = [];
+    private readonly SortedDictionary<ulong, IProgram> _programs = [];
     private readonly SortedDictionary<ulong, SimConnection> _connections = [];
     private ulong _last;
 
@@ -20,7 +21,7 @@ internal sealed class SimPrograms : IClients
     /// <summary>How often a program on this machine has lost its connection, a lock or a session.</summary>
     public int Ousted { get; set; }
 
-    public ClientCall Connect(ISimProgram program)
+    public ClientCall Connect(IProgram program)
     {
         _programs.Add(++_last, program);
         return new ClientCall(_last, 1);
@@ -42,14 +43,14 @@ internal sealed class SimPrograms : IClients
     /// <summary>The daemon has ended.</summary>
     public void End()
     {
-        ISimProgram[] left = [.. _programs.Values];
+        IProgram[] left = [.. _programs.Values];
         _programs.Clear();
         Ousted += left.Length + _connections.Count;
         foreach (var program in left) program.Ended();
         foreach (var connection in _connections.Values) connection.End();
     }
 
-    void IClients.Tell(Answered answered, Standing standing)
+    void IClients.Tell(Kernel.Answered answered, Standing standing)
     {
         var (call, answer, isLast) = answered;
         if (isLast && IsLoss(answer) && _programs.ContainsKey(call.Session)) Ousted++;
@@ -67,13 +68,4 @@ internal sealed class SimPrograms : IClients
     private static bool IsLoss(ClientAnswer answer) =>
         answer is LockTold { Outcome: LockOutcome.Lost } or ProgramRefused { Reason: RefusalReason.Lost }
             or HoldTold { State: HoldState.Ended };
-}
-
-/// <summary>A program on a simulated node.</summary>
-internal interface ISimProgram
-{
-    void Told(ClientAnswer answer, bool isLast);
-
-    /// <summary>Its connection has ended: it will hear nothing more.</summary>
-    void Ended();
 }

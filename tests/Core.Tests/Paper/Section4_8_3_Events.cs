@@ -29,6 +29,41 @@ public sealed class Section4_8_3_Events
         Assert.Equal("1 2 3", Read());
     }
 
+    /// <summary>EV4: the order is the same on each node, whichever topic a reader names first.</summary>
+    [Theory]
+    [InlineData(0, "a", "b")]
+    [InlineData(2, "b", "a")]
+    public void The_events_of_several_topics_come_in_one_order(int node, string first, string second)
+    {
+        foreach (var (index, topic) in "baabcba".Index()) Ask(News with { Topic = $"{topic}", Text = $"{index}" });
+        var (places, heard) = (new TopicPlace[] { new(first, 0), new(second, 0) }, "");
+        TestProgram reader;
+        while ((reader = Ask(new ReadEvents(first, places[0].After, [], Others: new(places[1..])), node)).Told.Any())
+        {
+            var told = reader.Last<EventsTold>();
+            places[told.Place] = places[told.Place] with { After = told.Last };
+            heard += string.Concat(told.Events.Select(each => each.Text));
+        }
+
+        Assert.Equal("012356", heard);
+        Ask(News with { Topic = second });
+        Assert.Equal((1, 4UL), (reader.Last<EventsTold>().Place, reader.Last<EventsTold>().Last));
+    }
+
+    /// <summary>EV4: a secret topic behind another one needs the same right as alone.</summary>
+    [Fact]
+    public void Only_administrators_create_topics()
+    {
+        StateOutcome Publish() => Ask(News with { IsRestricted = true }).Last<StateChanged>().Result.Outcome;
+        foreach (var act in Enum.GetValues<TopicAct>())
+            if (new UseTopic("t", act, "c", null, "", News.Patience) is { Needs: < ClientAccess.Administer } allowed)
+                Ask(allowed);
+        Assert.Equal(StateOutcome.Conflict, Publish());
+        Use(TopicAct.Create);
+        Assert.Equal((StateOutcome.Done, "1"), (Publish(), Read()));
+        Assert.Equal(ClientAccess.Administer, new ReadEvents("t", 0, [], Others: new([new(Topics.Audit, 0)])).Needs);
+    }
+
     /// <summary>EV6.</summary>
     [Theory]
     [InlineData("*", null, "1 2 3")]
@@ -145,7 +180,8 @@ public sealed class Section4_8_3_Events
         [
             News with { Topic = Topics.Fencing }, News with { Topic = "t#1" }, News with { Priority = 4 },
             News with { Retention = TimeSpan.MaxValue }, new ReadEvents("cluster/none", 0, []),
-            new ReadEvents("t", 0, ["a*b"]),
+            new ReadEvents("t", 0, ["a*b"]), new ReadEvents("t", 0, [], Others: new([new("t", 0)])),
+            new ReadEvents("t", 0, [], Others: new([new("a#b", 0)])),
         ];
         Assert.All(wrong, request => Assert.Equal(RefusalReason.Invalid, Ask(request).Refusal));
     }

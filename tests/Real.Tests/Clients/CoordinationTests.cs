@@ -1,5 +1,7 @@
 using Ocf.Client;
+using Ocf.Events;
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
@@ -89,6 +91,19 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal(RefusalReason.NotAdmitted, (await Assert.ThrowsAsync<RequestRefusedException>(() => next)).Reason);
     }
 
+    /// <summary>GM6.</summary>
+    [Fact]
+    public async Task A_script_that_is_expelled_by_a_vote_runs_its_command()
+    {
+        await using var group = await Cluster.JoinVotingAsync("g");
+        var script = OcfProgram.RunAsync(
+            90, "vote", "join", "g", "--on-expel", "echo deactivated", "--socket", _local.Socket, "--", "true");
+        var joined = await group.ReadAsync().OfType<VotersTold>().FirstAsync(told => told.Voters.Count > 1);
+        await group.ProposeAsync(new Proposal("go", Limit: null, Expel: joined.Voters.Max(voter => voter.Id)));
+        using var ended = await script;
+        Assert.EndsWith("deactivated\n", ended.Output);
+    }
+
     /// <summary>GS12.</summary>
     [Fact]
     public async Task A_script_gets_the_message_that_a_program_has_not_finished()
@@ -115,6 +130,34 @@ public sealed class CoordinationTests : IDisposable
         var told = await Cluster.Topic("cluster/audit").ReadAsync(after: 0).FirstAsync();
         Assert.Equal(($"revision={revision} change=set key=\"color\"", "only"), (told.Text, told.Node));
         Assert.Matches($"^uid=[0-9]+ pid={Environment.ProcessId}$", told.Publisher);
+    }
+
+    /// <summary>EV4.</summary>
+    [Fact]
+    public async Task Another_user_publishes_once_an_administrator_has_created_the_topic()
+    {
+        using var user = await _local.ConnectWithAsync(ClientAccess.Use);
+        var news = new PublishEvent("t", "text", "", "", 3, null, "", TimeSpan.FromMinutes(1));
+        await user.AskAsync(1, news);
+        Assert.Equal(new StateChanged(new(StateOutcome.Conflict, 0)), (await user.HearAsync())?.Answer);
+        using var created = await OcfProgram.RunAsync(90, "event", "create", "t", "--socket", _local.Socket);
+        await user.AskAsync(2, news);
+        Assert.Equal(new StateChanged(new(StateOutcome.Done, 1)), (await user.HearAsync())?.Answer);
+    }
+
+    /// <summary>EV4: each topic has its own place of the cursor.</summary>
+    [Fact]
+    public async Task A_reader_of_several_topics_gets_their_events_in_one_order()
+    {
+        foreach (var topic in "baab") await Cluster.Topic($"{topic}").PublishAsync("");
+        var both = Cluster.Topic("a").ReadAsync(new Subscription { OtherTopics = ["b"], After = 0, Cursor = "c" })
+            .Select(each => $"{each.Topic}{each.Number}");
+        Assert.Equal(["b1", "a1", "a2"], await both.Take(3).ToListAsync());
+        Assert.Equal(["a2", "b2"], await both.Take(2).ToListAsync());
+        using var published = await OcfProgram.RunAsync(90, "event", "publish", "a", "last", "--socket", _local.Socket);
+        using var shell = new OcfProgram("event", "read", "a", "b", "--cursor", "c", "--socket", _local.Socket);
+        await Patience.UntilAsync(() => shell.HasExited || shell.Output.Contains("last"), "the events are printed", 90);
+        Assert.Equal("b 2: \na 3: last\n", shell.Output);
     }
 
     /// <summary>EV7.</summary>

@@ -47,6 +47,26 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
+    /// <summary>GS2, CF1, EV4, VO6, VO8, BA8, GS12: the programs and checkers of the simulator, on real nodes.</summary>
+    [Fact]
+    public async Task Programs_of_all_kinds_are_told_for_real_what_the_promises_say()
+    {
+        var scenario = Scenario("../../../scenarios/messaging/programs-of-all-kinds-outlive-a-cut-and-a-crash.yaml");
+        using var run = await OcfProgram.RunAsync(130, "real", "run", scenario);
+        output.WriteLine(run.Output);
+        Assert.Equal(0, await run.EndAsync(0));
+        foreach (var claim in (string[])["S7", "S9", "S10", "S11", "S12", "L3", "no-write-lost", "much-was-agreed"])
+            Assert.Matches($"held +[a-z]+ +{claim} ", run.Output);
+    }
+
+    [Fact]
+    public async Task The_checkers_notice_what_programs_are_told_by_a_cluster_that_has_lost_all_disks()
+    {
+        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("lost-disk.yaml"));
+        output.WriteLine(run.Output);
+        Assert.Matches("S9 is broken.*: a program on n1 ", run.Output);
+    }
+
     /// <summary>RA4: with the agent <c>Stateful</c> of resource-agents, unmodified.</summary>
     [Fact]
     public async Task An_instance_is_promoted_for_real_where_another_one_was_lost()

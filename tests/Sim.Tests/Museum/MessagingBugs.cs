@@ -29,6 +29,9 @@ internal static class MessagingBugs
         Bug("a-state-that-comes-late-is-applied-twice", "A new member keeps what it heard before the state was taken.",
             Planting.Does<Answered>("messaging", told =>
                 told.Answer is GroupStateTold { Step: GroupStateStep.Begins } ? null : told)),
+        new("a-primary-is-not-written", "group-quorum", "A node that starts again knows no primary of any group.",
+            Planting.Does<PrimaryRecord>("group-quorum", record => record with { Last = default, Tried = [] }),
+            MuseumSwarm.Messaging),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>

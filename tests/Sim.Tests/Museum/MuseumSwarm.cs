@@ -31,6 +31,8 @@ internal static class MuseumSwarm
 
     public static Scenario Votes { get; } = Read("voting", "votes-survive-random-faults.yaml");
 
+    public static Scenario Leases { get; } = Read("voting", "leases-survive-random-faults.yaml");
+
     public static Scenario Barriers { get; } = Read("barriers", "barriers-survive-random-faults.yaml");
 
     public static Scenario Queues { get; } = Read("messaging", "queues-survive-random-faults.yaml");

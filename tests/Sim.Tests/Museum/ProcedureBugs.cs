@@ -31,6 +31,11 @@ internal static class ProcedureBugs
         new("a-rejected-applicant-is-not-told", "voting", "Only the voters hear of the result.",
             Tells<ProgramRefused>(refused => refused.Reason == RefusalReason.NotAdmitted ? null : refused),
             MuseumSwarm.Votes),
+        new("a-renewal-is-not-seen", "voting", "Candidates count a lease from the election, not from its renewal.",
+            Planting.Hears<ChangeState>("state", change => change.Writes is [{ Value: "" } renewal]
+                ? change with { Writes = [renewal with { Key = "elsewhere" }] }
+                : change),
+            MuseumSwarm.Leases),
         new("every-barrier-shrinks", "barriers", "The others pass without a lost party, whatever they asked for.",
             Planting.Hears<JoinBarrier>("barriers", join => join with { OnLoss = PartyLoss.Shrink }),
             MuseumSwarm.Barriers),
@@ -53,6 +58,9 @@ internal static class ProcedureBugs
             Planting.Hears<PublishEvent>("events", publish => publish with { Once = "" }), MuseumSwarm.Events),
         new("a-snapshot-brings-no-events", "events", "The copy for readers is made of single commands only.",
             Planting.Hears<MirroredEntriesChanged>("events", changed => changed.IsWhole ? null : changed),
+            MuseumSwarm.Events),
+        new("the-first-topic-goes-first", "events", "A new reader of two topics gets all of the first one at once.",
+            Planting.Hears<ReadEvents>("events", read => read.After == 0 ? read with { Others = null } : read),
             MuseumSwarm.Events),
     ];
 

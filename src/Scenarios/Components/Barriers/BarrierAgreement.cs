@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// S11: a generation ends in the same way for all its parties, and no party passes before all have entered. The
 /// programs never enter twice with the same text, so a text stands for one arrival.
 /// </summary>
-internal sealed class BarrierAgreement(IExactTruth truth) : ProgramChecker<BarrierAgreement.Party>(truth)
+internal sealed class BarrierAgreement(IProgramTruth truth) : ProgramChecker<BarrierAgreement.Party>(truth)
 {
     private readonly Dictionary<(ulong Barrier, ulong Generation), BarrierTold> _ends = [];
     private readonly HashSet<(ulong Party, string Text)> _entered = [];

@@ -14,9 +14,9 @@ public static class BarriersTestbed
         "no party passes a barrier before all have entered",
         "A party has passed a barrier too early, was told another end of a generation than the others, or was told "
         + "none. Look at the parties that were lost or had withdrawn just before.",
-        static truth => truth is IExactTruth exact ? new BarrierAgreement(exact) : null)
+        static truth => truth is IProgramTruth played ? new BarrierAgreement(played) : null)
     {
-        WhyUnknown = "the reports of the nodes do not name barriers",
+        WhyUnknown = "this world plays no programs",
     };
 
     public static TestbedSlice Slice { get; } = new("barriers")

@@ -6,21 +6,24 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S9: each event has one number and each number one event, a reader skips nothing without being told, and a cursor
-/// never goes back. The programs give each event a text of its own, and ask one thing at a time.
+/// never goes back. The events of all topics come in the order of their ids. The programs give each event a text of its
+/// own, and ask one thing at a time.
 /// </summary>
-internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.User>(truth)
+internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrder.User>(truth)
 {
     private readonly Dictionary<string, PublishEvent> _published = [];
     private readonly Dictionary<string, ulong> _numbers = [];
+    private readonly Dictionary<string, ulong> _ids = [];
     private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
     private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
 
-    protected override User? Begin(Message first) => first is PublishEvent or UseTopic ? new User() : null;
+    protected override User? Begin(Message first) =>
+        first is PublishEvent or UseTopic or ReadEvents ? new User() : null;
 
-    protected override string? Awaited(User program) =>
-        program.Asked is ReadEvents { Subjects: [] } read && _texts.ContainsKey((read.Topic, read.After + 1))
-            ? $"event {read.After + 1} of '{read.Topic}'"
-            : null;
+    protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
+        from place in read.Places
+        where _texts.ContainsKey((place.Topic, place.After + 1))
+        select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
 
     protected override string? Judge(User program, Message what)
     {
@@ -39,7 +42,9 @@ internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.
                 _cursors[(use.Topic, use.Cursor)] = Math.Max(number, program.Least);
                 return null;
             case ReadEvents read when what is EventsTold told:
-                return Judge(read, told);
+                var (topic, after, _) = read.Places.ElementAt(told.Place);
+                return Judge(read with { Topic = topic, After = after }, told)
+                    ?? (read.Others is null ? null : JudgeOrder(program, told));
             default:
                 return null;
         }
@@ -50,6 +55,18 @@ internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.
         : !Agrees(_numbers, text, number) ? $"is told that '{text}' is event {number}, and it is {_numbers[text]} too"
         : !Agrees(_texts, (topic, number), text) ? $"is told another event {number} of '{topic}' than others are"
         : null;
+
+    private string? JudgeOrder(User program, EventsTold told)
+    {
+        foreach (var next in told.Events)
+        {
+            if (!Agrees(_ids, next.Text, next.Id)) return $"is told another id of '{next.Text}' than others are";
+            if (next.Id <= program.LastId) return $"is told '{next.Text}' after a later event of another topic";
+            program.LastId = next.Id;
+        }
+
+        return null;
+    }
 
     private string? Judge(ReadEvents read, EventsTold told)
     {
@@ -76,5 +93,8 @@ internal sealed class EventOrder(IExactTruth truth) : ProgramChecker<EventOrder.
 
         /// <summary>Where its cursor was known to be when it asked.</summary>
         public ulong Least { get; set; }
+
+        /// <summary>Of the last event that it was told.</summary>
+        public ulong LastId { get; set; }
     }
 }

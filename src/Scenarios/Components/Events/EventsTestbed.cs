@@ -14,9 +14,9 @@ public static class EventsTestbed
         "every event comes once, in one order, and no gap is silent",
         "A program was told an event twice, at another place than others were, or not at all. Look at requests that "
         + "were repeated, and at nodes that have fetched the replicated state.",
-        static truth => truth is IExactTruth exact ? new EventOrder(exact) : null)
+        static truth => truth is IProgramTruth played ? new EventOrder(played) : null)
     {
-        WhyUnknown = "the reports of the nodes do not name the events of topics",
+        WhyUnknown = "this world plays no programs",
     };
 
     public static TestbedSlice Slice { get; } = new("events")
@@ -27,6 +27,7 @@ public static class EventsTestbed
         Probes =
         [
             ProgramTalked.Probe<EventsTold>("events: a reader catches up", told => told.Events.Count > 1),
+            ProgramTalked.Probe<EventsTold>("events: a reader of two topics", told => told.Place > 0),
             ProgramTalked.Probe<EventsTold>("events: a reader is told of lost ones", told => told.Lost > 0),
         ],
     };

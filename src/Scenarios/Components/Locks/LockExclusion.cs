@@ -5,11 +5,11 @@ namespace Ocf.Scenarios;
 /// the replicated state is a lock too. A program has a lock from the moment in which it is told so until it gives the
 /// lock back, is told that it has lost it, or cannot run any more.
 /// </summary>
-internal sealed class LockExclusion(IExactTruth truth) : IChecker
+internal sealed class LockExclusion(IProgramTruth truth) : IChecker
 {
     private readonly OneHolder _entries = new(truth);
 
     public Aspect Judges => Aspect.Operators;
 
-    public string? Look() => truth.Locks.Offence ?? _entries.Look();
+    public string? Look() => (truth as IExactTruth)?.Locks.Offence ?? _entries.Look();
 }

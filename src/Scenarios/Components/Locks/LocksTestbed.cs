@@ -13,9 +13,9 @@ public static class LocksTestbed
         "no two programs have locks that exclude each other, and no value of a lock is stale without a word",
         "Two programs could act at once for what only one may do, or one could take an old value for the newest. Look "
         + "for a lock that was passed on before the node of its holder was known to be off.",
-        static truth => truth is IExactTruth exact ? new LockExclusion(exact) : null)
+        static truth => truth is IProgramTruth played ? new LockExclusion(played) : null)
     {
-        WhyUnknown = "no programs of the lab take locks",
+        WhyUnknown = "this world plays no programs",
     };
 
     public static TestbedSlice Slice { get; } = new("locks")

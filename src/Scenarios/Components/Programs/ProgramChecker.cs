@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 
 /// <summary>Judges what programs of one kind ask and are told. It sees nothing of the nodes' insides.</summary>
 /// <typeparam name="T">What it remembers of a program.</typeparam>
-internal abstract class ProgramChecker<T>(IExactTruth truth) : IChecker
+internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
     where T : class
 {
     private readonly OrderedDictionary<object, (NodeId Node, T Known)> _programs = [];
@@ -34,7 +34,7 @@ internal abstract class ProgramChecker<T>(IExactTruth truth) : IChecker
     public string? Missing()
     {
         foreach (var (node, known) in _programs.Values)
-            if (Awaited(known) is { } what && truth.WellSince(node) is not null)
+            if (Awaited(known) is { } what && truth.OwesAnswers(node))
                 return $"a program on {truth.Cluster.NameOf(node)} still waits for {what}";
         return null;
     }

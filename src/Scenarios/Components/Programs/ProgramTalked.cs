@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>A simulated program has asked for something, or was answered. Told to checkers.</summary>
+/// <summary>A program of a workload has asked for something, or was answered. Told to checkers.</summary>
 /// <param name="Program">Tells it from all other programs of the run.</param>
 /// <param name="What">The request or answer; null when the program ends.</param>
 public sealed record ProgramTalked(object Program, Message? What) : Event

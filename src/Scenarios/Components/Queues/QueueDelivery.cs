@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// S12: each attempt at a message goes to one worker, only the last attempt can finish the message, and no worker
 /// waits while a message does. The programs give each message a text of its own, and ask one thing at a time.
 /// </summary>
-internal sealed class QueueDelivery(IExactTruth truth) : ProgramChecker<QueueDelivery.User>(truth)
+internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueDelivery.User>(truth)
 {
     private readonly Dictionary<string, string> _queues = [];
     private readonly Dictionary<string, ulong> _numbers = [];

@@ -14,9 +14,9 @@ public static class QueuesTestbed
         "each message of a queue is finished once, and none is lost",
         "A message went to two workers in one attempt, came again after it was finished, or never came. Look at "
         + "requests that were repeated, and at workers that were lost just before.",
-        static truth => truth is IExactTruth exact ? new QueueDelivery(exact) : null)
+        static truth => truth is IProgramTruth played ? new QueueDelivery(played) : null)
     {
-        WhyUnknown = "the reports of the nodes do not name the messages of queues",
+        WhyUnknown = "this world plays no programs",
     };
 
     public static TestbedSlice Slice { get; } = new("queues")

@@ -5,7 +5,7 @@ namespace Ocf.Scenarios;
 /// it gives the entry back, is told that it has lost it, or cannot run any more. Without fencing a lost node counts as
 /// off while its programs go on; then only their tokens tell them apart.
 /// </summary>
-internal sealed class OneHolder(IExactTruth truth)
+internal sealed class OneHolder(IProgramTruth truth)
 {
     private readonly Dictionary<string, ulong> _tokens = [];
 

@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// from the votes that were cast. A group with the rule of the majority approves nothing without it. In a group with
 /// admission a program becomes a voter only by a vote, or where it is the only one.
 /// </summary>
-internal sealed class VoteAgreement(IExactTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
+internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
 {
     // The loss of a node can begin an admission in several groups, and these have the same number.
     private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];

@@ -7,6 +7,8 @@ public static class VotingTestbed
 {
     public static WorkloadKind Voters { get; } = new("voters");
 
+    public static WorkloadKind Leases { get; } = new("leases");
+
     public static Promise Agreement { get; } = new(
         "S10",
         "vote-agreement",
@@ -14,16 +16,16 @@ public static class VotingTestbed
         "a vote has one result, which follows from the votes cast",
         "Programs were told different results of a vote, or one that the votes do not give, or none. The number of a "
         + "proposal is its position in the log of the replicated state.",
-        static truth => truth is IExactTruth exact ? new VoteAgreement(exact) : null)
+        static truth => truth is IProgramTruth played ? new VoteAgreement(played) : null)
     {
-        WhyUnknown = "the reports of the nodes do not name votes",
+        WhyUnknown = "this world plays no programs",
     };
 
     public static TestbedSlice Slice { get; } = new("voting")
     {
         Promises = [Agreement],
         Observes = [typeof(ProgramTalked)],
-        Workloads = [Voters],
+        Workloads = [Voters, Leases],
         Probes =
         [
             ProgramTalked.Probe<VoteDecided>(

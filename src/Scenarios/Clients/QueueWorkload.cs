@@ -1,21 +1,20 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Programs that put messages into queues, and workers that finish them, give them back or die. A request to put is
 /// now and then repeated by another program, as one does that has lost its node.
 /// </summary>
-internal sealed class QueueWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     private PutInQueue? _last;
     private long _put;
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(NodeId node, Dice dice)
     {
         if (dice.Below(5) == 0) new Sender(this, node, dice).Begin(NextMessage(dice));
         else new Worker(this, node, dice).Begin(new JoinQueue(DrawQueue(dice)));
@@ -30,7 +29,7 @@ internal sealed class QueueWorkload(World world, Workload workload) : ProgramWor
         return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
     }
 
-    private sealed class Sender(QueueWorkload queues, SimNode node, Dice dice) : JudgedProgram(queues, node, dice)
+    private sealed class Sender(QueueWorkload queues, NodeId node, Dice dice) : JudgedProgram(queues, node, dice)
     {
         private bool _isAnswered;
 
@@ -43,7 +42,7 @@ internal sealed class QueueWorkload(World world, Workload workload) : ProgramWor
         protected override void Hear(ClientAnswer answer) => _isAnswered = true;
     }
 
-    private sealed class Worker(QueueWorkload queues, SimNode node, Dice dice) : JudgedProgram(queues, node, dice)
+    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : JudgedProgram(queues, node, dice)
     {
         private ClientRequest? _next;
 

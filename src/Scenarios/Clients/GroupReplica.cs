@@ -1,8 +1,7 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// The state that a program keeps in common with its group: a digest of everything that it has heard there. A program

@@ -1,6 +1,6 @@
 using Ocf.Kernel;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 internal enum KvFunction
 {
@@ -42,3 +42,6 @@ internal sealed class KvRequest(KvClient client, KvFunction function, int key, l
     /// <summary>A <c>cas</c> found another value than the expected one.</summary>
     public bool IsRefused { get; set; }
 }
+
+/// <summary>A service that a resource runs on one node, from its start to its end.</summary>
+internal sealed record KvCopy(long?[] Memory);

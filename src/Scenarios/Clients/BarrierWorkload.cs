@@ -1,17 +1,16 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Programs that pass barriers again and again, with short timeouts. The rules of each barrier are drawn for the run.
 /// </summary>
-internal sealed class BarrierWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class BarrierWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
     private readonly Dictionary<long, JoinBarrier> _barriers = [];
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(NodeId node, Dice dice)
     {
         var key = dice.Below(Keys);
         if (!_barriers.TryGetValue(key, out var join))
@@ -19,14 +18,14 @@ internal sealed class BarrierWorkload(World world, Workload workload) : ProgramW
             var parties = dice.OneOf(BarrierParties.Count, BarrierParties.Joined, BarrierParties.Nodes);
             _barriers[key] = join = new JoinBarrier(
                 $"{Id}/{key}", parties, parties == BarrierParties.Count ? (int)dice.Between(2, 4) : 0,
-                parties == BarrierParties.Nodes ? [.. World.Configuration.Names.Take(2)] : [],
+                parties == BarrierParties.Nodes ? [.. Stage.Cluster.Names.Take(2)] : [],
                 (PartyLoss)dice.Below(parties == BarrierParties.Joined ? 2 : 3));
         }
 
         new Party(this, node, dice).Begin(join);
     }
 
-    private sealed class Party(BarrierWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
+    private sealed class Party(BarrierWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
     {
         private bool _hasJoined;
         private int _arrivals;

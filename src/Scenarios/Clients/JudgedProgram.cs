@@ -1,19 +1,19 @@
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// A program whose requests and answers are told to the checkers (<see cref="ProgramTalked"/>). MODEL: it takes up to
 /// 40 turns and then leaves or dies.
 /// </summary>
-internal abstract class JudgedProgram(ProgramWorkload workload, SimNode node, Dice dice) : IWorkingProgram
+internal abstract class JudgedProgram(ProgramWorkload workload, NodeId node, Dice dice) : IWorkingProgram
 {
     /// <summary>The number of its first call.</summary>
     protected const ulong Place = 1;
 
     private long _turns = dice.Between(1, 40);
-    private ClientCall _last;
+    private IProgramLink? _link;
+    private ulong _last = Place - 1;
     private bool _isOver;
 
     protected Dice Dice => dice;
@@ -23,7 +23,7 @@ internal abstract class JudgedProgram(ProgramWorkload workload, SimNode node, Di
 
     public void Begin(ClientRequest first)
     {
-        _last = node.Programs.Connect(this) with { Number = Place - 1 };
+        _link = workload.Stage.Connect(node, this);
         Ask(first);
         workload.Work(this, dice);
     }
@@ -53,10 +53,10 @@ internal abstract class JudgedProgram(ProgramWorkload workload, SimNode node, Di
         if (_isOver) return;
         _isOver = true;
         Note(null);
-        node.Programs.Disconnect(_last);
         var hasDied = dice.Below(2) == 0;
-        node.Schedule(0, NodeInput.Command, 0, new CallEnded(_last with { Number = Place }, hasDied));
-        node.Schedule(0, NodeInput.Command, 0, new CallEnded(_last, hasDied));
+        _link?.End(Place, hasDied);
+        _link?.End(_last, hasDied);
+        _link?.Close();
         workload.BeginAnother(dice);
     }
 
@@ -67,9 +67,8 @@ internal abstract class JudgedProgram(ProgramWorkload workload, SimNode node, Di
     protected void Ask(ClientRequest request)
     {
         Note(request);
-        _last = _last with { Number = _last.Number + 1 };
-        node.Schedule(0, NodeInput.Command, 0, request with { Call = _last });
+        _link?.Ask(++_last, request);
     }
 
-    private void Note(Message? what) => workload.World.Truth.Beliefs.Raised(node.Id, new ProgramTalked(this, what));
+    private void Note(Message? what) => workload.Stage.Note(node, new ProgramTalked(this, what));
 }

@@ -1,7 +1,7 @@
 using Ocf.Groups;
 using Ocf.Kernel;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Puts long messages together as a program does, and judges that each is heard whole or not at all (promise S5). Each

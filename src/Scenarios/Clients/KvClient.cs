@@ -1,6 +1,4 @@
-using Ocf.Scenarios;
-
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>A client: it asks one thing at a time, and draws everything from a stream of its own.</summary>
 internal sealed class KvClient(long process, Dice dice, int keys)

@@ -1,18 +1,17 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Programs in voting groups that propose by all rules, and vote in time, late, twice or never. From the third group on
 /// the voters decide on each new one.
 /// </summary>
-internal sealed class VoterWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class VoterWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(1);
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(NodeId node, Dice dice)
     {
         var member = new Member(this, node, dice);
         var group = dice.Below(Keys);
@@ -21,7 +20,7 @@ internal sealed class VoterWorkload(World world, Workload workload) : ProgramWor
         member.Join(new JoinVoting($"g{group}", "", (int)dice.Below(4), quorum, Admission: admission));
     }
 
-    private sealed class Member(VoterWorkload workload, SimNode node, Dice dice) : JudgedProgram(workload, node, dice)
+    private sealed class Member(VoterWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
     {
         private IReadOnlyList<Voter> _voters = [];
         private VoteAsked? _asked;

@@ -1,8 +1,7 @@
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Programs on the nodes that join groups, speak there for a while, and leave or die. MODEL: each is on a node whose
@@ -10,13 +9,13 @@ namespace Ocf.Sim;
 /// also keeps the state of its group (<see cref="GroupReplica"/>), and now and then sends another member away. Some
 /// messages are long ones, whose parts are a pause apart.
 /// </summary>
-internal sealed class GroupWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
     // The state of all replicas after each message.
     private readonly Dictionary<HeardInGroup, ulong> _states = [];
     private ulong _replicas;
 
-    protected override void BeginOn(SimNode node, Dice dice) =>
+    protected override void BeginOn(NodeId node, Dice dice) =>
         new Member(this, node, dice).Join($"g{dice.Below(Keys)}");
 
     private ulong NextNumber() => ++_replicas;
@@ -24,16 +23,19 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
     private bool IsSame(HeardInGroup heard, ulong state) =>
         _states.TryAdd(heard, state) || _states[heard] == state;
 
-    private sealed class Member(GroupWorkload workload, SimNode node, Dice dice) : IWorkingProgram
+    private sealed class Member(GroupWorkload workload, NodeId node, Dice dice) : IWorkingProgram
     {
-        private ClientCall _call;
+        private const ulong Place = 1;
+
+        private IProgramLink? _link;
+        private ulong _call = Place;
         private string _group = "";
         private long _left = 1 + dice.Below(20);
         private int _said;
         private int _heard;
         private readonly List<ProgramCall> _others = [];
         private readonly GroupReplica _replica = new(workload.NextNumber(), workload.IsSame);
-        private readonly LongMessageJudge _long = new(workload.World.BlameAnswer);
+        private readonly LongMessageJudge _long = new(workload.Stage.Blame);
         private int _parts;
         private ProgramCall? _self;
         private GroupViewEnds? _ends;
@@ -42,11 +44,9 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
         public void Join(string group)
         {
             _group = group;
-            _call = node.Programs.Connect(this);
-            var text = $"{_call.Session}";
+            _link = workload.Stage.Connect(node, this);
             var rules = new GroupRules(false, false, group == "g1" ? GroupQuorumRule.LastView : GroupQuorumRule.None);
-            var join = new JoinGroup(group, text, true, rules, KeepsState: true) { Call = _call };
-            node.Schedule(0, NodeInput.Command, 0, join);
+            _link.Ask(Place, new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true));
             workload.Work(this, dice);
         }
 
@@ -56,8 +56,7 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             if (_isOver) return;
             if (_left-- == 0)
             {
-                node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call, HasDied: dice.Below(2) == 0));
-                node.Programs.Disconnect(_call);
+                _link?.End(Place, hasDied: dice.Below(2) == 0);
                 Ended();
                 return;
             }
@@ -65,8 +64,7 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             if (_others.Count > 0 && dice.Below(20) == 0)
                 Act(GroupItemKind.Expelled, _others[(int)dice.Below(_others.Count)], default);
             var say = _parts % LongMessageJudge.Parts > 0 || dice.Below(6) == 0 ? NextPart() : NextMessages();
-            // The second call of the same program: nothing waits for its answer.
-            node.Schedule(0, NodeInput.Command, 0, say with { Call = _call with { Number = _call.Number + 1 } });
+            _link?.Ask(++_call, say);
             workload.Work(this, dice);
         }
 
@@ -74,7 +72,7 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
         {
             var messages = new Payload[1 + dice.Below(3)];
             for (var i = 0; i < messages.Length; i++) messages[i] = new Payload(BitConverter.GetBytes(++_said));
-            return new SayInGroup(_group, _call.Number, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
+            return new SayInGroup(_group, Place, messages, IsSafe: dice.Below(5) == 0, IsPart: false);
         }
 
         /// <summary>Long messages have negative numbers, since a new view may drop those that need quorum.</summary>
@@ -82,25 +80,25 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
         {
             var (message, place) = Math.DivRem(_parts++, LongMessageJudge.Parts);
             return new SayInGroup(
-                _group, _call.Number, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: false,
+                _group, Place, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: false,
                 IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
         }
 
         public void Told(ClientAnswer answer, bool isLast)
         {
-            var world = workload.World;
+            var stage = workload.Stage;
             answer = _long.Hear(answer);
             if (answer is GroupChanged changed)
             {
                 foreach (var joined in changed.Joined)
-                    if (joined.Node == world.Configuration.NameOf(node.Id) && joined.Text == $"{_call.Session}")
+                    if (joined.Node == stage.Cluster.NameOf(node) && joined.Text == $"{_link?.Session}")
                         _self ??= joined.Id;
                     else _others.Add(joined.Id);
                 foreach (var (gone, reason) in changed.Gone)
                 {
                     _others.Remove(gone);
                     if (reason == GoneReason.NodeGone && _ends?.Together.Contains(gone.Node) != false)
-                        world.BlameAnswer("a member goes with its node, and no transitional view has said so");
+                        stage.Blame("a member goes with its node, and no transitional view has said so");
                 }
             }
             else if (answer is GroupViewEnds ends)
@@ -113,7 +111,6 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
             }
             else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled })
             {
-                node.Programs.Disconnect(_call);
                 Ended();
             }
             else if (answer is GroupSaid said)
@@ -121,23 +118,20 @@ internal sealed class GroupWorkload(World world, Workload workload) : ProgramWor
                 for (var i = 0; i < said.Messages.Count; i++)
                     if (said.Messages[i] is { IsRest: false } message && message.From == _self
                         && BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
-                        world.BlameAnswer("a program does not hear what it has said itself, once and in order");
+                        stage.Blame("a program does not hear what it has said itself, once and in order");
             }
 
-            if (!_replica.Hear(answer)) world.BlameAnswer("a program has another state of its group than others have");
+            if (!_replica.Hear(answer)) stage.Blame("a program has another state of its group than others have");
         }
 
-        private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) => node.Schedule(
-            0, NodeInput.Command, 0,
-            new ActInGroup(_group, _call.Number, kind, to, content, IsPart: false, about)
-            {
-                Call = _call with { Number = _call.Number + 1 },
-            });
+        private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) =>
+            _link?.Ask(++_call, new ActInGroup(_group, Place, kind, to, content, IsPart: false, about));
 
         public void Ended()
         {
             if (_isOver) return;
             _isOver = true;
+            _link?.Close();
             workload.BeginAnother(dice);
         }
     }

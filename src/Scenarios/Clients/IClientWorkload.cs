@@ -1,8 +1,6 @@
-using Ocf.Scenarios;
+namespace Ocf.Scenarios;
 
-namespace Ocf.Sim;
-
-/// <summary>A workload whose clients the simulator plays.</summary>
+/// <summary>A workload whose clients a world plays.</summary>
 internal interface IClientWorkload
 {
     string Id { get; }

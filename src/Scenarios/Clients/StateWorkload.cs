@@ -1,17 +1,15 @@
 using System.Globalization;
 using Ocf.Groups;
-using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
 /// Programs on the nodes that use registers of the replicated state. MODEL: each operation is that of a new program, on
 /// a node whose daemon runs; if there is none it is refused at once. A program whose daemon ends, or does not answer,
 /// never learns what became of the operation.
 /// </summary>
-internal sealed class StateWorkload : IWorldPart, IClientWorkload
+internal sealed class StateWorkload : IClientWorkload
 {
     /// <summary>A longer history is not written: its clients stop.</summary>
     private const int MaxOperations = 100_000;
@@ -20,17 +18,17 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
     private static readonly SpanDistribution Latency =
         SpanDistribution.Uniform(TimeSpan.FromMicroseconds(20), TimeSpan.FromMicroseconds(200));
 
-    private readonly World _world;
+    private readonly IProgramStage _stage;
     private readonly Workload _workload;
     private readonly KvHistory _seen;
     private readonly long _end;
     private long _lastValue;
 
-    public StateWorkload(World world, Workload workload, bool keepsLatencies)
+    public StateWorkload(IProgramStage stage, Workload workload, bool keepsLatencies)
     {
-        _world = world;
+        _stage = stage;
         _workload = workload;
-        _seen = new KvHistory(world, workload.Id, keepsLatencies);
+        _seen = new KvHistory(stage, workload.Id, keepsLatencies);
         _end = workload.Until?.Ticks ?? long.MaxValue;
     }
 
@@ -39,33 +37,27 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
     public string Id => _workload.Id;
 
     public bool IsOver =>
-        _workload.Until is not { } until || _world.Simulation.Now >= (until + _workload.Timeout * 2).Ticks;
+        _workload.Until is not { } until || _stage.Now >= (until + _workload.Timeout * 2).Ticks;
 
     public void Begin()
     {
         for (var i = 0; i < _workload.Clients; i++)
         {
-            var dice = new Dice(_world.Choices, "workload", $"{Id}/{i}");
+            var dice = new Dice(_stage.Choices, "workload", $"{Id}/{i}");
             Rest(new KvClient(i, dice, _workload.Keys), _workload.From.Ticks);
         }
     }
 
-    public void Happen(in Occurrence occurrence)
-    {
-        if (occurrence.Content is KvClient client) Ask(client);
-        else if (occurrence.Content is Operation operation) operation.GiveUp();
-    }
-
-    private void Rest(KvClient client, long atLeast) => _world.Simulation.Schedule(
-        atLeast + client.Dice.Draw(_workload.Think), new Occurrence(this, 0, Content: client));
+    private void Rest(KvClient client, long atLeast) =>
+        _stage.Wake(atLeast + client.Dice.Draw(_workload.Think), new Resting(this, client));
 
     private void Ask(KvClient client)
     {
-        var now = _world.Simulation.Now;
+        var now = _stage.Now;
         if (now >= _end || _seen.History.Operations.Count >= MaxOperations) return;
         var request = client.Ask(now, ++_lastValue);
         _seen.Invoked(request);
-        if (_world.Nodes.DrawRunning(client.Dice) is { } node) new Operation(this, request).Begin(node);
+        if (_stage.DrawRunning(client.Dice) is { } node) new Operation(this, request).Begin(node);
         else End(request, EntryType.Fail, "refused");
     }
 
@@ -80,22 +72,24 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
         Rest(client, 0);
     }
 
+    private sealed class Resting(StateWorkload workload, KvClient client) : IWorker
+    {
+        public void GoOn() => workload.Ask(client);
+    }
+
     /// <summary>One operation, as a program of its own.</summary>
-    private sealed class Operation(StateWorkload workload, KvRequest request) : ISimProgram
+    private sealed class Operation(StateWorkload workload, KvRequest request) : IWorkingProgram
     {
         private readonly long _expected = (long)request.Client.Revisions[request.Key];
-        private SimNode? _node;
-        private ClientCall _call;
+        private IProgramLink? _link;
         private bool _isOver;
 
-        public void Begin(SimNode node)
+        public void Begin(NodeId node)
         {
-            _node = node;
-            _call = node.Programs.Connect(this);
-            node.Schedule(request.Client.Dice.Draw(Latency), NodeInput.Command, 0, Ask());
+            _link = workload._stage.Connect(node, this);
+            _link.Ask(1, Ask(), request.Client.Dice.Draw(Latency));
             // The node answers a change in time by itself; a frozen one cannot.
-            workload._world.Simulation.Schedule(
-                workload._workload.Timeout.Ticks * 3 / 2, new Occurrence(workload, 0, Content: this));
+            workload._stage.Wake(workload._workload.Timeout.Ticks * 3 / 2, this);
         }
 
         public void Told(ClientAnswer answer, bool isLast)
@@ -104,7 +98,7 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
             {
                 case StateTold told:
                     var entry = told.Entries.Count > 0 ? told.Entries[0] : default;
-                    request.Result = entry.Key is null ? null : long.Parse(entry.Value, CultureInfo.InvariantCulture);
+                    request.Result = entry.Key is null ? null : ValueOf(entry);
                     request.Revision = entry.Changed;
                     End(EntryType.Ok);
                     break;
@@ -124,11 +118,11 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
 
         public void Ended() => End(EntryType.Info, "the node ended");
 
-        /// <summary>A read that gets no answer has no effect; what became of a change is not known.</summary>
-        public void GiveUp()
+        /// <summary>Gives up. A read without an answer has no effect; what became of a change is not known.</summary>
+        public void GoOn()
         {
             if (_isOver) return;
-            _node?.Schedule(0, NodeInput.Command, 0, new CallEnded(_call));
+            _link?.End(1);
             End(EntryType.Info, "timeout");
         }
 
@@ -136,21 +130,35 @@ internal sealed class StateWorkload : IWorldPart, IClientWorkload
         {
             var key = $"k{request.Key}";
             if (request.Function == KvFunction.Read)
-                return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, 0) { Call = _call };
-            var value = request.Given.ToString(CultureInfo.InvariantCulture);
+                return new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, 0);
             StateCondition[] conditions =
                 request.Function == KvFunction.Cas ? [new StateCondition(key, (ulong)_expected)] : [];
-            return new ChangeState(conditions, [new StateWrite(key, value)], "", workload._workload.Timeout)
-            {
-                Call = _call,
-            };
+            return new ChangeState(conditions, [WriteOf(key, request.Given)], "", workload._workload.Timeout);
         }
+
+        /// <summary>Each register holds texts, integers and bytes in turn.</summary>
+        private static StateWrite WriteOf(string key, long value) => (value % 3) switch
+        {
+            0 => new StateWrite(key, value.ToString(CultureInfo.InvariantCulture)),
+            1 => new StateWrite(key, null, Integer: value),
+            _ => new StateWrite(key, null, new Payload(BitConverter.GetBytes(value))),
+        };
+
+        /// <summary>A value that has changed its type reads as one that no client has written.</summary>
+        private static long ValueOf(EntryTold entry) => entry.Type switch
+        {
+            StateType.Text => Typed(long.Parse(entry.Value, CultureInfo.InvariantCulture), 0),
+            StateType.Integer => Typed(entry.Integer, 1),
+            _ => Typed(BitConverter.ToInt64(entry.Bytes.Bytes.Span), 2),
+        };
+
+        private static long Typed(long value, int type) => value % 3 == type ? value : -value;
 
         private void End(EntryType type, string error = "")
         {
             if (_isOver) return;
             _isOver = true;
-            _node?.Programs.Disconnect(_call);
+            _link?.Close();
             workload.End(request, type, error);
         }
     }

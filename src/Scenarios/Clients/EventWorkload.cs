@@ -1,26 +1,32 @@
 using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that publish events, and programs that read them with filters and cursors. A request to publish is now and
-/// then repeated by another program, as one does that has lost its node.
+/// Programs that publish events, and programs that read them with filters and cursors, or from two topics at once. A
+/// request to publish is now and then repeated by another program, as one does that has lost its node.
 /// </summary>
-internal sealed class EventWorkload(World world, Workload workload) : ProgramWorkload(world, workload)
+internal sealed class EventWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     private PublishEvent? _last;
     private long _published;
 
-    protected override void BeginOn(SimNode node, Dice dice)
+    protected override void BeginOn(NodeId node, Dice dice)
     {
         if (dice.Below(3) == 0)
         {
             new Publisher(this, node, dice).Begin(NextEvent(dice));
+            return;
+        }
+
+        if (Keys > 1 && dice.Below(4) == 0)
+        {
+            var read = new ReadEvents($"{Id}/0", 0, [], Others: new OtherTopics([new TopicPlace($"{Id}/1", 0)]));
+            new TwoTopicReader(this, node, dice, read).Begin(read);
             return;
         }
 
@@ -40,7 +46,7 @@ internal sealed class EventWorkload(World world, Workload workload) : ProgramWor
             DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Patience);
     }
 
-    private sealed class Publisher(EventWorkload events, SimNode node, Dice dice) : JudgedProgram(events, node, dice)
+    private sealed class Publisher(EventWorkload events, NodeId node, Dice dice) : JudgedProgram(events, node, dice)
     {
         private bool _isAnswered;
 
@@ -53,7 +59,27 @@ internal sealed class EventWorkload(World world, Workload workload) : ProgramWor
         protected override void Hear(ClientAnswer answer) => _isAnswered = true;
     }
 
-    private sealed class Reader(EventWorkload workload, SimNode node, Dice dice, UseTopic open)
+    private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)
+        : JudgedProgram(workload, node, dice)
+    {
+        private readonly TopicPlace[] _places = [.. first.Places];
+        private bool _isAnswered;
+
+        protected override void TakeTurn()
+        {
+            if (!_isAnswered) return;
+            Ask(first with { After = _places[0].After, Others = new OtherTopics(_places[1..]) });
+            (_isAnswered, IsWaiting) = (false, true);
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            (_isAnswered, IsWaiting) = (true, false);
+            if (answer is EventsTold told) _places[told.Place] = _places[told.Place] with { After = told.Last };
+        }
+    }
+
+    private sealed class Reader(EventWorkload workload, NodeId node, Dice dice, UseTopic open)
         : JudgedProgram(workload, node, dice)
     {
         private readonly string[] _subjects = dice.Below(3) == 0 ? ["a"] : [];

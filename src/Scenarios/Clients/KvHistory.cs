@@ -1,10 +1,9 @@
 using Ocf.Kernel;
-using Ocf.Scenarios;
 
-namespace Ocf.Sim;
+namespace Ocf.Scenarios;
 
 /// <summary>Writes down what clients asked and were answered, in the history and in the trace of the run.</summary>
-internal sealed class KvHistory(World world, string workload, bool keepsLatencies) : IClientTimes
+internal sealed class KvHistory(IProgramStage stage, string workload, bool keepsLatencies) : IClientTimes
 {
     private readonly List<long> _latencies = [];
     private readonly List<long> _outages = [];
@@ -26,11 +25,11 @@ internal sealed class KvHistory(World world, string workload, bool keepsLatencie
     }
 
     public IReadOnlyList<long> Outages() =>
-        _outSince < 0 ? _outages : [.. _outages, Microseconds(world.Simulation.Now - _outSince)];
+        _outSince < 0 ? _outages : [.. _outages, Microseconds(stage.Now - _outSince)];
 
     private void Answered(KvRequest request)
     {
-        var now = world.Simulation.Now;
+        var now = stage.Now;
         if (_outSince >= 0) _outages.Add(Microseconds(now - _outSince));
         _outSince = -1;
         _hasAnswered = true;
@@ -39,13 +38,13 @@ internal sealed class KvHistory(World world, string workload, bool keepsLatencie
 
     private void Add(KvRequest request, EntryType type, HistoryValue value, string error)
     {
-        var now = world.Simulation.Now;
+        var now = stage.Now;
         var process = request.Client.Process;
         var (function, key) = (Name(request.Function), $"k{request.Key}");
         var wrong = History.Add(
             new HistoryEntry(now * TimeSpan.NanosecondsPerTick, process, type, function, key, value, error));
         Invariant.That(wrong is null);
-        world.Trace.World(now, "client", null, $"{workload}: {process} {type} {function} {key} {value}");
+        stage.Trace($"{workload}: {process} {type} {function} {key} {value}");
     }
 
     private static HistoryValue Given(KvRequest request) => request.Function switch

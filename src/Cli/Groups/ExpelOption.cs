@@ -1,0 +1,29 @@
+using System.CommandLine;
+using Ocf.Client;
+using Ocf.Groups;
+
+namespace Ocf.Cli;
+
+/// <summary><c>--on-expel</c>: what RSCT calls the deactivate script, run by the member that is sent away.</summary>
+internal static class ExpelOption
+{
+    public static Option<string> Create() => new("--on-expel")
+    {
+        Description = "A shell command that is run if another member expels this one",
+        HelpName = "COMMAND",
+    };
+
+    /// <summary>Waits for the end of a membership, and runs the script if that end is an expulsion.</summary>
+    public static async Task WatchAsync(Task membership, string? script, CancellationToken stop)
+    {
+        try
+        {
+            await membership;
+        }
+        catch (RequestRefusedException refused) when (refused.Reason == RefusalReason.Expelled && script is not null)
+        {
+            await HeldProgram.RunAsync(["/bin/sh", "-c", script], 0, stop);
+            throw;
+        }
+    }
+}

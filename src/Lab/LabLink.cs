@@ -1,0 +1,103 @@
+using System.Net.Sockets;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>The connection of a program to a real node. Nothing here waits, because the node may be frozen.</summary>
+/// <param name="blame">Is told of an answer that the node must not give.</param>
+internal sealed class LabLink(LabNode node, ulong session, IProgram program, Action<string> blame) : IProgramLink
+{
+    private readonly Socket _socket = new(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+    private readonly int _life = node.Life;
+    private byte[] _bytes = new byte[4096];
+    private int _count;
+    private bool _isBroken;
+
+    public ulong Session => session;
+
+    public bool IsClosed { get; private set; }
+
+    public void Open()
+    {
+        _socket.Blocking = false;
+        try
+        {
+            _socket.Connect(new UnixDomainSocketEndPoint(node.ControlSocket));
+        }
+        catch (SocketException)
+        {
+            _isBroken = true;
+        }
+    }
+
+    public void Ask(ulong call, ClientRequest request, long delay = 0) => Send(new ClientAsk(call, request));
+
+    /// <summary>The node learns of a death from the end of the connection.</summary>
+    public void End(ulong call, bool hasDied = false)
+    {
+        if (!hasDied) Send(new ClientAsk(call));
+    }
+
+    public void Close()
+    {
+        IsClosed = true;
+        _socket.Dispose();
+    }
+
+    /// <summary>Tells the program what has come; false if nothing has.</summary>
+    public bool Look()
+    {
+        if (IsClosed) return false;
+        // A program ends with its machine, before the kernel has closed anything.
+        if (_isBroken || node.Life != _life || node.Daemon == 0)
+        {
+            Close();
+            program.Ended();
+            return true;
+        }
+
+        if (_count == _bytes.Length) Array.Resize(ref _bytes, 2 * _count);
+        var received = _socket.Receive(_bytes.AsSpan(_count), SocketFlags.None, out var error);
+        if (error == SocketError.WouldBlock) return false;
+        _isBroken = received <= 0;
+        _count += Math.Max(0, received);
+        while (!IsClosed && !_isBroken && TakeFrame() is { } told) Tell(told);
+        return true;
+    }
+
+    private void Send(ClientAsk ask)
+    {
+        if (IsClosed || _isBroken) return;
+        var frame = ClientFrames.Encode(ask);
+        _isBroken = _socket.Send(frame, SocketFlags.None, out _) < frame.Length;
+    }
+
+    private ClientTold? TakeFrame()
+    {
+        const int header = ClientFrames.HeaderLength;
+        if (_count < header) return null;
+        var length = ClientFrames.LengthOf(_bytes, ClientFrames.MaxTold);
+        if (header + length > _count) return null;
+        if (length is not { } known
+            || !ClientFrames.TryDecode<ClientTold>(_bytes.AsSpan(header, known), Composition.Codec, out var told))
+        {
+            blame($"a program on {node.Name} is told bytes that are no answer");
+            _isBroken = true;
+            return null;
+        }
+
+        _count -= header + known;
+        _bytes.AsSpan(header + known, _count).CopyTo(_bytes);
+        return told;
+    }
+
+    private void Tell(ClientTold told)
+    {
+        if (told.Answer is ClientAnswer answer) program.Told(answer, told.IsLast);
+        else if (told.Status is ClientStatus.Lost or ClientStatus.TryAgain) _isBroken = true;
+        else blame($"a program on {node.Name} is refused: {told.Why}");
+    }
+}

@@ -1,0 +1,153 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Candidates in elections with a lease, by the <see cref="LeaseTerms"/> that the library for .NET keeps. MODEL: all
+/// clocks are right. A leader renews its lease a few times, and then resigns or hangs. It acts from its first renewal
+/// until its lease is over, it is told that it has lost the lead, or its daemon ends.
+/// </summary>
+internal sealed class LeaseWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        var terms = new LeaseTerms($"{Id}/{dice.Below(Keys)}", TimeSpan.FromMilliseconds(dice.OneOf(400, 1000, 2000)));
+        new Candidate(this, node, dice, terms).Begin();
+    }
+
+    private sealed class Candidate(LeaseWorkload workload, NodeId node, Dice dice, LeaseTerms terms) : IProgram
+    {
+        private readonly IProgramStage _stage = workload.Stage;
+        private long _renewals = dice.Between(1, 12);
+        private IProgramLink? _link;
+        private ulong _token;
+        private long _leadsUntil;
+        private bool _isOver;
+
+        public void Begin()
+        {
+            _link = _stage.Connect(node, this);
+            _link.Ask(1, terms.Candidacy(""));
+            After(terms.BetweenLooks.Ticks, Look);
+        }
+
+        public void Told(ClientAnswer answer, bool isLast)
+        {
+            if (isLast) Ended();
+            if (answer is not HoldTold { State: HoldState.Held } held) return;
+            _token = held.Token;
+            Renew();
+        }
+
+        public void Ended()
+        {
+            if (_isOver) return;
+            _isOver = true;
+            StopLeading();
+            _link?.End(1);
+            _link?.Close();
+            workload.BeginAnother(dice);
+        }
+
+        private void Look()
+        {
+            if (_token > 0) return;
+            Read(terms.LeadKey, lead => Read(terms.RenewalKey, renewal =>
+            {
+                var removal = terms.Look(lead.Value ?? "", lead.Changed, renewal.Changed, new TimeSpan(_stage.Now));
+                if (removal is not null && _token == 0) Change(removal, _ => After(terms.BetweenLooks.Ticks, Look));
+                else After(terms.BetweenLooks.Ticks, Look);
+            }));
+        }
+
+        private void Renew()
+        {
+            if (_renewals-- > 0)
+            {
+                var until = _stage.Now + terms.Validity.Ticks;
+                Change(terms.Renewal(_token), isDone => OnRenewed(isDone && _stage.Now < until ? until : 0));
+            }
+            else if (dice.CoinFlip())
+            {
+                StopLeading();
+                Change(terms.Resignation(_token), _ => Ended());
+            }
+            else
+            {
+                After(4 * terms.Validity.Ticks, Ended);
+            }
+        }
+
+        /// <param name="until">Zero if the lease was not renewed.</param>
+        private void OnRenewed(long until)
+        {
+            if (until == 0 && _leadsUntil == 0)
+            {
+                Ended();
+                return;
+            }
+
+            After(terms.BetweenRenewals.Ticks, Renew);
+            if (until == 0) return;
+            if (_leadsUntil == 0) _stage.HoldersOf(terms.LeadKey).Add(new EntryHolder(node, _token));
+            _leadsUntil = until;
+            After(until - _stage.Now, () =>
+            {
+                if (_leadsUntil == until) StopLeading();
+            });
+        }
+
+        private void StopLeading()
+        {
+            if (_leadsUntil > 0) _stage.HoldersOf(terms.LeadKey).Remove(new EntryHolder(node, _token));
+            (_leadsUntil, _renewals) = (0, 0);
+        }
+
+        private void Read(string key, Action<EntryTold> then) => Ask(
+            new ReadState(key, IsPrefix: false, IsNewest: true, IsWatch: false, 0),
+            answer => then(answer is StateTold { Entries: [var entry] } ? entry : default));
+
+        private void Change(LeaseChange change, Action<bool> then) => Ask(
+            new ChangeState(change.Conditions, change.Writes, "", Patience),
+            answer => then(answer is StateChanged { Result.Outcome: StateOutcome.Done }));
+
+        private void Ask(ClientRequest request, Action<ClientAnswer?> then) =>
+            new Question(answer => Do(answer is null ? Ended : () => then(answer))).Ask(_stage, node, request);
+
+        private void After(long delay, Action then) => _stage.Wake(delay, new Later(() => Do(then)));
+
+        private void Do(Action action)
+        {
+            if (!_isOver) action();
+        }
+    }
+
+    private sealed class Later(Action then) : IWorker
+    {
+        public void GoOn() => then();
+    }
+
+    /// <summary>One request on a connection of its own.</summary>
+    /// <param name="then">Gets null if no answer will come.</param>
+    private sealed class Question(Action<ClientAnswer?> then) : IProgram
+    {
+        private IProgramLink? _link;
+
+        public void Ask(IProgramStage stage, NodeId node, ClientRequest request)
+        {
+            _link = stage.Connect(node, this);
+            _link.Ask(1, request);
+        }
+
+        public void Told(ClientAnswer answer, bool isLast)
+        {
+            _link?.Close();
+            then(answer);
+        }
+
+        public void Ended() => then(null);
+    }
+}

@@ -1,0 +1,31 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The workloads whose programs only ask and are told, and so run on simulated and on real nodes.</summary>
+internal static class PortableWorkloads
+{
+    private static readonly Dictionary<WorkloadKind, Func<IProgramStage, Workload, bool, IClientWorkload>> All = new()
+    {
+        [WorkloadKind.StateRegister] = (stage, workload, isTimed) => new StateWorkload(stage, workload, isTimed),
+        [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
+        [WorkloadKind.GroupMember] = (stage, workload, _) => new GroupWorkload(stage, workload),
+        [VotingTestbed.Voters] = (stage, workload, _) => new VoterWorkload(stage, workload),
+        [VotingTestbed.Leases] = (stage, workload, _) => new LeaseWorkload(stage, workload),
+        [BarriersTestbed.Parties] = (stage, workload, _) => new BarrierWorkload(stage, workload),
+        [QueuesTestbed.Users] = (stage, workload, _) => new QueueWorkload(stage, workload),
+        [EventsTestbed.Users] = (stage, workload, _) => new EventWorkload(stage, workload),
+    };
+
+    public static bool Has(WorkloadKind kind) => All.ContainsKey(kind);
+
+    /// <param name="keepsLatencies">A metric asks how long each operation took.</param>
+    public static IClientWorkload Make(IProgramStage stage, Workload workload, bool keepsLatencies) =>
+        All[workload.Kind](stage, workload, keepsLatencies);
+
+    public static WorkloadHistory[] HistoriesOf(IEnumerable<IClientWorkload> workloads) =>
+    [
+        .. from workload in workloads
+           let seen = workload.Seen
+           where seen is not null
+           select new WorkloadHistory(workload.Id, seen.History),
+    ];
+}

@@ -1,0 +1,61 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Clients that are one program after another, each on a node whose daemon runs. A frozen daemon stops no program.
+/// </summary>
+internal abstract class ProgramWorkload(IProgramStage stage, Workload workload) : IClientWorkload
+{
+    private readonly long _end = workload.Until?.Ticks ?? long.MaxValue;
+
+    public string Id => workload.Id;
+
+    public KvHistory? Seen => null;
+
+    public bool IsOver => workload.Until is null || stage.Now >= _end;
+
+    public IProgramStage Stage => stage;
+
+    /// <summary>Whether its clients go on to begin programs.</summary>
+    public virtual bool HasMore => stage.Now < _end;
+
+    /// <summary>How many groups, entries or locks the programs share.</summary>
+    protected int Keys => workload.Keys;
+
+    public void Begin()
+    {
+        for (var i = 0; i < workload.Clients; i++)
+            BeginLater(new Dice(stage.Choices, "workload", $"{Id}/{i}"), workload.From.Ticks);
+    }
+
+    /// <summary>A program works for a while with what it has.</summary>
+    /// <param name="times">A program that hangs takes longer.</param>
+    public void Work(IWorker program, Dice dice, int times = 1) =>
+        stage.Wake(dice.Draw(workload.Think) * times, program);
+
+    /// <summary>A program has ended, and its client begins another one later.</summary>
+    public void BeginAnother(Dice dice) => BeginLater(dice, 0);
+
+    protected abstract void BeginOn(NodeId node, Dice dice);
+
+    /// <summary>A client begins no more programs.</summary>
+    protected virtual void OnClientDone()
+    {
+    }
+
+    private void BeginLater(Dice dice, long atLeast) =>
+        stage.Wake(atLeast + dice.Draw(workload.Think), new Client(this, dice));
+
+    private void Begin(Dice dice)
+    {
+        if (!HasMore) OnClientDone();
+        else if (stage.DrawRunning(dice) is { } node) BeginOn(node, dice);
+        else BeginLater(dice, workload.Timeout.Ticks);
+    }
+
+    private sealed class Client(ProgramWorkload workload, Dice dice) : IWorker
+    {
+        public void GoOn() => workload.Begin(dice);
+    }
+}

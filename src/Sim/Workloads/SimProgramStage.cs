@@ -1,0 +1,51 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>The simulated world, as the programs of a workload see it.</summary>
+internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
+{
+    public ClusterConfiguration Cluster => world.Configuration;
+
+    public long Now => world.Simulation.Now;
+
+    public IChoices Choices => world.Choices;
+
+    public void Wake(long delay, IWorker worker) =>
+        world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: worker));
+
+    public void Happen(in Occurrence occurrence) => (occurrence.Content as IWorker)?.GoOn();
+
+    public NodeId? DrawRunning(Dice dice) => world.Nodes.DrawRunning(dice)?.Id;
+
+    public IProgramLink Connect(NodeId node, IProgram program) =>
+        new Link(world.Nodes[node.Index], world.Nodes[node.Index].Programs.Connect(program));
+
+    public void Note(NodeId node, ProgramTalked talked) => world.Truth.Beliefs.Raised(node, talked);
+
+    public List<EntryHolder> HoldersOf(string key)
+    {
+        world.Truth.Changed |= Aspect.Operators;
+        if (!world.Holders.TryGetValue(key, out var holders)) world.Holders.Add(key, holders = []);
+        return holders;
+    }
+
+    public void Blame(string offence) => world.BlameAnswer(offence);
+
+    public void Trace(string line) => world.Trace.World(Now, "client", null, line);
+
+    private sealed class Link(SimNode node, ClientCall first) : IProgramLink
+    {
+        public ulong Session => first.Session;
+
+        public void Ask(ulong call, ClientRequest request, long delay = 0) =>
+            node.Schedule(delay, NodeInput.Command, 0, request with { Call = first with { Number = call } });
+
+        public void End(ulong call, bool hasDied = false) =>
+            node.Schedule(0, NodeInput.Command, 0, new CallEnded(first with { Number = call }, hasDied));
+
+        public void Close() => node.Programs.Disconnect(first);
+    }
+}

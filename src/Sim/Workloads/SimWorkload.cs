@@ -1,0 +1,15 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Programs that look into the simulated world, and so cannot run on real nodes.</summary>
+internal abstract class SimWorkload(World world, Workload workload)
+    : ProgramWorkload(new SimProgramStage(world), workload)
+{
+    public World World => world;
+
+    protected sealed override void BeginOn(NodeId node, Dice dice) => BeginOn(world.Nodes[node.Index], dice);
+
+    protected abstract void BeginOn(SimNode node, Dice dice);
+}
