@@ -24,6 +24,7 @@ internal static class ChangeRules
             .. JudgeNumbers(now.Cluster, next.Cluster),
             .. JudgeRemoved(now.Cluster, next.Cluster, status),
             .. JudgeQuorum(now.Cluster, next.Cluster, status),
+            .. JudgeSplits(now.Cluster, next.Cluster),
             .. JudgeFencing(now.Cluster, next.Cluster),
         ];
     }
@@ -92,6 +93,23 @@ internal static class ChangeRules
             if (!HasDevice(next, node) && (!now.AllNodes.Contains(node) || HasDevice(now, node)))
                 yield return new Objection(
                     $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered", true);
+    }
+
+    private static IEnumerable<Objection> JudgeSplits(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        // A cluster of one node must be able to grow.
+        if (now.MemberNodes.Count > 1 && HasWinningSplit(now) && !HasWinningSplit(next))
+            yield return new Objection(
+                "no side of any split would have quorum, so the loss of one node would stop the others; " +
+                "add a node, or set 'two-node: true' under 'quorum'", true);
+    }
+
+    /// <summary>Whether the others keep their quorum without the member that has the fewest votes.</summary>
+    private static bool HasWinningSplit(ClusterConfiguration configuration)
+    {
+        var votes = new List<int>();
+        foreach (var node in configuration.MemberNodes) votes.Add(configuration.Nodes[node.Index].Votes);
+        return configuration.Quorum.TwoNode || votes.Count == 1 || 2 * (votes.Sum() - votes.Min()) > votes.Sum();
     }
 
     private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>

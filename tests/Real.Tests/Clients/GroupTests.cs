@@ -76,6 +76,19 @@ public sealed class GroupTests : IDisposable
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => Cluster.JoinAsync(new byte[129]));
     }
 
+    /// <summary>GS5.</summary>
+    [Fact]
+    public async Task A_message_of_16_MiB_arrives_whole_and_a_longer_one_is_refused()
+    {
+        await using var group = await Cluster.JoinAsync("files");
+        var content = new byte[(16 << 20) + 1];
+        new Random(1).NextBytes(content);
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => group.SendAsync(content));
+        await group.SendAsync(content.AsMemory(1));
+        var heard = await group.ReadAsync().OfType<GroupMessage>().FirstAsync();
+        Assert.True(heard.Content.Span.SequenceEqual(content.AsSpan(1)));
+    }
+
     /// <summary>GS5: a message longer than a frame arrives whole, also between others.</summary>
     [Fact]
     public async Task Long_messages_arrive_whole_and_in_order()

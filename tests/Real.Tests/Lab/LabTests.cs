@@ -47,7 +47,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
-    /// <summary>GS2, CF1, EV4, VO6, VO8, BA8, GS12: the programs and checkers of the simulator, on real nodes.</summary>
+    /// <summary>GS2, CF1, EV4, VO6, VO8, BA8, GS12: the programs and checkers of the simulator for real.</summary>
     [Fact]
     public async Task Programs_of_all_kinds_are_told_for_real_what_the_promises_say()
     {

@@ -1,0 +1,34 @@
+using Ocf.Cli;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>CF8: a change that would break quorum or fencing is refused, with the sentence why.</summary>
+public sealed class ObjectionTests
+{
+    [Theory]
+    [InlineData("2 1", "1 1", "all", "with --force: no side of any split would have quorum")]
+    [InlineData("1 1", "2 1", "all", null)]
+    [InlineData("1 1 1", "2 1 1", "all", null)]
+    [InlineData("1 1 1", "1 1 1", "[n0, n1]", "with --force: no device could fence 'n2'")]
+    [InlineData("1 1 1", "3 1 1", "all", "never: some nodes could have quorum by the old votes")]
+    public void A_change_is_judged(string votes, string next, string targets, string? says)
+    {
+        MemberStatus[] members = [.. votes.Split(' ').Select((_, i) => new MemberStatus($"n{i}", 1, 1))];
+        var view = new ViewStatus(1, "n0", members, []);
+        var status = StatusMapperTests.Coordinator with { View = view, KnowsAll = true };
+        var objections = ChangeRules.Judge(FileOf(votes, "all"), FileOf(next, targets), status)
+            .Select(each => $"{(each.CanBeForced ? "with --force" : "never")}: {each.Why}");
+        if (says is null) Assert.Empty(objections);
+        else Assert.StartsWith(says, Assert.Single(objections));
+    }
+
+    private static ClusterFile FileOf(string votes, string targets)
+    {
+        var nodes = votes.Split(' ').Select((each, i) => $"  n{i}: {{address: 10.0.0.{i + 1}, votes: {each}}}\n");
+        var text = $"name: c\nkey-file: key\nfencing: [{{id: pdu, agent: fence_test, targets: {targets}}}]\n"
+            + $"nodes:\n{string.Concat(nodes)}";
+        return ConfigurationApplier.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
+    }
+}
