@@ -38,6 +38,49 @@ public sealed class GroupHandlerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_handler_and_other_threads_send_more_than_may_wait_and_each_keeps_its_order()
+    {
+        const int Each = 10_000;
+        var heard = new List<int>();
+        var bursts = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var group = await Cluster.JoinAsync("flood", new GroupOptions { Handler = Hear });
+        var others = Enumerable.Range(1, 2).Select(sender => Task.Run(() => Burst(group, sender))).ToList();
+        await Task.WhenAll([bursts.Task.Unwrap(), .. others]).WaitAsync(Patience);
+        await group.SendAsync(BitConverter.GetBytes(-1)).WaitAsync(Patience);
+        lock (heard)
+            foreach (var sender in Enumerable.Range(0, 3))
+                Assert.Equal(
+                    Enumerable.Range(sender * Each, Each), heard.Where(each => each >= 0 && each / Each == sender));
+
+        static Task Burst(Group own, int sender) => Task.WhenAll(
+            Enumerable.Range(sender * Each, Each).Select(number => own.SendAsync(BitConverter.GetBytes(number))));
+
+        void Hear(Group own, GroupEvent happened)
+        {
+            if (happened is GroupMembers) bursts.SetResult(Burst(own, 0));
+            if (happened is not GroupMessage message) return;
+            lock (heard) heard.Add(BitConverter.ToInt32(message.Content.Span));
+        }
+    }
+
+    [Fact]
+    public async Task To_leave_frees_a_handler_that_waits_for_its_own_message()
+    {
+        var sending = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var group = await Cluster.JoinAsync("stuck", new GroupOptions { Handler = Wait });
+        var sent = await sending.Task.WaitAsync(Patience);
+        await group.DisposeAsync().AsTask().WaitAsync(Patience);
+        await Assert.ThrowsAsync<NodeUnavailableException>(() => sent);
+
+        void Wait(Group own, GroupEvent happened)
+        {
+            var message = own.SendAsync("never heard");
+            sending.SetResult(message);
+            message.Wait();
+        }
+    }
+
+    [Fact]
     public async Task A_member_with_a_handler_gives_its_state()
     {
         await using var first = await Cluster.JoinAsync(
