@@ -23,8 +23,11 @@ public sealed class GroupQuorum : IComponent
 
     // Whether each group has quorum by its own rule, and whether its members may act.
     private readonly SortedDictionary<string, (bool IsOwn, bool MayAct)> _quorate = new(StringComparer.Ordinal);
+
+    // By node: its last question, if that has overtaken its view.
+    private readonly SortedDictionary<NodeId, GroupNamesWanted> _early = [];
     private ClusterConfiguration _configuration;
-    private NodeSet _present;
+    private View? _view;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -38,7 +41,7 @@ public sealed class GroupQuorum : IComponent
     {
         Create = node => new GroupQuorum(node.Self, node.Configuration),
         Messages = [PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire],
-        Records = [PrimaryRecord.Wire, UnheardRecord.Wire],
+        Records = [PrimaryRecord.Wire, UnheardRecord.Wire, VotersRecord.Wire],
         Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
         Tells = [typeof(GroupPrimaryFormed)],
@@ -61,24 +64,24 @@ public sealed class GroupQuorum : IComponent
             case PrimaryTried tried:
                 OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
                 break;
-            case ViewInstalled { View: var view }:
-                _present = view.Nodes;
-                if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+            case ViewInstalled installed:
+                OnViewInstalled(installed.View, effects);
                 break;
             case VotesChanged votes:
                 // Each group is told anew in the view that has these votes.
-                Invariant.That(votes.Configuration.MemberNodes == _configuration.MemberNodes);
                 _configuration = votes.Configuration;
+                if (!_forgotten.Take(_configuration.MemberNodes)) break;
+                foreach (var vote in _votes.Values) vote.Suspend();
                 break;
             case GroupNamesWanted wanted:
-                effects.Send(input.From, new GroupNamesTold([.. NamesFor(input.From, wanted)]));
+                OnNamesWanted(input.From, wanted, effects);
                 break;
             case GroupNamesTold told:
                 OnNamesTold(input.From, told, effects);
                 break;
             case Started started:
                 Invariant.That(_votes.Count == 0);
-                _forgotten.Restore(started.Records.OfType<UnheardRecord>().SingleOrDefault());
+                _forgotten.Restore(started);
                 foreach (var record in started.Records.OfType<PrimaryRecord>())
                 {
                     var lastTried = record.Tried is [.., var last] ? last.Number : 0;
@@ -92,9 +95,27 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(_quorate.Count <= _groups.Count);
     }
 
+    private void OnViewInstalled(View view, Effects effects)
+    {
+        Invariant.That(_configuration.MemberNodes.Contains(view.Nodes));
+        _view = view;
+        if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+        if (_early.Count == 0) return;
+        var early = _early.ToArray();
+        _early.Clear();
+        foreach (var (from, wanted) in early) OnNamesWanted(from, wanted, effects);
+    }
+
+    /// <summary>Before this node is in the view of the question, it may yet form primaries by other voters.</summary>
+    private void OnNamesWanted(NodeId from, GroupNamesWanted wanted, Effects effects)
+    {
+        Invariant.That(from != _self);
+        if (wanted.View == _view?.Id) effects.Send(from, new GroupNamesTold([.. NamesFor(from, wanted)], wanted.View));
+        else if (wanted.View.CompareTo(_view?.Id ?? ViewId.None) > 0) _early[from] = wanted;
+    }
+
     private void OnNodesChanged(GroupNodesChanged changed, Effects effects)
     {
-        Invariant.That(_configuration.MemberNodes.Contains(changed.Nodes.Nodes));
         Invariant.That(changed.Nodes.Nodes.IsEmpty || changed.Rules.Quorum != GroupQuorumRule.None);
         if (changed.Nodes.Nodes.IsEmpty)
         {
@@ -135,7 +156,7 @@ public sealed class GroupQuorum : IComponent
 
     private void OnNamesTold(NodeId from, GroupNamesTold told, Effects effects)
     {
-        Invariant.That(from != _self && _configuration.MemberNodes.Contains(from));
+        Invariant.That(from != _self);
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
         if (!_forgotten.OnTold(from, told, effects)) return;
         Invariant.That(!_forgotten.MayBeAny);
@@ -153,23 +174,17 @@ public sealed class GroupQuorum : IComponent
     }
 
     /// <summary>
-    /// Only a majority of all nodes is weighted. A change of votes is safe for that majority and for no other: a
-    /// partition with quorum could raise the votes of its only named voter.
+    /// A change of votes or nodes is safe for the majority of all nodes and for no other: a partition with quorum could
+    /// raise the votes of its only named voter, or remove the others. So named voters count by no configuration.
     /// </summary>
     private bool HasMajority(GroupNodesChanged group)
     {
         Invariant.That(group.Rules.Quorum == GroupQuorumRule.Majority);
-        var voters = VotersOf(group.Rules) & _configuration.MemberNodes;
-        var (has, all) = (0, 0);
-        foreach (var node in voters)
-        {
-            var votes = voters == _configuration.MemberNodes ? _configuration.Nodes[node.Index].Votes : 1;
-            all += votes;
-            // The last changes of the old view come when the votes are those of the new one.
-            if (group.Nodes.Nodes.Contains(node) && _present.Contains(node)) has += votes;
-        }
-
-        return 2 * has > all;
+        // The last changes of the old view come when the votes are those of the new one.
+        var (nodes, named) = (group.Nodes.Nodes & (_view?.Nodes ?? NodeSet.Empty), group.Rules.Voters);
+        return named.IsEmpty
+            ? new Votes(_configuration.Nodes).AreMostlyWith(nodes)
+            : 2 * (nodes & named).Count > named.Count;
     }
 
     private NodeSet VotersOf(GroupRules rules) => rules.Voters.IsEmpty ? _configuration.MemberNodes : rules.Voters;
