@@ -25,7 +25,7 @@ public static class ClientFrames
     public static byte[] Encode<T>(T frame)
         where T : IWirePart<T>
     {
-        Span<byte> header = stackalloc byte[HeaderLength];
+        var header = new byte[HeaderLength];
         var content = EncodeForNow(frame, header);
         return [.. header, .. content];
     }

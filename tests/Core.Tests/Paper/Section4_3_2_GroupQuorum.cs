@@ -23,6 +23,23 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.Equal(told, Told(cluster.Nodes[0], members[0]));
     }
 
+    /// <summary>GQ2: no member hears a message after a leave and still believes in the quorum that has left.</summary>
+    [Theory]
+    [InlineData(GroupQuorumRule.Majority)]
+    [InlineData(GroupQuorumRule.LastView)]
+    public void The_loss_of_quorum_is_told_before_the_next_message_of_the_same_batch(GroupQuorumRule rule)
+    {
+        var cluster = Formed(3);
+        var (leaving, staying) = (cluster.Nodes[0], cluster.Nodes[1]);
+        var (left, member) = (Join(leaving, cluster, rule), Join(staying, cluster, rule));
+        leaving.Raise(new CallEnded(left));
+        StatePrograms.Ask(leaving, call => new SayInGroup("g", 0, [default], false, false) { Call = call });
+        cluster.RunSeconds(1);
+        Assert.True(
+            staying.Told<ClientAnswer>(member).ToArray()
+                is [.., GroupChanged { Gone.Count: 1 }, GroupQuorumTold { IsQuorate: false }, GroupSaid]);
+    }
+
     /// <summary>GQ1: the votes of the nodes are weights.</summary>
     [Fact]
     public void One_node_with_most_votes_outweighs_two()

@@ -92,7 +92,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 break;
             case ItemsDue:
                 Invariant.That(_isDue);
-                _isDue = false;
+                _isDue = _programs.Quorum.HasAsked = false;
+                if (_view is not null && _stream.Delivered < _stream.Received) Deliver(isEnding: false, effects);
                 Send(effects);
                 break;
             case JoinGroup join:
@@ -220,7 +221,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void Deliver(bool isEnding, Effects effects)
     {
-        while (_stream.Next(isEnding) is { } item)
+        // After a change of a group its quorum is decided first, so members hear of a loss before the next message.
+        while ((isEnding || !_programs.Quorum.HasAsked) && _stream.Next(isEnding) is { } item)
         {
             var isTold = _programs.Deliver(item, _stream.Delivered, effects);
             effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding, isTold));
@@ -228,7 +230,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
         _programs.TellHeard(effects);
-        if (_own.HasNew) SendSoon(effects);
+        if (_own.HasNew || _programs.Quorum.HasAsked) SendSoon(effects);
     }
 
     /// <summary>What comes in one moment goes out together: the alarm rings after everything that waits now.</summary>

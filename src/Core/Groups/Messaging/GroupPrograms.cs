@@ -16,7 +16,6 @@ internal sealed class GroupPrograms
     private readonly SeatList _seats = new();
     private readonly LongMessages _long;
     private readonly StateTransfers _states;
-    private readonly QuorumRules _quorum;
     private readonly Introductions _introductions;
     private readonly List<GroupSeat> _hearing = [];
 
@@ -30,16 +29,18 @@ internal sealed class GroupPrograms
     public GroupPrograms(ComponentContext node, GroupTable table, OwnItems own)
     {
         (_node, _table, _own) = (node, table, own);
-        _quorum = new QuorumRules(table);
+        Quorum = new QuorumRules(table);
         _long = new LongMessages(_seats);
         _states = new StateTransfers(table, _seats, own, _long);
         _introductions = new Introductions(table, own, _long);
-        Speakers = new GroupSpeakers(table, _seats, own, _quorum);
+        Speakers = new GroupSpeakers(table, _seats, own, Quorum);
     }
 
     public GroupSpeakers Speakers { get; }
 
     public int Count => _seats.Count;
+
+    public QuorumRules Quorum { get; }
 
     public void Join(JoinGroup asked, Effects effects)
     {
@@ -107,7 +108,7 @@ internal sealed class GroupPrograms
                 _states.Ask(group);
         foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
-        _quorum.Begin(_view, effects);
+        Quorum.Begin(_view, effects);
         if (together == view.Nodes) return;
         // Members that were not asked may let a program in.
         foreach (var seat in _seats.All)
@@ -124,7 +125,7 @@ internal sealed class GroupPrograms
         TellEnds(item.Group, effects);
         Take(item, effects);
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
-            _quorum.Look(item.Group, _view, place, effects);
+            Quorum.Look(item.Group, _view, place, effects);
         return true;
     }
 
@@ -174,7 +175,7 @@ internal sealed class GroupPrograms
 
     public void Decide(GroupQuorumDecided decided, Effects effects)
     {
-        _quorum.Decide(decided);
+        Quorum.Decide(decided);
         foreach (var seat in _seats.Of(decided.Group)) seat.Tell(new GroupQuorumTold(decided.IsQuorate), effects);
     }
 
@@ -219,7 +220,7 @@ internal sealed class GroupPrograms
 
             item = item with { Rules = rules };
         }
-        else if (item.Kind != GroupItemKind.Present && !_quorum.HasRoomFor(item.Rules))
+        else if (item.Kind != GroupItemKind.Present && !Quorum.HasRoomFor(item.Rules))
         {
             if (mine is not null) Refuse(mine, GroupOutcome.Full, effects);
             return;
@@ -238,7 +239,7 @@ internal sealed class GroupPrograms
         if (mine is not { IsIn: false }) return;
         mine.IsWaiting = false;
         mine.TellAll(_view, _table.MembersOf(item.Group), effects);
-        if (_quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
+        if (Quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
         mine.Tell(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
         _states.OnJoined(mine);

@@ -14,6 +14,9 @@ internal sealed class QuorumRules(GroupTable table)
     private readonly SortedDictionary<string, NodeSet> _nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
 
+    /// <summary>A change was raised, and the decision about it may be on its way within this node.</summary>
+    public bool HasAsked { get; set; }
+
     /// <summary>Null if the group has no such rule.</summary>
     public bool? IsQuorate(string group) => _quorate.TryGetValue(group, out var isQuorate) ? isQuorate : null;
 
@@ -43,6 +46,7 @@ internal sealed class QuorumRules(GroupTable table)
         if (nodes.IsEmpty) _quorate.Remove(group);
         if (nodes.IsEmpty) _nodes.Remove(group);
         else _nodes[group] = nodes;
+        HasAsked = true;
         effects.Raise(new GroupNodesChanged(group, rules ?? default, new GroupNodes(view, place, nodes)));
     }
 }
