@@ -71,6 +71,7 @@ internal sealed class TopicReaders(ComponentContext context)
     /// </summary>
     private void Read(Reader reader, Effects effects)
     {
+        var passed = reader.Passed;
         var news = new List<(string Key, EventsTold Told)>();
         for (var i = 0; i < reader.Places.Length; i++)
         {
@@ -82,7 +83,8 @@ internal sealed class TopicReaders(ComponentContext context)
         }
 
         if (news.Count == 0) _waiting.Add(reader);
-        else effects.Answer(reader.Read.Call, news.Find(each => each.Told.Events is []).Told ?? Earliest(news));
+        else effects.Answer(
+            reader.Read.Call, passed ?? news.Find(each => each.Told.Events is []).Told ?? Earliest(news));
     }
 
     private static EventsTold Earliest(List<(string Key, EventsTold Told)> news)
@@ -138,5 +140,15 @@ internal sealed class TopicReaders(ComponentContext context)
     }
 
     /// <param name="Places">By the key of each topic: how far it has nothing for this reader.</param>
-    private sealed record Reader(ReadEvents Read, (string Key, TopicPlace Place)[] Places);
+    private sealed record Reader(ReadEvents Read, (string Key, TopicPlace Place)[] Places)
+    {
+        /// <summary>
+        /// Tells a reader of several topics what its filters have passed over while it waited. The reader would else
+        /// ask for those events again, and count them as lost once they are dropped. Null if there were none.
+        /// </summary>
+        public EventsTold? Passed => Places.Length == 1 ? null : Read.Places.Index()
+            .Where(asked => asked.Item != Places[asked.Index].Place)
+            .Select(asked => new EventsTold(0, [], Places[asked.Index].Place.After, Place: asked.Index))
+            .FirstOrDefault();
+    }
 }

@@ -22,7 +22,10 @@ internal sealed class ControlServer : IDisposable
     /// </summary>
     private const int MinPrograms = 1024;
 
-    /// <summary>More have room up to so many in all, because a .NET program has a connection for each group.</summary>
+    /// <summary>
+    /// Administrators have room up to so many in all, because a .NET program has a connection for each group. With so
+    /// many connections another user could open a million calls, and stall the node by ending them at once.
+    /// </summary>
     private const int MaxPrograms = 16_384;
 
     /// <summary>Those further clients leave so many descriptors to other users, to the store and to agents.</summary>
@@ -147,7 +150,7 @@ internal sealed class ControlServer : IDisposable
     {
         lock (_sessions)
         {
-            var isFull = _sessions.Count >= _room
+            var isFull = (_sessions.Count >= _room || session.Access != ClientAccess.Administer)
                 && _sessions.Count(each => each.Access == session.Access) >= MinPrograms;
             var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
             if (isFull || rivals.Count >= MaxClients)

@@ -50,6 +50,19 @@ public sealed class Section4_8_3_Events
         Assert.Equal((1, 4UL), (reader.Last<EventsTold>().Place, reader.Last<EventsTold>().Last));
     }
 
+    /// <summary>EV6: events that a filter has passed over must not count as lost when they are dropped later.</summary>
+    [Fact]
+    public void A_reader_of_several_topics_learns_what_its_filter_has_passed_over()
+    {
+        var reader = Ask(new ReadEvents("a", 0, ["wanted"], Others: new([new("b", 0)])));
+        Ask(News with { Topic = "b", Subject = "other" });
+        Assert.Empty(reader.Told);
+        Ask(News with { Topic = "a", Subject = "wanted" });
+        Assert.Equal(new EventsTold(0, [], 1, Place: 1), reader.Last<EventsTold>());
+        var next = Ask(new ReadEvents("a", 0, ["wanted"], Others: new([new("b", 1)])));
+        Assert.Single(next.Last<EventsTold>().Events);
+    }
+
     /// <summary>EV4: a secret topic behind another one needs the same right as alone.</summary>
     [Fact]
     public void Only_administrators_create_topics()
