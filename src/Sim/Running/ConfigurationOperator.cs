@@ -12,7 +12,7 @@ namespace Ocf.Sim;
 /// the newest. The operator tries again until the change is agreed on. A node that is to be removed is told to
 /// leave first, and again if it has held the change up for ten seconds.
 /// </summary>
-internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : ISimProgram
+internal sealed class ConfigurationOperator(World world, OperatorOrders orders, Script script) : IProgram
 {
     private static readonly long Pause = TimeSpan.FromMilliseconds(200).Ticks;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
