@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Real;
