@@ -55,7 +55,9 @@ internal static class ChangeRules
                 yield return new Objection($"'{name}' is a member; first run: ocf node leave {name}");
             else if (!status.Fencing.KnownOff.Contains(name))
                 yield return new Objection(
-                    $"'{name}' is not known to be off and may still run resources, which would then run twice", true);
+                    $"'{name}' is not known to be off and may still run resources, which would then run twice; " +
+                    $"switch it off, and run: ocf fence confirm {name}",
+                    CanBeForced: !now.Properties.FencingEnabled);
         }
     }
 
@@ -68,6 +70,9 @@ internal static class ChangeRules
             // One node alone can have quorum there, so the other one must not be left with the old rule.
             if (now.Quorum != next.Quorum && status.View?.Members.Count != now.MemberNodes.Count)
                 yield return new Objection("'two-node' changes only while all nodes are members");
+            // One node is no majority, so it could not show the other one later that the removed node is off.
+            else if (!next.AllNodes.Contains(now.AllNodes) && status.View?.Members.Count != now.MemberNodes.Count)
+                yield return new Objection("with 'two-node' a node is removed only while both members are there");
         }
         else if (VoteChange.CanSplit(now, next))
         {

@@ -60,10 +60,6 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (objections.Any(objection => !isForced || !objection.CanBeForced))
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         string[] disabled = [.. status.Groups.Where(each => each.Disabled).Select(each => each.Id)];
-        // No node takes a removal up before it knows the removed node to be off. Here --force stands for that word.
-        if (now.Cluster.Properties.FencingEnabled)
-            foreach (var lost in now.Cluster.Names.Except(next.Cluster.Names).Except(status.Fencing.KnownOff))
-                await cluster.ConfirmOffAsync(lost);
         await ChangeAsync(running, file, toStop, [.. toStop.Except(disabled)], isForced);
         foreach (var resource in toReload) await cluster.ReloadAsync(resource);
     }
@@ -130,6 +126,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                 ExitCode.Unsatisfied,
                 $"nothing was changed: this node does not run change {newest}; try again, or ask another node. If it " +
                 "cannot follow that change or its file was edited, --force puts this one in the place of that change");
+        RefuseSplit(Read(file, "the file").Cluster, kept.Where(each => each.Key > running.Change));
         var number = Math.Max(running.Change, newest) + 1;
         var change = RunningCluster.Pack(ChangeTo(file));
 
@@ -145,6 +142,19 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                 $"this node cannot run change {number}, and goes on with the last configuration; its log says why");
         foreach (var old in kept.Keys.Where(each => each + MaxKept <= number)) await cluster.ForgetAsync(old);
         terminal.Output.WriteLine($"change {number} is in force");
+    }
+
+    /// <summary>Some nodes may run a change for which this node still waits, such as a removal.</summary>
+    internal static void RefuseSplit(
+        ClusterConfiguration next, IEnumerable<KeyValuePair<ulong, ConfigurationChange?>> changes)
+    {
+        foreach (var (number, change) in changes)
+            if (change is not null && ClusterFileReader.Read(change.File, "").Value?.Cluster is { } other
+                && !other.Quorum.TwoNode && !next.Quorum.TwoNode && VoteChange.CanSplit(other, next))
+                throw new CommandFailure(
+                    ExitCode.Unsatisfied,
+                    $"nothing was changed: some nodes could have quorum by change {number} while others have it by " +
+                    "this file; wait until that change is in force, or roll it back first");
     }
 
     /// <summary>

@@ -64,13 +64,6 @@ internal sealed class RunningCluster(string? socket, TimeSpan patience, Cancella
         await State.RemoveAsync(ConfigurationChanges.KeyOf(number), waiting.Token);
     }
 
-    /// <summary>Gives the cluster the word of the operator that a node is off.</summary>
-    public async Task ConfirmOffAsync(string node)
-    {
-        using var waiting = Limited();
-        await new Cluster(socket).Fencing.ConfirmOffAsync(node, LocalNode.Operator(), waiting.Token);
-    }
-
     /// <summary>Returns when nothing of a group runs any more.</summary>
     public async Task StopAsync(string group)
     {

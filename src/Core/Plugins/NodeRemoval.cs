@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -21,10 +22,12 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
     private NodeSet _dismissed;
 
     /// <summary>Called between two steps for each change, until it is true. Only then the file is written.</summary>
-    public bool TryPrepare(ClusterConfiguration next)
+    /// <param name="runs">The last change that the node has kept. Components hear only of those that differ.</param>
+    public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
+        if (stack.Context.IsRemote) return true; // A remote node recovers nothing by itself.
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
-        var dismissed = removed.IsEmpty || AreOff(removed) || IsLeftBehind() ? removed : NodeSet.Empty;
+        var dismissed = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs) ? removed : NodeSet.Empty;
         if (dismissed != _dismissed) tell(new NodesDismissed(_dismissed = dismissed));
         return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
     }
@@ -35,7 +38,10 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
         ? stack.Of<IFencing>().KnownOff.Contains(nodes)
         : !HasMemberAmong(nodes);
 
-    /// <summary>A node that was away cannot learn what is off: the others keep it out until it follows.</summary>
-    private bool IsLeftBehind() =>
-        !stack.Of<IQuorum>().IsQuorate && stack.Of<IConfigurationComparison>().Differences.Any(each => each.IsKeptOut);
+    /// <summary>
+    /// A node that was away cannot learn what is off, because the others keep it out until it follows. The word of one
+    /// node that has followed is not enough: the removed node may have had quorum with this node since.
+    /// </summary>
+    private bool AreForgotten(NodeSet nodes, ulong runs) =>
+        stack.Of<ConfigurationChanges>().Settled is var (number, rest) && number > runs && !rest.Overlaps(nodes);
 }

@@ -189,7 +189,8 @@ internal sealed class RealNode : IDisposable
     }
 
     /// <inheritdoc cref="NodeRemoval.TryPrepare"/>
-    public Task<bool> TryPrepareAsync(ClusterConfiguration next) => AskAsync(_ => _removal.TryPrepare(next));
+    public Task<bool> TryPrepareAsync(ClusterConfiguration next, ulong runs) =>
+        AskAsync(_ => _removal.TryPrepare(next, runs));
 
     /// <summary>Names the nodes of that configuration to agents.</summary>
     public void NoteMembers(ClusterConfiguration next) => _commands.NoteMembers(next.Names);

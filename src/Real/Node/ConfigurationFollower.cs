@@ -21,6 +21,7 @@ internal sealed class ConfigurationFollower(
     private readonly Lock _lock = new();
     private ulong _followed;
     private ulong _refused;
+    private ulong _kept = node.Configuration.Agreed.Number;
     private ClusterConfiguration _runs = node.Configuration;
 
     /// <summary>These users may talk to the node from now on.</summary>
@@ -43,6 +44,15 @@ internal sealed class ConfigurationFollower(
         {
             var change = Read(agreed, which);
             if (Announce(change, $"{which}, by {change.By}") is not var (goesOn, endPoints)) return;
+
+            if (!goesOn)
+            {
+                // All nodes start again at one moment, so the wait for removed nodes comes before that moment is set.
+                await PrepareAsync(change, which).ConfigureAwait(false);
+                lock (_lock)
+                    if (_followed == agreed.Number)
+                        node.Pump.PostCommand(new RestartAnnounced());
+            }
 
             // A member that has not heard yet that all agree would stay behind, and would have to ask.
             await Task.Delay(node.Configuration.Timing.Token).ConfigureAwait(false);
@@ -70,6 +80,7 @@ internal sealed class ConfigurationFollower(
         if (files.Write(number, text, next.File) is { } why)
             log.Error("config", $"{options.ConfigPath} cannot be written, so this node keeps change {number} " +
                 $"with its data, and runs by that until the file is edited: {why}");
+        _kept = number;
     }
 
     /// <summary>The life is over, and its files may be those of the next life.</summary>
@@ -87,7 +98,7 @@ internal sealed class ConfigurationFollower(
             lock (_lock)
             {
                 if (_followed != change.Next.Agreed.Number) return;
-                prepared = node.TryPrepareAsync(change.Cluster);
+                prepared = node.TryPrepareAsync(change.Cluster, _kept);
             }
 
             if (await prepared.ConfigureAwait(false)) return;
@@ -110,7 +121,7 @@ internal sealed class ConfigurationFollower(
                 // As a new node, which is given the file before the others agree on it.
                 Keep(change.Next);
                 _followed = change.Next.Agreed.Number;
-                _ = node.TryPrepareAsync(_runs); // It may undo a removal that waits.
+                _ = node.TryPrepareAsync(_runs, _kept); // It may undo a removal that waits.
                 Show(change.Next);
                 log.Notice("config", $"{which}: this node runs it already");
                 return null;
@@ -127,7 +138,6 @@ internal sealed class ConfigurationFollower(
 
             var why = kept.Count == 0 ? "key-file" : string.Join(", ", kept);
             log.Notice("config", $"{which}: this node starts again with it, for {why}; resources go on");
-            node.Pump.PostCommand(new RestartAnnounced());
             return (false, null);
         }
     }
@@ -165,7 +175,7 @@ internal sealed class ConfigurationFollower(
         catch
         {
             addresses?.Socket?.Dispose();
-            _ = node.TryPrepareAsync(_runs);
+            _ = node.TryPrepareAsync(_runs, _kept);
             Refuse(change);
             throw;
         }

@@ -36,9 +36,7 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         // Other nodes count once some node has taken them up: a node that is not off holds up its removal.
         if (next.AllNodes == last.AllNodes && next.AllNodes == world.Configuration.AllNodes - world.Removed)
             world.JudgeBy(next);
-        var goesOn = LifeSettings.Between(last, next).Count == 0;
-        if (!goesOn) node.Schedule(0, NodeInput.Command, 0, new RestartAnnounced());
-        After(last.Timing.Token.Ticks + (goesOn ? 0 : _dice.Draw(Quick)), goesOn ? Prepare : Restart);
+        After(GoesOn(last, next) ? last.Timing.Token.Ticks : 0, Prepare);
     }
 
     public void Happen(in Occurrence occurrence)
@@ -47,8 +45,9 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         var (last, next) = (node.Program.File, world.Files[(int)_newest]);
         if (occurrence.Code == Prepare)
         {
-            if (TryPrepare(next)) After(_dice.Draw(_dice.Below(8) == 0 ? Slow : Quick), Read);
-            else After(last.Timing.Heartbeat.Ticks, Prepare);
+            if (!TryPrepare(next)) After(last.Timing.Heartbeat.Ticks, Prepare);
+            else if (GoesOn(last, next)) After(_dice.Draw(_dice.Below(8) == 0 ? Slow : Quick), Read);
+            else AnnounceRestart(last);
             return;
         }
 
@@ -70,6 +69,15 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         node.Program.File = next;
     }
 
+    private static bool GoesOn(ClusterConfiguration last, ClusterConfiguration next) =>
+        LifeSettings.Between(last, next).Count == 0;
+
+    private void AnnounceRestart(ClusterConfiguration last)
+    {
+        node.Schedule(0, NodeInput.Command, 0, new RestartAnnounced());
+        After(last.Timing.Token.Ticks + _dice.Draw(Quick), Restart);
+    }
+
     private void After(long ticks, int code) =>
         world.Simulation.Schedule(ticks, new Occurrence(this, code, _life, _newest));
 
@@ -79,6 +87,6 @@ internal sealed class SimFollower(World world, SimNode node) : IWorldPart
         if (_removal?.Life != node.Life)
             _removal = (node.Life, new NodeRemoval(
                 stack, command => node.Handle(new Occurrence(node, NodeInput.Command, node.Life, 0, command))));
-        return _removal.Value.Its.TryPrepare(next);
+        return _removal.Value.Its.TryPrepare(next, node.Program.File.Agreed.Number);
     }
 }

@@ -24,11 +24,25 @@ public sealed class ObjectionTests
         else Assert.StartsWith(says, Assert.Single(objections));
     }
 
-    private static ClusterFile FileOf(string votes, string targets)
+    /// <summary>The node that is asked still runs "1 1 1 1", by which both files are harmless.</summary>
+    [Fact]
+    public void A_change_is_also_judged_against_a_removal_that_waits()
+    {
+        KeyValuePair<ulong, ConfigurationChange?>[] waiting = [new(1, new(default, "root", BytesOf("1 1 1", "all")))];
+        ConfigurationApplier.RefuseSplit(FileOf("1 1 1 1", "all").Cluster, waiting);
+        var refusal = Assert.Throws<CommandFailure>(
+            () => ConfigurationApplier.RefuseSplit(FileOf("2 1 1 1", "all").Cluster, waiting));
+        Assert.Contains("could have quorum by change 1", refusal.Message);
+    }
+
+    private static ClusterFile FileOf(string votes, string targets) =>
+        ConfigurationApplier.Read(BytesOf(votes, targets), "cluster.yaml");
+
+    private static byte[] BytesOf(string votes, string targets)
     {
         var nodes = votes.Split(' ').Select((each, i) => $"  n{i}: {{address: 10.0.0.{i + 1}, votes: {each}}}\n");
         var text = $"name: c\nkey-file: key\nfencing: [{{id: pdu, agent: fence_test, targets: {targets}}}]\n"
             + $"nodes:\n{string.Concat(nodes)}";
-        return ConfigurationApplier.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
+        return System.Text.Encoding.UTF8.GetBytes(text);
     }
 }

@@ -54,7 +54,30 @@ public sealed class NodeChangeTests
         Change(Four, 0, 1, 2);
         var node = _cluster.Nodes[0];
         var removal = new NodeRemoval(node.Stack ?? throw new InvalidOperationException(), node.Raise);
-        Assert.False(removal.TryPrepare(Three));
+        Assert.False(removal.TryPrepare(Three, runs: 0));
+    }
+
+    /// <summary>The removed node is cut off and may run resources. A majority without it has known better.</summary>
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void A_node_without_quorum_follows_a_removal_only_after_a_majority_has(int followers, bool isPrepared)
+    {
+        Change(Four, 0, 1, 2);
+        var last = Four with { Properties = ClusterProperties.Default };
+        var next = Three with { Properties = last.Properties, Agreed = new AgreedText(1, "three") };
+        _cluster.ConfigurationOf = node => node.Index < followers ? next : last;
+        _cluster.Isolate(3);
+        foreach (var node in _cluster.Nodes[..3]) node.Crash();
+        foreach (var node in _cluster.Nodes[..2]) node.Boot();
+        _cluster.RunSeconds(3);
+        foreach (var node in _cluster.Nodes[..2]) node.Crash();
+        foreach (var node in (int[])[0, 2]) _cluster.Nodes[node].Boot();
+        _cluster.RunSeconds(3);
+        var late = _cluster.Nodes[2];
+        var removal = new NodeRemoval(late.Stack ?? throw new InvalidOperationException(), late.Raise);
+        Assert.Equal(isPrepared, removal.TryPrepare(next, runs: 0));
+        Assert.False(removal.TryPrepare(next, runs: 1), "a later change has added the node again");
     }
 
     /// <summary>The founder has installed that view, and the others must not wait for it until they give up.</summary>

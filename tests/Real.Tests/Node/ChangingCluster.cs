@@ -99,9 +99,10 @@ public abstract class ChangingCluster : IDisposable
     }
 
     /// <summary>Applies the file "next", and returns the error.</summary>
-    private protected async Task<string> FailToApplyAsync()
+    private protected async Task<string> FailToApplyAsync(params string[] options)
     {
-        using var refused = await OcfProgram.RunAsync(90, "config", "apply", Folder.At("next"), "--socket", Socket);
+        using var refused = await OcfProgram.RunAsync(
+            90, ["config", "apply", .. options, Folder.At("next"), "--socket", Socket]);
         return refused.Error;
     }
 

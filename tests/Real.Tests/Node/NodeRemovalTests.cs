@@ -6,7 +6,7 @@ public sealed class NodeRemovalTests : ChangingCluster
     private const int Network = 200;
 
     [Fact]
-    public async Task A_lost_node_is_removed_only_by_force_and_an_added_one_is_fenced_by_its_name()
+    public async Task A_lost_node_is_removed_only_when_it_is_confirmed_off_and_an_added_one_is_fenced_by_its_name()
     {
         await StartAsync("a b c", Text("a b c", "web", Network));
         Folder.Script("fence/fence_test", $"cat >> {Folder.At("asked")}\nexit 1");
@@ -14,9 +14,9 @@ public sealed class NodeRemovalTests : ChangingCluster
         Nodes.Remove("c");
         await UntilMembersAsync("a b");
         await File.WriteAllTextAsync(Folder.At("next"), Text("a b", "web", Network));
-        Assert.Contains("nothing was changed", await FailToApplyAsync());
+        Assert.Contains("nothing was changed", await FailToApplyAsync("--force"));
+        await RunAsync("fence", "confirm", "c");
         Assert.EndsWith("change 1 is in force\n", await RunAsync("config", "apply", "--force", Folder.At("next")));
-        Assert.Contains("says that it is off", await RunAsync("fence", "history"));
 
         var next = Text("a b d", "web", Network).Replace("  d: {", "  d: {number: 3, ")
             .Replace("freeze", "freeze, dc-deadtime: 1s");

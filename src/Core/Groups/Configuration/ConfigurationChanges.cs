@@ -34,16 +34,21 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private NodeSet _remotes;
     private NodeSet _cannotAsk;
     private Instant _nextOffer;
+    private ulong _written;
     private bool _mayTalk;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
     {
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
-        Messages = [ChangeWanted.Wire, ChangeGiven.Wire],
+        Messages = [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire],
+        Records = [SettledRecord.Wire],
         Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured)],
         Raises = [typeof(ConfigurationAgreed)],
     };
+
+    /// <summary>The newest change that this node has seen settled, or has been told of.</summary>
+    public ChangeSettled Settled { get; private set; } = new(0, NodeSet.Empty);
 
     /// <summary>The key of a change. The keys are in the order of the numbers.</summary>
     public static string KeyOf(ulong number) => Prefix + number.ToString("D10", CultureInfo.InvariantCulture);
@@ -61,11 +66,16 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         {
             case Started started:
                 _mayTalk = started.Level >= Level;
+                if (started.Records is [SettledRecord kept]) Settled = new(_written = kept.Number, kept.Nodes);
                 break;
             case ViewInstalled installed:
                 _mayTalk = installed.View.Level >= Level;
                 if (isRemote) effects.Send(installed.View.Coordinator, new ChangeWanted(_newest.Number));
                 else (_members, _remotes) = (installed.View.Nodes, installed.View.Remotes);
+                Settle(installed.View, effects);
+                break;
+            case ChangeSettled settled when settled.Number > Settled.Number:
+                Settled = settled;
                 break;
             case ClusterEntriesChanged changed:
                 foreach (var (key, value, _) in changed.Entries)
@@ -105,6 +115,18 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         Invariant.That(_mayTalk);
         Give(to, configuration.Agreed, after, effects);
         Give(to, _newest, Math.Max(after, configuration.Agreed.Number), effects);
+        if (Settled.Number > 0) effects.Send(to, Settled);
+    }
+
+    /// <summary>All members of a view know its votes, so they have taken up each removal that these show.</summary>
+    private void Settle(View view, Effects effects)
+    {
+        var number = configuration.Agreed.Number;
+        if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
+        if (!new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
+        Invariant.That(_mayTalk); // Level 1 names no votes.
+        effects.Write(new SettledRecord(_written = number, configuration.AllNodes));
+        if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }
 
     private void Offer(Instant now, NodeId to, Effects effects)
