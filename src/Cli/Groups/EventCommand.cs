@@ -14,7 +14,7 @@ internal static class EventCommand
         var cursor = new Argument<string>("CURSOR") { Description = "Its name" };
         return new Command("event", "Publish and read the events of topics")
         {
-            ClientCommand.Create("create", "Make a topic, so that users who are no administrators can publish", [topic],
+            ClientCommand.Create("create", "Make a topic, so that other users than administrators can publish", [topic],
                 (parsed, cluster, stop) => cluster.Topic(parsed.GetRequiredValue(topic)).CreateAsync(stop)),
             Publish(topic),
             Read(terminal),

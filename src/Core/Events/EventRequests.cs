@@ -83,7 +83,7 @@ public enum TopicAct
     /// <summary>Gives the name to a new, empty topic, and drops the cursors. Bound programs keep the old one.</summary>
     Unlink,
 
-    /// <summary>Makes the topic if there is none, so that users who are no administrators can publish to it.</summary>
+    /// <summary>Makes the topic if there is none, so that other users than administrators can publish to it.</summary>
     Create,
 }
 
