@@ -126,12 +126,14 @@ internal static class ChangeRules
                 "add a node, or set 'two-node: true' under 'quorum'", true);
     }
 
-    /// <summary>Whether the others keep their quorum without the member that has the fewest votes.</summary>
+    /// <summary>Whether the others keep their quorum without some member.</summary>
     private static bool HasWinningSplit(ClusterConfiguration configuration)
     {
-        var votes = new List<int>();
-        foreach (var node in configuration.MemberNodes) votes.Add(configuration.Nodes[node.Index].Votes);
-        return configuration.Quorum.TwoNode || votes.Count == 1 || 2 * (votes.Sum() - votes.Min()) > votes.Sum();
+        var (members, rule) = (configuration.MemberNodes, new MajorityRule(configuration.Nodes));
+        foreach (var node in members)
+            if (rule.IsQuorate(members - node))
+                return true;
+        return configuration.Quorum.TwoNode || members.Count == 1;
     }
 
     private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>

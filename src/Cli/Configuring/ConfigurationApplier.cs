@@ -60,7 +60,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (objections.Any(objection => !isForced || !objection.CanBeForced))
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         string[] disabled = [.. status.Groups.Where(each => each.Disabled).Select(each => each.Id)];
-        await ChangeAsync(running, file, toStop, [.. toStop.Except(disabled)], isForced);
+        await ChangeAsync(running, file, next.Cluster, toStop, [.. toStop.Except(disabled)], isForced);
         foreach (var resource in toReload) await cluster.ReloadAsync(resource);
     }
 
@@ -114,7 +114,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     /// <param name="toStop">The groups that must be stopped before.</param>
     /// <param name="stopped">Those of them that an operator had not stopped already.</param>
     private async Task ChangeAsync(
-        RunningConfiguration running, byte[] file, string[] toStop, string[] stopped, bool isForced)
+        RunningConfiguration running, byte[] file, ClusterConfiguration wanted, string[] toStop, string[] stopped,
+        bool isForced)
     {
         var kept = await cluster.ReadHistoryAsync();
         var newest = kept.Keys.LastOrDefault();
@@ -126,7 +127,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                 ExitCode.Unsatisfied,
                 $"nothing was changed: this node does not run change {newest}; try again, or ask another node. If it " +
                 "cannot follow that change or its file was edited, --force puts this one in the place of that change");
-        RefuseSplit(Read(file, "the file").Cluster, kept.Where(each => each.Key > running.Change));
+        RefuseSplit(wanted, kept.Where(each => each.Key > running.Change));
         var number = Math.Max(running.Change, newest) + 1;
         var change = RunningCluster.Pack(ChangeTo(file));
 

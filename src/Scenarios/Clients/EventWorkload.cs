@@ -19,7 +19,7 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
     {
         if (dice.Below(3) == 0)
         {
-            new Publisher(this, node, dice).Begin(NextEvent(dice));
+            new AskingProgram(this, node, dice, NextEvent).Begin(NextEvent(dice));
             return;
         }
 
@@ -44,19 +44,6 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
         TimeSpan? retention = dice.Below(5) == 0 ? TimeSpan.FromSeconds(dice.Below(5)) : null;
         return _last = new PublishEvent(
             DrawTopic(dice), text, dice.OneOf("a", "b"), "", (int)dice.Below(4), retention, text, Patience);
-    }
-
-    private sealed class Publisher(EventWorkload events, NodeId node, Dice dice) : JudgedProgram(events, node, dice)
-    {
-        private bool _isAnswered;
-
-        protected override void TakeTurn()
-        {
-            if (_isAnswered) Ask(events.NextEvent(Dice));
-            _isAnswered = false;
-        }
-
-        protected override void Hear(ClientAnswer answer) => _isAnswered = true;
     }
 
     private sealed class TwoTopicReader(EventWorkload workload, NodeId node, Dice dice, ReadEvents first)

@@ -16,7 +16,7 @@ internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : Pr
 
     protected override void BeginOn(NodeId node, Dice dice)
     {
-        if (dice.Below(5) == 0) new Sender(this, node, dice).Begin(NextMessage(dice));
+        if (dice.Below(5) == 0) new AskingProgram(this, node, dice, NextMessage).Begin(NextMessage(dice));
         else new Worker(this, node, dice).Begin(new JoinQueue(DrawQueue(dice)));
     }
 
@@ -27,19 +27,6 @@ internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : Pr
         if (_last is not null && dice.Below(5) == 0) return _last;
         var text = $"{Id}/{++_put}";
         return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
-    }
-
-    private sealed class Sender(QueueWorkload queues, NodeId node, Dice dice) : JudgedProgram(queues, node, dice)
-    {
-        private bool _isAnswered;
-
-        protected override void TakeTurn()
-        {
-            if (_isAnswered) Ask(queues.NextMessage(Dice));
-            _isAnswered = false;
-        }
-
-        protected override void Hear(ClientAnswer answer) => _isAnswered = true;
     }
 
     private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : JudgedProgram(queues, node, dice)

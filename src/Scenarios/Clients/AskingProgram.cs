@@ -1,0 +1,18 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A program that makes its next request in the turn after an answer, whatever the answer was.</summary>
+internal sealed class AskingProgram(ProgramWorkload workload, NodeId node, Dice dice, Func<Dice, ClientRequest> next)
+    : JudgedProgram(workload, node, dice)
+{
+    private bool _isAnswered;
+
+    protected override void TakeTurn()
+    {
+        if (_isAnswered) Ask(next(Dice));
+        _isAnswered = false;
+    }
+
+    protected override void Hear(ClientAnswer answer) => _isAnswered = true;
+}
