@@ -40,7 +40,8 @@ internal sealed class OcfProgram : IDisposable
         start.Environment["DOTNET_ROOT"] =
             Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."));
         // As ./ocf does. The default follows the caches of the processor, and so would the memory of a node.
-        if (arguments is ["node", "run", ..]) start.Environment["DOTNET_GCgen0size"] = "1000000";
+        if (arguments is ["node", "run", ..] or ["netns", "exec", _, _, "node", "run", ..])
+            start.Environment["DOTNET_GCgen0size"] = "1000000";
         _process = Process.Start(start) ?? throw new InvalidOperationException("ocf does not start");
         _process.OutputDataReceived += (_, line) => Keep(_output, line.Data);
         _process.ErrorDataReceived += (_, line) => Keep(_error, line.Data);

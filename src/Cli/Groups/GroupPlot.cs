@@ -15,7 +15,7 @@ internal static class GroupPlot
         plots.AddPlots(2);
         Draw(plots.GetPlot(0), unpaced, each => each.Rate, "messages a second");
         Draw(plots.GetPlot(1), unpaced, each => each.Most, "p99, microseconds");
-        plots.SavePng(path, 1400, 800);
+        plots.SavePng(path, 1900, 800);
     }
 
     /// <summary>As points on a logarithmic axis, because the rates span three powers of ten.</summary>

@@ -86,12 +86,12 @@ internal static class GroupReport
         "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
         "The stacks take turns for several rounds, and each figure is the median of its rounds.",
         "[Groups](../docs/GROUPS.md#where-the-time-goes) says where the time goes.", "",
-        "![Messages a second and delays, with the small and the large window](groups.png)", "",
+        "![Messages a second and delays, with each window](groups.png)", "",
         "## The bars", "",
         "A sender has a *window* of messages under way. A larger window gives a higher rate and longer delays, so each",
-        "stack is measured with a small and a large one. Corosync's figures are those of its faster transport with the",
-        "large window, which floods it. Ocf's are those of its fastest window that has a lower p99 than that.", "",
-        "| bytes | senders | Corosync, flooded | Ocf | window | times the rate | bar, at a lower p99 |",
+        "stack is measured with the same windows. Corosync's figures are those of the transport and window with the",
+        "highest rate. Ocf's are those of its fastest window that has a lower p99 than that.", "",
+        "| bytes | senders | Corosync at its fastest | Ocf | window | times the rate | bar, at a lower p99 |",
         "|--:|--:|--:|--:|--:|--:|---|",
         .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(BarOf),
         "", "## The same load for both", "",
@@ -111,7 +111,7 @@ internal static class GroupReport
     private static string BarOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
     {
         var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
-        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => (each.Window, each.Rate));
+        var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
         var ours = load.Where(each => each.IsOurs).MaxBy(each => (each.Most < theirs?.Most, each.Rate));
         if (ours is null || theirs is null) return $"{place} | | | | not measured |";
         int? bar = load.Key.Bytes switch { <= 1024 => 5, <= 16384 => 2, _ => null };

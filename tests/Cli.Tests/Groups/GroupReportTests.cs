@@ -22,6 +22,14 @@ public sealed class GroupReportTests : IDisposable
     }
 
     [Fact]
+    public async Task The_bar_follows_the_highest_rate_of_any_window()
+    {
+        var run = await ReportAsync(
+            "Ocf,1,1024,1,4,0,1000,1,1", "udpu,1,1024,1,9,0,200,1,8", "knet,1,1024,1,4,0,250,1,2");
+        Assert.Contains("| 250/s, p99 2 us | 1000/s, p99 1 us | 4 | 4.0 | 5: missed |", run.Output);
+    }
+
+    [Fact]
     public async Task A_figure_is_the_median_over_rounds_of_all_senders_together()
     {
         var run = await ReportAsync(

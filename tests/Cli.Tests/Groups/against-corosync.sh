@@ -1,6 +1,6 @@
 #!/bin/sh
 # against-corosync.sh [SECONDS]: messages a second that three nodes agree on, for Ocf and for Corosync, one after the
-# other on this machine: reports/groups.md and groups.png, in three rounds of under four minutes. ROUNDS, LOADS and
+# other on this machine: reports/groups.md and groups.png, in three rounds of under five minutes. ROUNDS, LOADS and
 # TO replace their number, the loads and the folder. Needs root, and Debian's corosync,
 # libcpg-dev, gcc and iproute2.
 set -eu
@@ -11,6 +11,7 @@ seconds=${1:-2}
 # The fixed rates are about half of what Corosync carries.
 loads=${LOADS:-"64,1,4096,0 1024,1,1024,0 16384,1,128,0 65536,1,32,0 64,3,1024,0 1024,3,256,0 16384,3,32,0 65536,3,8,0
     64,1,512,0 1024,1,256,0 16384,1,16,0 65536,1,4,0 64,3,128,0 1024,3,128,0 16384,3,4,0 65536,3,2,0
+    64,1,128,0 1024,1,64,0 16384,1,4,0 65536,1,1,0 64,3,32,0 1024,3,32,0 16384,3,1,0 65536,3,1,0
     64,1,4096,12000 1024,1,1024,12000 16384,1,128,1200 65536,1,32,300
     64,3,1024,4000 1024,3,256,4000 16384,3,32,400 65536,3,8,100"}
 nodes="1 2 3"

@@ -9,7 +9,8 @@ namespace Ocf.Tests;
 
 /// <summary>
 /// X5, X10: members of a group that are killed, are stopped or never read cost the others no message, on three real
-/// nodes. With <c>OCF_FIGURES=1</c> the delays of the others are measured, for <c>reports/sick-clients.md</c>.
+/// nodes. With <c>OCF_FIGURES=1</c> the delays of the others are measured in a lab, for
+/// <c>reports/sick-clients.md</c>.
 /// </summary>
 public sealed class SickClientTests : ChangingCluster
 {
@@ -26,7 +27,9 @@ public sealed class SickClientTests : ChangingCluster
     public async Task The_others_hear_every_message()
     {
         // A busy test machine must not change the view, which would part the two that are well.
-        await StartAsync("a b c", Text("a b c", "web", network: 170) + "timing: {token: 10s}\n");
+        var text = Text("a b c", "web", network: 170) + "timing: {token: 10s}\n";
+        if (IsMeasured) (Lab, text) = (new NodeNamespaces(), NodeNamespaces.Readdress(text));
+        await StartAsync("a b c", text);
         using OcfProgram killed = Member("a"), stopped = Member("b");
         await using var sender = await new Cluster(Folder.At("b.sock")).JoinAsync("g");
         await using var hearer = await new Cluster(Folder.At("c.sock")).JoinAsync("g");
@@ -101,9 +104,10 @@ public sealed class SickClientTests : ChangingCluster
             [
                 "# What a sick member of a group costs the others", "",
                 $"Written by `SickClientTests` with `OCF_FIGURES=1`: three nodes on {Environment.ProcessorCount} "
-                + $"processors. One member sends {Rate}",
-                "messages of 1 KiB a second. The delays are those of this member and of one on another node. Both",
-                "heard every message. The members that hang are on the node of the sender.", "",
+                + "processors, each in a network namespace of",
+                $"its own. One member sends {Rate} messages of 1 KiB a second. The delays are those of this member and "
+                + "of one on",
+                "another node. Both heard every message. The members that hang are on the node of the sender.", "",
                 "| phase | p50 | p99 | times the first p99 |", "|---|--:|--:|--:|",
                 .. from phase in _phases.Skip(1)
                    select $"| {phase.Name} | {phase.Half.TotalMicroseconds:0} us | "

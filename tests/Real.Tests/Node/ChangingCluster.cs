@@ -10,9 +10,13 @@ public abstract class ChangingCluster : IDisposable
 
     private protected Dictionary<string, OcfProgram> Nodes { get; } = [];
 
+    /// <summary>Null for nodes on loopback.</summary>
+    private protected NodeNamespaces? Lab { get; set; }
+
     public void Dispose()
     {
         foreach (var node in Nodes.Values) node.Dispose();
+        Lab?.Dispose();
         Folder.Dispose();
         GC.SuppressFinalize(this);
     }
@@ -65,9 +69,15 @@ public abstract class ChangingCluster : IDisposable
             echo "$1 $OCF_RESOURCE_INSTANCE" >> {{Folder.At("agents.log")}}
             """);
         await File.WriteAllTextAsync(Folder.At($"{node}/cluster.yaml"), text);
-        Nodes[node] = new OcfProgram(
-            new DirectoryInfo(Folder.At(node)), "node", "run", "--config", "cluster.yaml", "--node", node,
-            "--data", "data", "--socket", Folder.At(node + ".sock"), "--agents", "ocf", "--fence-agents", "../fence");
+        var folder = new DirectoryInfo(Folder.At(node));
+        string[] run =
+        [
+            "node", "run", "--config", "cluster.yaml", "--node", node, "--data", "data",
+            "--socket", Folder.At(node + ".sock"), "--agents", "ocf", "--fence-agents", "../fence",
+        ];
+        Nodes[node] = Lab is null
+            ? new OcfProgram(folder, run)
+            : new OcfProgram("ip", folder, [.. Lab.Plug(node), OcfProgram.Tested, .. run]);
     }
 
     /// <summary>Makes the two changes that replace the key, and deletes the old one. Returns the new file.</summary>

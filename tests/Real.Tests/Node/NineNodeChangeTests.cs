@@ -3,7 +3,7 @@ using Ocf.Real;
 
 namespace Ocf.Tests;
 
-/// <summary>CF10 in a large cluster. Five changes of nine nodes take minutes, so it runs on request.</summary>
+/// <summary>CF10 in a large lab. Five changes of nine nodes take minutes, so it runs on request.</summary>
 public sealed class NineNodeChangeTests : ChangingCluster
 {
     private const string Nine = "a b c d e f g h i";
@@ -16,6 +16,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
     [Fact(Explicit = true), Trait("run", "on-request")]
     public async Task Nodes_votes_and_the_key_change_and_no_resource_or_program_notices()
     {
+        Lab = new NodeNamespaces();
         await StartAsync(Nine, TextOf(Nine));
         await UntilAllRunAsync();
         // A resource may have begun elsewhere while its node was not there yet.
@@ -57,7 +58,7 @@ public sealed class NineNodeChangeTests : ChangingCluster
 
     /// <summary>All nine have resources, and the default policy stops these where quorum is lost.</summary>
     private static string TextOf(string nodes) => Resources.Aggregate(
-        Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id)))
+        NodeNamespaces.Readdress(Text(nodes, string.Join(' ', Resources.Select(resource => resource.Id))))
             .Replace("properties: {no-quorum-policy: freeze}\n", ""),
         (text, resource) => text.Replace(
             $"{{a: 100}}, params: {{state: {resource.Id}}}",

@@ -1,0 +1,57 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+
+namespace Ocf.Tests;
+
+/// <summary>
+/// The network of a lab for nodes that a test starts itself: a namespace for each node, joined by a bridge. Nodes are
+/// named by one letter. Needs root.
+/// </summary>
+internal sealed class NodeNamespaces : IDisposable
+{
+    private readonly string _bridge = $"ocf-{Guid.NewGuid():N}";
+    private readonly List<string> _made = [];
+
+    public NodeNamespaces()
+    {
+        Add(_bridge);
+        Ip($"-n {_bridge} link add lan up type bridge");
+    }
+
+    /// <summary>The cluster file with the addresses of this network in place of those on loopback.</summary>
+    public static string Readdress(string text) =>
+        Regex.Replace(text, @"(?m)(?<=^  (\w): .*address: )[\d.]+", node => AddressOf(node.Groups[1].Value));
+
+    /// <summary>Plugs a node in. Returns the arguments with which <c>ip</c> runs a program there.</summary>
+    public string[] Plug(string node)
+    {
+        var name = $"{_bridge}-{node}";
+        Add(name);
+        Ip($"link add name lan netns {name} type veth peer name port-{node} netns {_bridge}");
+        Ip($"-n {_bridge} link set port-{node} master lan up");
+        Ip($"-n {name} addr add {AddressOf(node)}/24 dev lan");
+        Ip($"-n {name} link set lan up");
+        return ["netns", "exec", name];
+    }
+
+    public void Dispose()
+    {
+        foreach (var name in _made) Ip($"netns del {name}");
+    }
+
+    private static string AddressOf(string node) => $"10.79.0.{node[0] - 'a' + 1}";
+
+    private static void Ip(string arguments)
+    {
+        using var ip = Process.Start("ip", arguments);
+        ip.WaitForExit();
+        Assert.True(ip.ExitCode == 0, $"ip {arguments}");
+    }
+
+    private void Add(string name)
+    {
+        Ip($"netns add {name}");
+        _made.Add(name);
+        Ip($"-n {name} link set lo up");
+    }
+}
