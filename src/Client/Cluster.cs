@@ -6,8 +6,8 @@ using Ocf.Nodes;
 namespace Ocf.Client;
 
 /// <summary>
-/// The cluster, as the node on this machine knows it (paper 3.3.2). Keeps no connection of its own: each watch has one,
-/// and connects again whenever the node does.
+/// The cluster, as the node on this machine knows it (paper 3.3.2). Each watch has a connection, and connects again
+/// whenever the node does. Many groups share connections if they are joined through the same object.
 /// </summary>
 /// <param name="socket">
 /// The socket of the node; null for that of <c>OCF_SOCKET</c>, or else of the only node on this machine.
@@ -37,6 +37,8 @@ public sealed class Cluster(string? socket = null)
 
     /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
+
+    internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
     /// <summary>Events that programs publish and read under a name. Only administrators make a new topic.</summary>
     public Topic Topic(string name) => new(this, name);

@@ -96,15 +96,16 @@ internal sealed class Connection : IDisposable
     /// <summary>The next answer; null if the connection has ended, or is about to.</summary>
     /// <exception cref="RequestRefusedException">The node does not take the request.</exception>
     public async Task<ClientTold?> ReadAsync(CancellationToken cancellation) =>
-        await ReadAnyAsync(cancellation).ConfigureAwait(false) switch
-        {
-            null or { Status: ClientStatus.Lost } => null,
-            { Status: ClientStatus.Answered } told => told,
-            var refused => throw new RequestRefusedException(refused.Why)
-            {
-                IsForbidden = refused.Status == ClientStatus.Forbidden,
-            },
-        };
+        Accept(await ReadAnyAsync(cancellation).ConfigureAwait(false));
+
+    /// <summary>Null if the call is lost.</summary>
+    /// <exception cref="RequestRefusedException">The node does not take the request.</exception>
+    public static ClientTold? Accept(ClientTold? told) => told switch
+    {
+        null or { Status: ClientStatus.Lost } => null,
+        { Status: ClientStatus.Answered } => told,
+        _ => throw new RequestRefusedException(told.Why) { IsForbidden = told.Status == ClientStatus.Forbidden },
+    };
 
     /// <summary>The next answer, also if it refuses a request; null if the connection has ended.</summary>
     public async Task<ClientTold?> ReadAnyAsync(CancellationToken cancellation)

@@ -13,13 +13,10 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class Group : IAsyncDisposable
 {
-    /// <summary>The call by which the program is in the group.</summary>
-    private const ulong Place = 1;
-
     /// <summary>How much waits in this program before it has to wait itself.</summary>
     private const int MaxWaiting = 4096;
 
-    private readonly Connection _connection;
+    private readonly GroupPlace _place;
     private readonly string _name;
     private readonly GroupSender _sender;
     private readonly GroupReader _reader;
@@ -32,11 +29,11 @@ public sealed class Group : IAsyncDisposable
     private readonly Task _working;
     private volatile RequestRefusedException? _refusal;
 
-    private Group(Connection connection, string name, GroupOptions? options)
+    private Group(GroupPlace place, string name, GroupOptions? options)
     {
-        (_connection, _name, _state, _handler) = (connection, name, options?.State, options?.Handler);
+        (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
         _reader = new GroupReader(options?.SkipsOwnMessages ?? false);
-        _sender = new GroupSender(connection, name, Place);
+        _sender = new GroupSender(place, name);
         if (_handler is null)
         {
             _working = HearAsync();
@@ -44,7 +41,6 @@ public sealed class Group : IAsyncDisposable
         }
 
         // The thread begins last, because the handler may leave the group at once.
-        connection.ReadsInPlace = true;
         var hearing = new Task<Task>(HearAsync, TaskCreationOptions.LongRunning);
         _working = hearing.Unwrap();
         hearing.Start(TaskScheduler.Default);
@@ -126,10 +122,8 @@ public sealed class Group : IAsyncDisposable
     {
         if (_ending.IsCancellationRequested) return;
         await _ending.CancelAsync().ConfigureAwait(false);
-        await _sender.EndAsync().ConfigureAwait(false);
-        // Without this the others would take it for dead.
-        await _connection.AskAsync(null, default, Place).ConfigureAwait(false);
-        _connection.Dispose();
+        _sender.End();
+        await _place.LeaveAsync(hasFailed: false).ConfigureAwait(false);
         await _working.ConfigureAwait(false);
         _ending.Dispose();
     }
@@ -143,8 +137,6 @@ public sealed class Group : IAsyncDisposable
         TextLimit.Check(name, GroupName.MaxText, "the name of a group");
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
-        var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
-        connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
         // A program that only listens has no options, and accepts all rules.
         var rules = options is null
             ? default
@@ -154,8 +146,9 @@ public sealed class Group : IAsyncDisposable
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
         var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets);
-        await connection.AskAsync(join, cancellation, Place).ConfigureAwait(false);
-        return new Group(connection, name, options);
+        var hasHandler = options?.Handler is not null;
+        var place = await cluster.GroupLines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
+        return new Group(place, name, options);
     }
 
     private Task SayAsync(ReadOnlySequence<byte> content, GroupSend how)
@@ -186,7 +179,7 @@ public sealed class Group : IAsyncDisposable
         {
             // To the others the program has died.
             _events.Writer.TryComplete(fault);
-            _connection.Break();
+            _place.Break();
             throw new OperationCanceledException();
         }
     }
@@ -208,19 +201,19 @@ public sealed class Group : IAsyncDisposable
     {
         try
         {
-            while (_refusal is null && await _connection.ReadAsync(_ending.Token).ConfigureAwait(false) is { } told)
+            while (_refusal is null && await _place.ReadAsync(_ending.Token).ConfigureAwait(false) is { } told)
             {
                 if (_handler is not null) _sender.Gather();
                 if (told.Answer is SaidInGroup { Outcome: var outcome })
                 {
-                    if (told.Call != Place) _sender.OnSaid(told.Call, outcome);
+                    if (told.Call != _place.Call) _sender.OnSaid(told.Call, outcome);
                     else _refusal = Refusal(outcome);
                 }
 
                 foreach (var happened in _reader.Read(told.Answer))
                     if (_handler is not null) Handle(_handler, happened);
                     else await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
-                if (_handler is not null && !_connection.HasAnswer) _sender.Flush();
+                if (_handler is not null && !_place.HasAnswer) _sender.Flush();
             }
         }
         catch (Exception end) when (end is OperationCanceledException or ObjectDisposedException)

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -9,9 +10,15 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class GroupReader(bool skipsOwn)
 {
-    private readonly SortedDictionary<ProgramCall, GroupMember> _members = [];
+    private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
+        .WithComparer(Comparer<GroupMember>.Create((one, other) => one.Call.CompareTo(other.Call)));
+
+    private readonly Dictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
     private readonly List<byte> _state = [];
+
+    // Events share most of this list, because a copy for each change would cost the square of the members.
+    private ImmutableSortedSet<GroupMember> _listed = Nobody;
 
     // Null unless the state is on its way.
     private List<GroupMessage>? _early;
@@ -43,27 +50,30 @@ internal sealed class GroupReader(bool skipsOwn)
     private GroupTransition End(GroupViewEnds ends)
     {
         _endedView = ends.View;
-        return new(ends.View, [.. _members.Values.Where(member => ends.Together.Contains(member.Call.Node))]);
+        return new(ends.View, [.. _listed.Where(member => ends.Together.Contains(member.Call.Node))]);
     }
 
     private GroupMembers Change(GroupChanged changed)
     {
-        var gone = new List<GoneMember>();
+        var (listed, gone) = (_listed.ToBuilder(), new List<GoneMember>());
         foreach (var (id, reason) in changed.Gone)
-            if (_members.Remove(id, out var member))
+            if (_members.Remove(id, out var member) && listed.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
 
         var (joined, met) = (new List<GroupMember>(), new List<GroupMember>());
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
-            if (!_members.ContainsKey(each.Id)) joined.Add(member);
-            if (!_members.ContainsKey(each.Id) && each.WasThere) met.Add(member);
+            var isNew = !_members.ContainsKey(each.Id);
+            if (isNew) joined.Add(member);
+            else listed.Remove(member);
+            if (isNew && each.WasThere) met.Add(member);
+            listed.Add(member);
             _members[each.Id] = member;
             if (!each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers([.. _members.Values], joined, gone, changed.View) { Met = met };
+        return new GroupMembers(_listed = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
     }
 
     private IEnumerable<GroupEvent> TakeState(GroupStateTold told)

@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// <summary>
 /// Sends messages to a group. While the node works on earlier ones, later ones gather and travel in one request.
 /// </summary>
-internal sealed class GroupSender(Connection connection, string group, ulong place) : IThreadPoolWorkItem
+internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolWorkItem
 {
     /// <summary>Requests without an answer yet.</summary>
     public const int MaxOpen = 32;
@@ -20,7 +20,6 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     private readonly SemaphoreSlim _turn = new(1);
     private readonly GatheredFrame _frame = new();
     private readonly int _overhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
-    private ulong _requests;
     private int _unanswered;
     private bool _isDue;
     private bool _isWriting;
@@ -104,19 +103,17 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     public void End()
     {
         Interlocked.Exchange(ref _isOver, true);
-        var fault = new NodeUnavailableException("the place in the group is lost; the message may have been heard");
-        _waiting.Writer.TryComplete(fault);
-        foreach (var items in _open.Values)
-        foreach (var item in items)
-            item.Done.TrySetException(fault);
-        while (_waiting.Reader.TryRead(out var item)) item.Done.TrySetException(fault);
+        _waiting.Writer.TryComplete(Lost());
+        foreach (var items in _open.Values) Fail(items);
+        while (_waiting.Reader.TryRead(out var item)) Fail([item]);
     }
 
-    /// <summary>Ends, and waits for a request that is half written: another frame must not land within it.</summary>
-    public async Task EndAsync()
+    private static NodeUnavailableException Lost() =>
+        new("the place in the group is lost; the message may have been heard");
+
+    private static void Fail(Item[] items)
     {
-        End();
-        while (Volatile.Read(ref _isWriting)) await Task.Delay(1).ConfigureAwait(false);
+        foreach (var item in items) item.Done.TrySetException(Lost());
     }
 
     private void FlushSoon()
@@ -130,21 +127,11 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     {
         while (CanAsk && !Interlocked.Exchange(ref _isWriting, true))
         {
-            try
+            while (CanAsk && TakeRequest() is [_, ..] items)
             {
-                while (CanAsk && TakeRequest() is [_, ..] items)
-                {
-                    var call = place + ++_requests;
-                    _open[call] = items;
-                    Interlocked.Increment(ref _unanswered);
-                    // The end of the connection has not seen these items.
-                    if (Volatile.Read(ref _isOver)) End();
-                    else await AskAsync(items, call).ConfigureAwait(false);
-                }
-            }
-            catch (ObjectDisposedException)
-            {
-                End();
+                var asking = place.TryAskAsync((connection, call) => AskAsync(connection, call, items));
+                // The end of the place may not have seen these items.
+                if (!await asking.ConfigureAwait(false) || Volatile.Read(ref _isOver)) Fail(items);
             }
 
             Interlocked.Exchange(ref _isWriting, false);
@@ -164,14 +151,16 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         }
     }
 
-    private Task AskAsync(Item[] items, ulong call)
+    private Task AskAsync(Connection connection, ulong call, Item[] items)
     {
+        _open[call] = items;
+        Interlocked.Increment(ref _unanswered);
         var (content, _, kind, to, how, about, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
-                new ActInGroup(group, place, kind, to, new Payload(content.ToArray()), isPart, about), default, call);
+                new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about), default, call);
         var say = new SayInGroup(
-            group, place, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+            group, place.Call, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 

@@ -60,8 +60,9 @@ public static class ClientFrames
 /// Chosen by the program, above zero and every call that it has cancelled or lost, and not the number of an open call.
 /// </param>
 /// <param name="Request">Absent: the program wants no more answers to that call.</param>
+/// <param name="HasFailed">Without a request: the call ends as if its program had died.</param>
 [Wire]
-public sealed partial record ClientAsk(ulong Call, Message? Request = null);
+public sealed partial record ClientAsk(ulong Call, Message? Request = null, [Since(2)] bool HasFailed = false);
 
 /// <summary>Told to a program.</summary>
 /// <param name="Why">A clause for people, if the request was not taken.</param>

@@ -18,6 +18,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// <summary>The most answers that may wait for one program.</summary>
     public const int MaxWaiting = 1024;
 
+    /// <summary>
+    /// A place in a group has room for <see cref="MaxWaiting"/> answers of its own, so that a busy group does not cost
+    /// the program its other groups. The rooms of a program together hold so many times as much.
+    /// </summary>
+    public const int OwnRooms = 32;
+
     public const string NotAllowed = "this user may not: 'access' in the cluster file says which groups may";
 
     /// <summary>So many more answers may wait for each further call: all of them may be answered at once.</summary>
@@ -33,8 +39,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         $"these bytes are no request that this release knows; its newest protocol level is {ProtocolLevel.Newest}";
 
     private readonly SortedSet<ulong> _open = [];
-    private readonly Queue<ClientTold> _waiting = new();
+    private readonly Queue<(ClientTold Told, Room Room)> _waiting = new();
     private readonly Queue<ulong> _lost = new();
+    private readonly SortedDictionary<ulong, Room> _ownRooms = [];
+    private readonly Room _common = new();
 
     // The highest number of a call that ended before its last answer. That answer may still come, and must not be taken
     // for one to another call.
@@ -67,7 +75,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         if (ask is null) return Refuse(0, ClientStatus.Invalid, Unreadable);
         var call = ask.Call;
-        if (ask.Request is null) return _open.Contains(call) ? Drop(call, isLost: false) : null;
+        if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a program");
         if (!(access >= request.Needs)) return Refuse(call, ClientStatus.Forbidden, NotAllowed);
@@ -84,6 +92,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
             return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
         _open.Add(call);
+        if (request.HasOwnRoom && access >= ClientAccess.Use) _ownRooms[call] = new Room();
         _hasUsed |= request.Needs >= ClientAccess.Use;
         return request with { Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer };
     }
@@ -93,7 +102,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         var (call, answer, isLast) = answered;
         if (!_open.Contains(call.Number)) return null;
-        if (isLast) _open.Remove(call.Number);
+        if (isLast) Close(call.Number);
         return new ClientTold(call.Number, ClientStatus.Answered, "", standing, isLast, answer);
     }
 
@@ -102,9 +111,13 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public Event? Keep(ClientTold told)
     {
         _mostOpen = Math.Max(_open.Count, _waiting.Count == 0 ? 0 : _mostOpen);
-        if (_waiting.Count >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen))
-            return told.Call == 0 ? null : EndAsLost(told.Call);
-        _waiting.Enqueue(told);
+        var room = _ownRooms.GetValueOrDefault(told.Call, _common);
+        var isFull = room == _common
+            ? room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen)
+            : room.Waiting >= MaxWaiting || _waiting.Count - _common.Waiting >= OwnRooms * MaxWaiting;
+        if (isFull) return told.Call == 0 ? null : EndAsLost(told.Call);
+        room.Waiting++;
+        _waiting.Enqueue((told, room));
         return null;
     }
 
@@ -117,8 +130,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     /// </summary>
     public ClientTold? Next()
     {
-        if (_waiting.TryDequeue(out var told)) return told;
-        return _lost.TryDequeue(out var lost) ? new ClientTold(lost, ClientStatus.Lost, "", default, true) : null;
+        if (!_waiting.TryDequeue(out var next))
+            return _lost.TryDequeue(out var lost) ? new ClientTold(lost, ClientStatus.Lost, "", default, true) : null;
+        next.Room.Waiting--;
+        return next.Told;
     }
 
     /// <summary>The program has gone.</summary>
@@ -143,6 +158,17 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private CallEnded? Drop(ulong call, bool isLost)
     {
         _spent = Math.Max(_spent, call);
-        return _open.Remove(call) ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
+        return Close(call) ? new CallEnded(new ClientCall(session, call), HasDied: isLost) : null;
+    }
+
+    private bool Close(ulong call)
+    {
+        _ownRooms.Remove(call);
+        return _open.Remove(call);
+    }
+
+    private sealed class Room
+    {
+        public int Waiting { get; set; }
     }
 }

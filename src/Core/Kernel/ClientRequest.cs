@@ -16,6 +16,9 @@ public abstract record ClientRequest : Message
     /// <summary>It is refused while its program has so many calls open.</summary>
     public virtual int MaxOpen => UsuallyOpen;
 
+    /// <summary>Its answers do not compete with those to other calls while they wait for the program.</summary>
+    internal virtual bool HasOwnRoom => false;
+
     /// <summary>What the answers name; it does not travel, for the host knows it.</summary>
     public ClientCall Call { get; init; }
 

@@ -119,6 +119,25 @@ public sealed class RequestBurstTests
         }
     }
 
+    /// <summary>GM10, X10: groups that share a connection lose their answers alone, and the sum has a limit.</summary>
+    [Fact]
+    public void A_flood_in_one_group_costs_a_program_no_other_group()
+    {
+        var calls = new ProgramCalls(1, ClientAccess.Use, Composition.RoutesOf(_cluster.Configuration));
+        for (var call = 1UL; call <= ProgramCalls.OwnRooms + 1; call++)
+            calls.Take(new ClientAsk(call, new JoinGroup($"g{call}", "", true)));
+        Tell(1, ProgramCalls.MaxWaiting + 1);
+        for (var call = 2UL; call <= ProgramCalls.OwnRooms; call++) Tell(call, ProgramCalls.MaxWaiting);
+        Assert.Equal(1, calls.Losses);
+        Tell(ProgramCalls.OwnRooms + 1, 1);
+        Assert.Equal(2, calls.Losses);
+
+        void Tell(ulong call, int count)
+        {
+            for (var i = 0; i < count; i++) calls.Keep(new ClientTold(call, ClientStatus.Answered, "", default, false));
+        }
+    }
+
     /// <summary>S7: the writer may be in the middle of its work, so the value of its lock must become stale.</summary>
     [Fact]
     public void A_lost_call_is_no_clean_release()

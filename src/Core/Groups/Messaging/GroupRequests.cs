@@ -28,6 +28,8 @@ public sealed partial record JoinGroup(
     public ProgramProcess? Process { get; init; }
 
     public override ClientAccess Needs => IsMember ? ClientAccess.Use : ClientAccess.Read;
+
+    internal override bool HasOwnRoom => true;
 }
 
 /// <summary>

@@ -1,0 +1,47 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>
+/// The connections of the groups of one <see cref="Cluster"/>. A connection costs the node about 10 kB, which is more
+/// than a group does, so many groups share connections. The first ones do not, because sharing costs a change of thread.
+/// </summary>
+internal sealed class GroupLines(Cluster cluster)
+{
+    /// <summary>So many groups at a time have a connection of their own, besides those with a handler.</summary>
+    public const int MaxUnshared = 8;
+
+    private readonly List<GroupLine> _lines = [];
+    private readonly SemaphoreSlim _turn = new(1);
+
+    /// <param name="join">The request.</param>
+    /// <param name="readsInPlace">The member reads on a thread of its own, which needs its own connection.</param>
+    /// <param name="cancellation">Ends the wait for a node.</param>
+    public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
+    {
+        var place = await TakePlaceAsync(readsInPlace, cancellation).ConfigureAwait(false);
+        await place.JoinAsync(join).ConfigureAwait(false);
+        return place;
+    }
+
+    private async Task<GroupPlace> TakePlaceAsync(bool readsInPlace, CancellationToken cancellation)
+    {
+        await _turn.WaitAsync(cancellation).ConfigureAwait(false);
+        try
+        {
+            _lines.RemoveAll(line => line.IsOver);
+            var shares = !readsInPlace && _lines.Count(line => !line.IsShared) >= MaxUnshared;
+            if (shares && _lines.FindLast(line => line.TryReserve()) is { } roomy) return new GroupPlace(roomy);
+            var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
+            connection.MakeRoom(GroupSender.MaxOpen * ItemsOrdered.Length);
+            connection.ReadsInPlace = readsInPlace;
+            var opened = new GroupLine(connection, shares);
+            if (!readsInPlace) _lines.Add(opened);
+            return new GroupPlace(opened);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+}

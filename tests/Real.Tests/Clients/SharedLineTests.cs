@@ -1,0 +1,94 @@
+using Ocf.Client;
+using Ocf.Hosting;
+
+namespace Ocf.Tests;
+
+/// <summary>GM10: groups of one program that share a connection do not notice each other.</summary>
+public sealed class SharedLineTests : IAsyncLifetime
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    private readonly LocalNode _local = new LocalNode().Start();
+    private readonly List<Group> _joined = [];
+
+    private Cluster Cluster => field ??= new Cluster(_local.Socket);
+
+    public async ValueTask InitializeAsync() => await JoinAsync(GroupLines.MaxUnshared, () => Cluster);
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var group in _joined) await group.DisposeAsync();
+        _local.Dispose();
+    }
+
+    /// <summary>GS5: together they have more parts than a connection may have open calls.</summary>
+    [Fact]
+    public async Task Long_messages_of_all_groups_arrive_whole_while_other_groups_come_and_go()
+    {
+        var groups = await JoinAsync(ProgramCalls.OwnRooms - 1, () => Cluster);
+        var sending = Task.WhenAll(groups.Select((group, i) => group.SendAsync(ContentOf(i))));
+        do
+        {
+            await using var passing = await Cluster.JoinAsync("passing");
+            _ = passing.SendAsync(ContentOf(0));
+            await passing.ReadAsync().FirstAsync();
+        }
+        while (!sending.IsCompleted);
+
+        await sending;
+        foreach (var (i, group) in groups.Index())
+        {
+            var heard = await group.ReadAsync().OfType<GroupMessage>().FirstAsync();
+            Assert.True(heard.Content.Span.SequenceEqual(ContentOf(i)));
+        }
+
+        static byte[] ContentOf(int sender) => [.. Enumerable.Repeat((byte)sender, 500_000)];
+    }
+
+    /// <summary>X10.</summary>
+    [Fact]
+    public async Task A_member_that_does_not_read_dies_alone()
+    {
+        await using var deaf = await Cluster.JoinAsync("flood", "deaf");
+        await using var speaker = await Cluster.JoinAsync("flood");
+        var gone = speaker.ReadAsync().OfType<GroupMembers>().SelectMany(told => told.Gone).FirstAsync().AsTask();
+        await Task.WhenAll(Enumerable.Range(0, 4096).Select(_ => speaker.SendAsync("fills its events")));
+        for (var sent = 0; sent < 3 * ProgramCalls.MaxWaiting && !gone.IsCompleted; sent++)
+            await speaker.SendAsync("one more answer").WaitAsync(Limit);
+        var (member, because) = await gone.WaitAsync(Limit);
+        Assert.Equal(("deaf", GoneBecause.Died), (member.Text, because));
+        await Assert.ThrowsAsync<NodeUnavailableException>(() => deaf.ReadAsync().CountAsync().AsTask());
+        await speaker.SendAsync("goes on").WaitAsync(Limit);
+    }
+
+    /// <summary>X8.</summary>
+    [Fact]
+    public async Task All_members_learn_that_their_node_has_ended_and_can_join_again()
+    {
+        var groups = await JoinAsync(2, () => Cluster);
+        _local.Crash();
+        foreach (var group in groups)
+        {
+            await Assert.ThrowsAsync<NodeUnavailableException>(() => group.SendAsync("hello").WaitAsync(Limit));
+            await Assert.ThrowsAsync<NodeUnavailableException>(() => group.ReadAsync().CountAsync().AsTask());
+        }
+
+        _local.Start();
+        await JoinAsync(2, () => Cluster);
+    }
+
+    [Fact]
+    public async Task A_node_takes_more_than_1024_programs_of_an_administrator() =>
+        await JoinAsync(1100, () => new Cluster(_local.Socket));
+
+    private async Task<Group[]> JoinAsync(int count, Func<Cluster> through)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            _joined.Add(await through().JoinAsync($"g{_joined.Count}"));
+            await _joined[^1].ReadAsync().FirstAsync().AsTask().WaitAsync(Limit);
+        }
+
+        return [.. _joined[^count..]];
+    }
+}
