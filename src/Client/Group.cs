@@ -32,7 +32,7 @@ public sealed class Group : IAsyncDisposable
     private Group(GroupPlace place, string name, GroupOptions? options)
     {
         (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
-        _reader = new GroupReader(options?.SkipsOwnMessages ?? false);
+        _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false);
         _sender = new GroupSender(place, name);
         if (_handler is null)
         {
@@ -72,6 +72,20 @@ public sealed class Group : IAsyncDisposable
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
         SayAsync(new ReadOnlySequence<byte>(content), how);
 
+    /// <summary>
+    /// Says something of at most 32 KiB, unless a message with this key was said in the group before. The task then
+    /// ends as the first one did, or would have. A message that was refused is tried anew.
+    /// </summary>
+    /// <exception cref="OutcomeUnknownException">
+    /// Also: the key is that of another node or life, so nothing was said now. Or a repetition has taken over the wait.
+    /// </exception>
+    public Task SendAsync(ReadOnlyMemory<byte> content, MessageKey key, GroupSend how = GroupSend.Agreed)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
+        key.Check();
+        return _sender.SendAsync(new(content), GroupItemKind.Said, how: GroupService.Serve(how), key: key);
+    }
+
     /// <summary>Says several buffers as one message. They must stay as they are until the task ends.</summary>
     public Task SendAsync(IReadOnlyList<ReadOnlyMemory<byte>> buffers, GroupSend how = GroupSend.Agreed) =>
         SayAsync(BufferChain.Of(buffers), how);
@@ -80,7 +94,7 @@ public sealed class Group : IAsyncDisposable
     public Task ReplyAsync(GroupMessage message, ReadOnlyMemory<byte> content)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(content.Length, GroupItem.MaxContent);
-        return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Sender, about: message.Number);
+        return _sender.SendAsync(new(content), GroupItemKind.Replied, message.Call, about: message.Number);
     }
 
     /// <summary>Tells the others something new about this member, in at most 128 bytes.</summary>
@@ -145,7 +159,10 @@ public sealed class Group : IAsyncDisposable
                 NeedsCluster: options.NeedsClusterQuorum);
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
-        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets);
+        var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets)
+        {
+            WantsViews = options is { WantsViews: true },
+        };
         var hasHandler = options?.Handler is not null;
         var place = await cluster.GroupLines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
         return new Group(place, name, options);

@@ -34,6 +34,14 @@ public sealed record GroupMembers(
 /// <param name="Together">The members that go on with this program. They hear exactly the same of that view.</param>
 public sealed record GroupTransition(ulong View, IReadOnlyList<GroupMember> Together) : GroupEvent;
 
+/// <summary>
+/// The view of the cluster in which the next events happen (<see cref="GroupOptions.WantsViews"/>). It follows the
+/// first list of members, and comes again with each new view.
+/// </summary>
+/// <param name="View">As <see cref="Membership.View"/>.</param>
+/// <param name="Nodes">The names of its nodes, oldest first.</param>
+public sealed record GroupView(ulong View, IReadOnlyList<string> Nodes) : GroupEvent;
+
 /// <summary>A program that is no member any more.</summary>
 public sealed record GoneMember(GroupMember Member, GoneBecause Because);
 
@@ -105,7 +113,16 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     /// <summary>What it has said, as text.</summary>
     public string Text => Encoding.UTF8.GetString(Content.Span);
 
-    /// <summary>Tells the message from all others of its sender.</summary>
+    /// <summary>The name of the group.</summary>
+    public string Group { get; init; } = "";
+
+    /// <summary>
+    /// The program with its node and process, also if it is no member. Null only if it was sent away while the message
+    /// was under way, and before this program joined.
+    /// </summary>
+    public GroupMember? Sender { get; init; }
+
+    /// <summary>Grows with each message of its sender, though not always by one.</summary>
     public ulong Number { get; init; }
 
     /// <summary>The view of the cluster in which the message is heard (<see cref="Membership.View"/>).</summary>
@@ -114,12 +131,15 @@ public sealed record GroupMessage(GroupMember? From, ReadOnlyMemory<byte> Conten
     /// <summary>Whether the message was sent as <see cref="GroupSend.Safe"/>.</summary>
     public bool IsSafe { get; init; }
 
+    /// <summary>The level by which the message was served (<see cref="GroupService.Levels"/>).</summary>
+    public GroupSend Level => IsSafe ? GroupSend.Safe : GroupSend.Agreed;
+
     /// <summary>
     /// It comes after the <see cref="GroupTransition"/> of its view: lost members may lack it, also if it is safe.
     /// </summary>
     public bool IsTransitional { get; init; }
 
-    internal ProgramCall Sender { get; init; }
+    internal ProgramCall Call { get; init; }
 }
 
 /// <summary>A member has answered a message of this program. No other program hears the reply.</summary>

@@ -4,7 +4,7 @@ namespace Ocf.Client;
 
 /// <summary>
 /// The connections of the groups of one <see cref="Cluster"/>. A connection costs the node about 10 kB, which is more
-/// than a group does, so many groups share connections. The first ones do not, because sharing costs a change of thread.
+/// than a group does, so many groups share connections. The first ones do not: sharing costs a change of thread.
 /// </summary>
 internal sealed class GroupLines(Cluster cluster)
 {

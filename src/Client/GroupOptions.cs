@@ -35,6 +35,9 @@ public sealed record GroupOptions
     /// <summary>This program does not hear its own messages. That is its own choice, and no rule.</summary>
     public bool SkipsOwnMessages { get; init; }
 
+    /// <summary>This program is told each <see cref="GroupView"/>, also if no member comes or goes with it.</summary>
+    public bool WantsViews { get; init; }
+
     /// <summary>
     /// The members keep a state that follows from what they hear. A new member gets it as a <see cref="GroupState"/>
     /// before its first message, from a member that is asked for it here. The function is called by the loop that reads

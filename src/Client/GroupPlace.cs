@@ -4,10 +4,10 @@ using Ocf.Hosting;
 
 namespace Ocf.Client;
 
-/// <summary>What one member asks and is told on a <see cref="GroupLine"/>, whether or not that line is shared.</summary>
+/// <summary>What one member asks and is told on a <see cref="GroupLine"/>, which may be shared.</summary>
 internal sealed class GroupPlace(GroupLine line)
 {
-    /// <summary>So many answers wait on a shared line: about as many as node and kernel keep for a connection.</summary>
+    /// <summary>So many answers wait on a shared line: about as many as node and kernel keep otherwise.</summary>
     private const int MaxWaiting = 2 * ProgramCalls.MaxWaiting;
 
     private readonly Channel<ClientTold>? _answers =

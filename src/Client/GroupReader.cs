@@ -8,7 +8,7 @@ namespace Ocf.Client;
 /// Makes events of what the node tells: keeps the members, puts long messages together, and keeps messages back until
 /// the program has the state that they change.
 /// </summary>
-internal sealed class GroupReader(bool skipsOwn)
+internal sealed class GroupReader(string group, bool skipsOwn)
 {
     private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
         .WithComparer(Comparer<GroupMember>.Create((one, other) => one.Call.CompareTo(other.Call)));
@@ -16,6 +16,9 @@ internal sealed class GroupReader(bool skipsOwn)
     private readonly Dictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
     private readonly List<byte> _state = [];
+
+    // The last members that were sent away. What they had said before may still come.
+    private readonly Queue<GroupMember> _expelled = [];
 
     // Events share most of this list, because a copy for each change would cost the square of the members.
     private ImmutableSortedSet<GroupMember> _listed = Nobody;
@@ -35,6 +38,7 @@ internal sealed class GroupReader(bool skipsOwn)
         GroupSaid said => Hear(said.Messages),
         MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
+        GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
         GroupStateTold told => TakeState(told),
         GroupQuorumTold told => [new GroupQuorumChanged(HasQuorum = told.IsQuorate)],
@@ -59,6 +63,10 @@ internal sealed class GroupReader(bool skipsOwn)
         foreach (var (id, reason) in changed.Gone)
             if (_members.Remove(id, out var member) && listed.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
+        foreach (var (member, because) in gone)
+            if (because == GoneBecause.Expelled)
+                _expelled.Enqueue(member);
+        while (_expelled.Count > GroupChanged.MaxMembers) _expelled.Dequeue();
 
         var (joined, met) = (new List<GroupMember>(), new List<GroupMember>());
         foreach (var each in changed.Joined)
@@ -132,15 +140,24 @@ internal sealed class GroupReader(bool skipsOwn)
         return _early is null ? message : null;
     }
 
-    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content) =>
-        new(_members.GetValueOrDefault(told.From), content)
+    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content)
+    {
+        var member = _members.GetValueOrDefault(told.From);
+        return new GroupMessage(member, content)
         {
+            Group = group,
+            Sender = member ?? StrangerOf(told.From, told.Outsider),
             Number = told.Number,
             View = told.View,
             IsSafe = told.IsSafe,
             IsTransitional = told.View == _endedView,
-            Sender = told.From,
+            Call = told.From,
         };
+    }
+
+    private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null
+        ? _expelled.FirstOrDefault(member => member.Call == id)
+        : MemberOf(new MemberJoined(id, outsider.Node, "", WasThere: false, outsider.Process));
 
     private static GroupMember MemberOf(MemberJoined told) =>
         new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text)

@@ -33,10 +33,10 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
     /// <summary>Says something, or does something else that is about a member.</summary>
     public Task SendAsync(
         ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
-        ulong about = 0)
+        ulong about = 0, MessageKey? key = null)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var whole = new Item(content, done, kind, to, how, about);
+        var whole = new Item(content, done, kind, to, how, about, key);
         // An asynchronous method would give the pool one more piece of work for each message.
         if (content.Length > GroupItem.MaxContent || !_turn.Wait(0)) return SendInTurnAsync(whole);
         var isTaken = _waiting.Writer.TryWrite(whole);
@@ -155,18 +155,20 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
     {
         _open[call] = items;
         Interlocked.Increment(ref _unanswered);
-        var (content, _, kind, to, how, about, isPart) = items[^1];
+        var (content, _, kind, to, how, about, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
                 new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about), default, call);
         var say = new SayInGroup(
             group, place.Call, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+        if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Life };
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome switch
     {
-        GroupOutcome.Unknown => new OutcomeUnknownException("the members have changed, and some may have heard it"),
+        GroupOutcome.Unknown => new OutcomeUnknownException(
+            "some may have heard it: the members have changed, or its key is repeated or of another life of a node"),
         GroupOutcome.Busy => new RequestRefusedException("the node has too much under way; try again"),
         GroupOutcome.TimedOut => new RequestRefusedException("the program has paused within a long message; try again"),
         GroupOutcome.NoQuorum => new RequestRefusedException("the group has no quorum here"),
@@ -174,7 +176,7 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         _ => new RequestRefusedException("the program is not a member yet, or not any more"),
     };
 
-    /// <summary>As much as fits one message between nodes; a part of a long message ends it.</summary>
+    /// <summary>As much as fits one message between nodes; a part ends it, and a key is for one message.</summary>
     private Item[] TakeRequest()
     {
         var items = new List<Item>();
@@ -182,10 +184,10 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         while (items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryPeek(out var next))
         {
             bytes += _overhead + (int)next.Content.Length;
-            if (items is [var first, ..] && (next.Kind, next.How) != (first.Kind, first.How)) break;
+            if (items is [var first, ..] && (next.Kind, next.How, next.Key) != (first.Kind, first.How, null)) break;
             if (bytes > ItemsOrdered.Length || !_waiting.Reader.TryRead(out var item)) break;
             items.Add(item);
-            if (item.IsPart || item.Kind != GroupItemKind.Said) break;
+            if (item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said) break;
         }
 
         return [.. items];
@@ -194,5 +196,5 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
     /// <summary>What is said, or a part of it. A message fails with any part, and is done with the last.</summary>
     private sealed record Item(
         ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
-        ulong About, bool IsPart = false);
+        ulong About, MessageKey? Key, bool IsPart = false);
 }

@@ -55,11 +55,12 @@ internal sealed class ClientSession(
                 onAsked(calls);
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
-                if (ask?.Request is JoinGroup { IsMember: true } join)
+                if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // To read /proc takes locks that the node's thread must not wait for.
                     _process ??= await Task.Run(() => PeerAccess.ProcessOf(socket), stopping).ConfigureAwait(false);
-                    ask = ask with { Request = join with { Process = _process } };
+                    if (ask.Request is JoinGroup join) ask = ask with { Request = join with { Process = _process } };
+                    if (ask.Request is SayInGroup say) ask = ask with { Request = say with { Process = _process } };
                 }
 
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })

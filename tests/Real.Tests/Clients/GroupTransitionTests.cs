@@ -60,6 +60,33 @@ public sealed class GroupTransitionTests
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => sending);
     }
 
+    /// <summary>GM1, GS5: a frame that the kernel has taken only in part is finished before the next begins.</summary>
+    [Fact]
+    public async Task The_request_to_leave_waits_for_a_frame_that_is_half_written()
+    {
+        using var folder = new TemporaryFolder();
+        using var listener = Listen(folder);
+        var line = new GroupLine(await Connection.OpenAsync(folder.At("node.sock"), default), isShared: false);
+        using var node = new NetworkStream(await listener.AcceptAsync(), ownsSocket: true);
+        var (place, rest) = (new GroupPlace(line), new TaskCompletionSource());
+        var join = new JoinGroup("g", "", IsMember: true);
+        var part = new SayInGroup("g", 1, [new Payload(new byte[GroupItem.MaxContent])], false, IsPart: true);
+        await place.JoinAsync(join);
+        var asking = place.TryAskAsync(async (connection, call) =>
+        {
+            var frame = ClientFrames.Encode(new ClientAsk(call, part));
+            await connection.AskAsync([frame[..1000]]);
+            await rest.Task;
+            await connection.AskAsync([frame[1000..]]);
+        });
+        var leaving = place.LeaveAsync(hasFailed: false);
+        rest.SetResult();
+        using var written = new MemoryStream();
+        await Task.WhenAll(node.CopyToAsync(written), asking, leaving);
+        ClientAsk[] asks = [new(1, join), new(2, part), new(1)];
+        Assert.Equal(asks.SelectMany(ClientFrames.Encode), written.ToArray());
+    }
+
     private static Socket Listen(TemporaryFolder folder)
     {
         var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);

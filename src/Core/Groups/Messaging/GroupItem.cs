@@ -72,7 +72,7 @@ public enum GroupItemKind
 /// <param name="State">Whether a program that joins keeps the state of the group.</param>
 /// <param name="IsRest">An earlier part of the same message has come from the same program.</param>
 /// <param name="About">Of a reply or a state: the number of the item that it answers.</param>
-/// <param name="Process">Of a program that joins or is present.</param>
+/// <param name="Process">Of a program that joins, is present, or speaks and is no member.</param>
 [Wire]
 public sealed partial record GroupItem(
     GroupItemKind Kind,

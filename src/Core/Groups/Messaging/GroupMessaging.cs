@@ -1,4 +1,3 @@
-using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -21,6 +20,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// <summary>After so many messages a member confirms what it has, also if it has nothing to give.</summary>
     private const int Unconfirmed = 16;
 
+    private const int MaxEffects = 4096;
+
     private readonly NodeId _self;
     private readonly ComponentContext _node;
     private readonly GroupTable _table = new();
@@ -35,26 +36,26 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private int _unconfirmed;
     private bool _isDue;
 
-    public GroupMessaging(NodeId self, ClusterConfiguration configuration)
+    public GroupMessaging(ComponentContext node)
     {
-        (_self, _node) = (self, new ComponentContext(self, configuration));
-        _own = new OwnItems(self);
-        _keys = new SpeechKeys(configuration.NameOf(self));
+        (_self, _node) = (node.Self, node);
+        _own = new OwnItems(_self);
+        _keys = new SpeechKeys(node.Configuration.NameOf(_self));
         _programs = new GroupPrograms(_node, _table, _own);
     }
 
     public static ComponentKind Kind { get; } = new("messaging", "sequencer", 11)
     {
-        Create = node => new GroupMessaging(node.Self, node.Configuration),
+        Create = node => new GroupMessaging(node),
         Messages =
         [
             ItemsGiven.Wire, ItemsOrdered.Wire, OrderEnds.Wire, EndsWanted.Wire, EndsPlanned.Wire, ItemsWanted.Wire,
             ItemsAgain.Wire, OrderEnded.Wire, OrderBegins.Wire, JoinGroup.Wire, GroupChanged.Wire, GroupSaid.Wire,
             SayInGroup.Wire, SaidInGroup.Wire, ListGroups.Wire, GroupsTold.Wire, ActInGroup.Wire, GroupAsked.Wire,
             GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire, AskGroupService.Wire, GroupServiceTold.Wire,
-            MessageAbandoned.Wire,
+            MessageAbandoned.Wire, GroupViewBegins.Wire,
         ],
-        Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded), typeof(Reconfigured)],
+        Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
         Raises = [typeof(GroupNodesChanged), typeof(GroupSizeChanged)],
         Tells = [typeof(OrderBegun), typeof(ItemsSent), typeof(ItemDelivered)],
         Commands =
@@ -93,11 +94,12 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
             case ItemsDue:
                 Invariant.That(_isDue);
                 _isDue = _programs.Quorum.HasAsked = false;
+                _programs.News.Release(effects);
                 if (_view is not null && _stream.Delivered < _stream.Received) Deliver(isEnding: false, effects);
                 Send(effects);
                 break;
             case JoinGroup join:
-                _programs.Join(join, effects);
+                _programs.Join(join, _view, effects);
                 SendSoon(effects);
                 break;
             case SayInGroup say:
@@ -158,7 +160,6 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     /// <summary>Between two views.</summary>
     private void OnChange(in Input input, Effects effects)
     {
-        if (input.Event is Reconfigured changed) _node.Configuration = changed.Next;
         if (_change is null) return;
         Invariant.That(_view is null && _sequencer is null);
         var view = _change.View.Id;
@@ -198,6 +199,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Invariant.That(_view is null);
         Invariant.That(change.View.Id.CompareTo(_stream.Id.View) > 0);
         _programs.EndView(change.Together);
+        if (_stream.Delivered < _stream.Received) _programs.News.Hold();
         Deliver(isEnding: true, effects);
         var (last, together) = (_stream, change.Together);
         Invariant.That(together.Contains(_self));
@@ -221,17 +223,22 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 
     private void Deliver(bool isEnding, Effects effects)
     {
-        // After a change of a group its quorum is decided first, so members hear of a loss before the next message.
-        while ((isEnding || !_programs.Quorum.HasAsked) && _stream.Next(isEnding) is { } item)
+        while ((isEnding || !MustPause(effects)) && _stream.Next(isEnding) is { } item)
         {
             var isTold = _programs.Deliver(item, _stream.Delivered, effects);
             effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding, isTold));
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
-        _programs.TellHeard(effects);
-        if (_own.HasNew || _programs.Quorum.HasAsked) SendSoon(effects);
+        _programs.News.TellHeard(effects);
+        if (_own.HasNew || MustPause(effects)) SendSoon(effects);
     }
+
+    /// <summary>
+    /// After a change of a group its quorum is decided first, so members hear of a loss before the next message. Each
+    /// member is told of each change, so a batch of joins can make enough answers to hold up the heartbeats.
+    /// </summary>
+    private bool MustPause(Effects effects) => _programs.Quorum.HasAsked || effects.Count >= MaxEffects;
 
     /// <summary>What comes in one moment goes out together: the alarm rings after everything that waits now.</summary>
     private void SendSoon(Effects effects)
@@ -273,17 +280,3 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         if (message.Count > 0) yield return message;
     }
 }
-
-/// <summary>The order of a view begins on this node. Told to checkers.</summary>
-/// <param name="Last">The order that this node had before it.</param>
-/// <param name="Delivered">How many items of that order it has told its programs.</param>
-/// <param name="Together">The members that had that order too.</param>
-public sealed record OrderBegun(View View, OrderId Last, ulong Delivered, NodeSet Together) : Event;
-
-/// <summary>Items were given to the sequencer of that order. Told to checkers.</summary>
-public sealed record ItemsSent(OrderId Order, IReadOnlyList<GroupItem> Items) : Event;
-
-/// <summary>An item has its place. Told to checkers.</summary>
-/// <param name="IsEnding">The members of the view that are gone may lack it.</param>
-/// <param name="IsTold">False: the item belongs to another partition, and no program of this node hears of it.</param>
-public sealed record ItemDelivered(OrderId Order, ulong Place, GroupItem Item, bool IsEnding, bool IsTold) : Event;

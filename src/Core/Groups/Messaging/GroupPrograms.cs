@@ -17,11 +17,10 @@ internal sealed class GroupPrograms
     private readonly LongMessages _long;
     private readonly StateTransfers _states;
     private readonly Introductions _introductions;
-    private readonly List<GroupSeat> _hearing = [];
 
-    // The view in which this node is, as one number.
+    // The view whose order is told, and its number.
+    private View? _begun;
     private ulong _view;
-    private NodeSet _nodes;
 
     // Null unless that view ends with a loss of nodes.
     private GroupViewEnds? _ends;
@@ -30,6 +29,7 @@ internal sealed class GroupPrograms
     {
         (_node, _table, _own) = (node, table, own);
         Quorum = new QuorumRules(table);
+        News = new SeatNews(_seats, Quorum);
         _long = new LongMessages(_seats);
         _states = new StateTransfers(table, _seats, own, _long);
         _introductions = new Introductions(table, own, _long);
@@ -42,7 +42,10 @@ internal sealed class GroupPrograms
 
     public QuorumRules Quorum { get; }
 
-    public void Join(JoinGroup asked, Effects effects)
+    public SeatNews News { get; }
+
+    /// <param name="view">Null between two views. A listener is then told the members when the next one begins.</param>
+    public void Join(JoinGroup asked, View? view, Effects effects)
     {
         Invariant.That(_seats.Find(asked.Call) is null);
         if (GroupRequestRules.Resolve(asked, _node.Configuration) is not { } join)
@@ -54,7 +57,7 @@ internal sealed class GroupPrograms
         var seat = new GroupSeat(join.Call, _own.NextCall(), join, _node);
         _seats.Add(seat);
         if (join.IsMember) _own.Add(seat.Joins(GroupItemKind.Joined));
-        else seat.TellAll(_view, _table.MembersOf(join.Group), effects);
+        else if (view is not null) seat.TellAll(view, _table.MembersOf(join.Group), effects);
     }
 
     /// <summary>A member does something else than speak.</summary>
@@ -92,16 +95,17 @@ internal sealed class GroupPrograms
 
     /// <summary>The rest of the order of the view is about to be told.</summary>
     public void EndView(NodeSet together) =>
-        _ends = together.Contains(_nodes) ? null : new GroupViewEnds(_view, together);
+        _ends = together.Contains(_begun?.Nodes ?? NodeSet.Empty) ? null : new GroupViewEnds(_view, together);
 
     /// <summary>A new view begins. Members on nodes that are not in it, or come from elsewhere, are gone.</summary>
     public void Begin(View view, NodeSet together, Effects effects)
     {
-        Invariant.That(_hearing.Count == 0); // No program hears something of the old view after the new one.
+        Invariant.That(News.IsAllTold); // No program hears something of the old view after the new one.
         Invariant.That(view.Nodes.Contains(together) && view.Id.Packed > _view);
         var lost = _table.Keep(together);
         foreach (var (group, _) in lost) TellEnds(group, effects);
-        (_view, _nodes, _ends) = (view.Id.Packed, view.Nodes, null);
+        (_view, _begun, _ends) = (view.Id.Packed, view, null);
+        foreach (var seat in _seats.All) seat.TellView(view, effects);
         _introductions.Begin(view.Nodes, together, effects);
         foreach (var (group, from) in _long.Unfinished.ToArray())
             if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
@@ -109,17 +113,17 @@ internal sealed class GroupPrograms
         foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
         Quorum.Begin(_view, effects);
-        if (together == view.Nodes) return;
-        // Members that were not asked may let a program in.
         foreach (var seat in _seats.All)
-            if (seat.IsWaiting) _own.Add(seat.Joins(GroupItemKind.Joined));
+            if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
+            // Members that were not asked may let a program in.
+            else if (seat.IsWaiting && together != view.Nodes) _own.Add(seat.Joins(GroupItemKind.Joined));
     }
 
     /// <summary>An item is in the common order.</summary>
     /// <returns>False if it is not for the programs on this node.</returns>
     public bool Deliver(GroupItem item, ulong place, Effects effects)
     {
-        Invariant.That(place > 0 && _nodes.Contains(item.From.Node));
+        Invariant.That(place > 0 && _begun is not null && _begun.Nodes.Contains(item.From.Node));
         _own.Settle(item, effects);
         if (!_introductions.Take(item)) return false;
         TellEnds(item.Group, effects);
@@ -179,30 +183,22 @@ internal sealed class GroupPrograms
         foreach (var seat in _seats.Of(decided.Group)) seat.Tell(new GroupQuorumTold(decided.IsQuorate), effects);
     }
 
-    /// <summary>Tells programs in one answer what they have heard in this moment.</summary>
-    public void TellHeard(Effects effects)
-    {
-        foreach (var seat in _hearing) seat.TellHeard(effects);
-        _hearing.Clear();
-    }
-
     private void OnSaid(GroupItem item)
     {
         Invariant.That((item.Kind == GroupItemKind.Replied) == (item.About > 0));
         var isTold = !(item.IsPart || item.IsRest) || _long.OnPart(item);
         if (item is { IsRest: true, IsPart: false }) _states.Ask(item.Group);
         if (!isTold) return;
+        Outsider? outsider = item.Process is { } its ? new(_node.Configuration.NameOf(item.From.Node), its) : null;
         var message = new MessageTold(
-            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About);
-        foreach (var seat in _seats.Of(item.Group))
-            if ((item.Kind == GroupItemKind.Said || seat.Id == item.To) && seat.Hear(message))
-                _hearing.Add(seat);
+            item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
+        News.Hear(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
     }
 
     private void OnJoined(GroupItem item, Effects effects)
     {
         var mine = _seats.Find(item.Group, item.From);
-        Invariant.That(mine is null || mine.IsMember);
+        Invariant.That(_begun is not null && mine is not { IsMember: false });
         if (item.Kind != GroupItemKind.Present && _table.RulesOf(item.Group) is { } rules)
         {
             if (item.Rules != default && item.Rules != rules)
@@ -238,7 +234,7 @@ internal sealed class GroupPrograms
                 seat.TellJoined(_view, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
         mine.IsWaiting = false;
-        mine.TellAll(_view, _table.MembersOf(item.Group), effects);
+        mine.TellAll(_begun, _table.MembersOf(item.Group), effects);
         if (Quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
         mine.Tell(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
@@ -289,9 +285,8 @@ internal sealed class GroupPrograms
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
         Invariant.That(why != GroupOutcome.Done && seat.IsMember);
-        seat.TellHeard(effects);
         Speakers.Abandon(seat, null);
-        effects.Answer(seat.Call, new SaidInGroup(why));
+        seat.TellOut(why, effects);
         _seats.Remove(seat);
     }
 }

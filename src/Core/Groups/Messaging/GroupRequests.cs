@@ -12,6 +12,7 @@ namespace Ocf.Groups;
 /// <param name="KeepsState">It gets the state of the group when it joins, and gives it to others later.</param>
 /// <param name="Voters">Names of nodes that are added to the voters of the rules, with commas between them.</param>
 /// <param name="Sets">Quorum sets that are added to those of the rules, by names of nodes: <c>a,b;a,c</c>.</param>
+/// <param name="WantsViews">It is told the view of the cluster after the members, and then each new view.</param>
 [Wire(11, 16), Since(2)]
 public sealed partial record JoinGroup(
     [Max(GroupName.MaxText)] string Group,
@@ -20,7 +21,8 @@ public sealed partial record JoinGroup(
     GroupRules Rules = default,
     bool KeepsState = false,
     [Max(JoinGroup.MaxNames)] string Voters = "",
-    [Max(JoinGroup.MaxNames)] string Sets = "") : ClientRequest
+    [Max(JoinGroup.MaxNames)] string Sets = "",
+    bool WantsViews = false) : ClientRequest
 {
     public const int MaxNames = NodeSet.Capacity * 256;
 
@@ -79,6 +81,12 @@ public enum GoneReason
 [Wire(11, 27), Since(2)]
 public sealed partial record GroupViewEnds(ulong View, NodeSet Together) : ClientAnswer;
 
+/// <summary>The view of the cluster in which all that follows happens, whether or not the members change.</summary>
+/// <param name="Nodes">The names of its nodes, oldest first.</param>
+[Wire(11, 31), Since(2)]
+public sealed partial record GroupViewBegins(ulong View, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Nodes)
+    : ClientAnswer;
+
 /// <summary>A program wants to join, and needs a member that lets it in.</summary>
 [Wire(11, 24), Since(2)]
 public sealed partial record GroupAsked(MemberJoined Program) : ClientAnswer;
@@ -128,10 +136,15 @@ public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyLis
 /// <param name="Number">Tells it from the other messages of its sender. A long one has that of its last part.</param>
 /// <param name="View">The view in which it is heard, as one number.</param>
 /// <param name="About">Of a reply: the number of the message that it answers.</param>
+/// <param name="Outsider">Present if the sender was no member when it spoke.</param>
 [Wire]
 public readonly partial record struct MessageTold(
     ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
-    bool IsSafe, ulong About);
+    bool IsSafe, ulong About, Outsider? Outsider = null);
+
+/// <summary>Where a program runs that speaks in a group and is no member.</summary>
+[Wire]
+public sealed partial record Outsider([Max(255)] string Node, ProgramProcess Process);
 
 /// <summary>The long message that this program has begun will never be whole. Its parts can be forgotten.</summary>
 [Wire(11, 30), Since(2)]
@@ -166,6 +179,9 @@ public sealed partial record SayInGroup(
 
     /// <summary>The most bytes of all parts of a message.</summary>
     public const int MaxLength = 16 << 20;
+
+    /// <summary>Without <c>Member</c>: as <see cref="JoinGroup.Process"/>.</summary>
+    public ProgramProcess? Process { get; init; }
 
     public override ClientAccess Needs => ClientAccess.Use;
 }

@@ -1,6 +1,7 @@
 using System.Text;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -10,8 +11,13 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>An answer that has reached so many bytes is full.</summary>
     private const int MaxAnswer = 256 << 10;
 
+    private static readonly GroupQuorumTold Loss = new(IsQuorate: false);
+
     private readonly List<MessageTold> _heard = [];
     private ulong _endedView;
+
+    // Null unless its answers wait for a decision on quorum.
+    private List<ClientAnswer>? _held;
 
     public ClientCall Call => call;
 
@@ -20,6 +26,8 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public string Group => join.Group;
 
     public bool IsMember => join.IsMember;
+
+    public ProgramProcess? Process => join.Process;
 
     /// <summary>What the members are told about it.</summary>
     public Payload Text { get; set; } = new(Encoding.UTF8.GetBytes(join.Text));
@@ -73,7 +81,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         {
             bytes += _heard[i].Content.Bytes.Length;
             if (bytes < MaxAnswer && i - first + 1 < ItemsOrdered.MaxItems && i + 1 < _heard.Count) continue;
-            effects.Answer(call, new GroupSaid(_heard.GetRange(first, i + 1 - first)), isLast: false);
+            Answer(new GroupSaid(_heard.GetRange(first, i + 1 - first)), effects);
             (first, bytes) = (i + 1, 0);
         }
 
@@ -81,7 +89,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     }
 
     /// <summary>Its first news.</summary>
-    public void TellAll(ulong view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
+    public void TellAll(View view, IReadOnlyDictionary<ProgramCall, MemberEntry> members, Effects effects)
     {
         Invariant.That(IsMember == members.ContainsKey(id));
         Invariant.That(!IsIn && _heard.Count == 0);
@@ -89,7 +97,15 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
         MemberJoined[] all =
             [.. members.Select(each => Told(each.Key, each.Value.Text, each.Value.Process, each.Key != id))];
         foreach (var part in all.Chunk(GroupChanged.MaxMembers).DefaultIfEmpty([]))
-            Tell(new GroupChanged(view, part, []), effects);
+            Tell(new GroupChanged(view.Id.Packed, part, []), effects);
+        TellView(view, effects);
+    }
+
+    public void TellView(View view, Effects effects)
+    {
+        if (!join.WantsViews) return;
+        string[] nodes = [.. view.Members.Select(member => node.Configuration.NameOf(member.Node))];
+        Tell(new GroupViewBegins(view.Id.Packed, nodes), effects);
     }
 
     public void TellJoined(ulong view, ProgramCall joined, MemberEntry member, bool wasThere, Effects effects) =>
@@ -116,7 +132,44 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     {
         if (!IsIn) return;
         TellHeard(effects);
-        effects.Answer(call, answer, isLast: false);
+        Answer(answer, effects);
+    }
+
+    /// <summary>Its last news.</summary>
+    public void TellOut(GroupOutcome why, Effects effects)
+    {
+        TellHeard(effects);
+        Answer(new SaidInGroup(why), effects);
+    }
+
+    /// <summary>Keeps its answers until <see cref="Release"/>. False if they are kept already.</summary>
+    public bool TryHold()
+    {
+        if (_held is not null) return false;
+        _held = [];
+        return true;
+    }
+
+    /// <summary>Tells what was kept, and a loss of quorum before the first message.</summary>
+    /// <param name="isQuorate">The group has quorum now. A member that was sent away has not been told that.</param>
+    public void Release(bool isQuorate, Effects effects)
+    {
+        Invariant.That(_held is not null);
+        (var held, _held) = (_held, null);
+        var (message, loss) = (held.FindIndex(answer => answer is GroupSaid), held.IndexOf(Loss));
+        if (message >= 0 && (loss < 0 ? !isQuorate : loss > message))
+        {
+            held.Remove(Loss);
+            held.Insert(message, Loss);
+        }
+
+        foreach (var answer in held) Answer(answer, effects);
+    }
+
+    private void Answer(ClientAnswer answer, Effects effects)
+    {
+        if (_held is null) effects.Answer(call, answer, isLast: answer is SaidInGroup);
+        else _held.Add(answer);
     }
 
     private MemberJoined Told(ProgramCall member, Payload text, ProgramProcess? process, bool wasThere) => new(

@@ -23,11 +23,15 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         }
 
         var from = seat?.Id ?? own.NextCall();
+        // The hearers know the process of a member already.
+        var process = seat is { IsMember: true, IsIn: true } ? null : seat?.Process ?? say.Process;
         for (var i = 0; i < say.Messages.Count; i++)
         {
             var (content, isRest) = (say.Messages[i], seat is { IsWithinMessage: true });
             var isPart = say.IsPart && i == say.Messages.Count - 1;
-            own.Add(new(GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest), speech);
+            var item = new GroupItem(
+                GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest, Process: process);
+            own.Add(item, speech);
             seat?.Unfinished = isPart ? (speech, (seat.Unfinished?.Bytes ?? 0) + content.Bytes.Length) : null;
         }
 

@@ -43,6 +43,17 @@ public sealed class GroupLimitTests
             listener.Told.OfType<GroupChanged>().Select(told => (told.Joined.Count, told.Gone.Count)));
     }
 
+    /// <summary>Each member is told of each later one, and the heartbeats of the node wait for a whole step.</summary>
+    [Fact]
+    public void Many_joins_at_once_are_told_in_short_steps()
+    {
+        var (node, told, most) = (_cluster.Nodes[2], 0, 0);
+        _cluster.AfterStep = _ => (told, most) = (node.Answers.Count, Math.Max(most, node.Answers.Count - told));
+        JoinMany(300, _ => new JoinGroup("g", "", true));
+        Assert.Equal(300 * 301 / 2, node.Answers.Count);
+        Assert.InRange(most, 1, 10_000);
+    }
+
     [Fact]
     public void Unknown_voters_and_long_texts_are_refused()
     {

@@ -24,7 +24,8 @@ public sealed class StateTransfersTests
         var seat = new GroupSeat(
             StatePrograms.NextCall(), Joiner, new JoinGroup("g", "", true),
             new ComponentContext(Joiner.Node, TestConfiguration.Of(2, new())));
-        seat.TellAll(1, table.MembersOf("g"), new Effects());
+        var view = new Ocf.Nodes.View(new(1, Joiner.Node), [new(Joiner.Node, 1, 1)], [1, 1]);
+        seat.TellAll(view, table.MembersOf("g"), new Effects());
         seats.Add(seat);
         _transfers = new StateTransfers(table, seats, new OwnItems(Joiner.Node), new LongMessages(seats));
     }
