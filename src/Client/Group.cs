@@ -150,7 +150,7 @@ public sealed class Group : IAsyncDisposable
             ? default
             : new GroupRules(
                 options.IsClosed, options.AsksMembers, (GroupQuorumRule)options.Quorum,
-                NeedsCluster: options.NeedsClusterQuorum);
+                NeedsCluster: options.NeedsClusterQuorum, IsPrimaryOnly: options.IsPrimaryOnly);
         var keepsState = options?.State is not null;
         var voters = string.Join(',', options?.Voters ?? []);
         var join = new JoinGroup(name, options?.Text ?? "", options is not null, rules, keepsState, voters, sets);

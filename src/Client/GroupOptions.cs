@@ -32,6 +32,12 @@ public sealed record GroupOptions
     /// <summary>Besides <see cref="Quorum"/>, the nodes of the partition must have the quorum of the cluster.</summary>
     public bool NeedsClusterQuorum { get; init; }
 
+    /// <summary>
+    /// Every message is sent <see cref="GroupSend.WithQuorum"/>, so only the partition with quorum goes on. Without a
+    /// <see cref="Quorum"/> of its own the group has that of the cluster.
+    /// </summary>
+    public bool IsPrimaryOnly { get; init; }
+
     /// <summary>This program does not hear its own messages. That is its own choice, and no rule.</summary>
     public bool SkipsOwnMessages { get; init; }
 

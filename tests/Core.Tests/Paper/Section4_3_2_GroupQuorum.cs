@@ -85,6 +85,33 @@ public sealed class Section4_3_2_GroupQuorum
             [GroupOutcome.NoQuorum, GroupOutcome.Done], cluster.Nodes[..2].Select(node => Say(node, cluster)));
     }
 
+    /// <summary>GQ5: the message would have its place right behind the join, before any decision on quorum.</summary>
+    [Fact]
+    public void A_message_that_follows_the_first_join_at_once_has_no_quorum()
+    {
+        var cluster = Formed(3);
+        var (node, rules) = (cluster.Nodes[1], new GroupRules(false, false, GroupQuorumRule.Majority));
+        var member = StatePrograms.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
+        var said = member with { Number = member.Number + 1 };
+        node.Raise(new SayInGroup("g", member.Number, [default], false, false, NeedsQuorum: true) { Call = said });
+        Assert.Equal(GroupOutcome.NoQuorum, GroupSteps.Outcome(node, said, cluster));
+    }
+
+    /// <summary>GQ5: quorum is lost between two parts.</summary>
+    [Fact]
+    public void The_rest_of_a_long_message_needs_quorum_too()
+    {
+        var cluster = Formed(3);
+        var part = new SayInGroup("g", 1, [default], false, IsPart: true, NeedsQuorum: true);
+        var program = new TestProgram(cluster, 0)
+            .Ask(new JoinGroup("g", "", IsMember: true, new(false, false, GroupQuorumRule.Cluster))).Ask(part);
+        Assert.Equal(GroupOutcome.Done, program.Last<SaidInGroup>().Outcome);
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        Assert.Equal(GroupOutcome.NoQuorum, program.Ask(part with { IsPart = false }).Last<SaidInGroup>().Outcome);
+        Assert.Single(program.Told.OfType<MessageAbandoned>());
+    }
+
     /// <summary>GQ4: an attempt that was interrupted counts as formed until it is known that it was not.</summary>
     [Theory]
     [InlineData("2:ab", "", "a", true)]

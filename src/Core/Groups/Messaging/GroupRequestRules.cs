@@ -21,7 +21,7 @@ internal static class GroupRequestRules
         // Programs that list the same sets in another order name the same rules.
         var own = sets.Count == 0 ? null : new QuorumSets([.. sets.Distinct().OrderBy(set => set.Bits)]);
         var rules = join.Rules with { Voters = join.Rules.Voters | voters, Own = own };
-        if (rules is { Quorum: GroupQuorumRule.None, NeedsCluster: true })
+        if (rules is { Quorum: GroupQuorumRule.None } and ({ NeedsCluster: true } or { IsPrimaryOnly: true }))
             rules = rules with { Quorum = GroupQuorumRule.Cluster };
         return join.Group != "" && configuration.MemberNodes.Contains(rules.Voters)
             ? join with { Rules = rules }

@@ -12,10 +12,11 @@ namespace Ocf.Groups;
 /// <param name="Voters">The nodes whose votes count for that; none for all nodes of the cluster.</param>
 /// <param name="NeedsCluster">The nodes of the partition must have quorum too.</param>
 /// <param name="Own">The rule <see cref="GroupQuorumRule.Sets"/>; absent with any other.</param>
+/// <param name="IsPrimaryOnly">Every message needs quorum, so the members in other partitions hear none.</param>
 [Wire]
 public readonly partial record struct GroupRules(
     bool IsClosed, bool AsksMembers, GroupQuorumRule Quorum = GroupQuorumRule.None, NodeSet Voters = default,
-    bool NeedsCluster = false, QuorumSets? Own = null);
+    bool NeedsCluster = false, QuorumSets? Own = null, bool IsPrimaryOnly = false);
 
 /// <summary>A quorum rule of the user's own. Any two sets share a node, so no two partitions have one.</summary>
 /// <param name="Sets">The members may act when each node of one of these sets has a member.</param>

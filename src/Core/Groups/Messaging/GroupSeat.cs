@@ -21,6 +21,9 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     public bool IsMember => join.IsMember;
 
+    /// <summary>The rules that the program has named.</summary>
+    public GroupRules Rules => join.Rules;
+
     /// <summary>What the members are told about it.</summary>
     public Payload Text { get; set; } = new(Encoding.UTF8.GetBytes(join.Text));
 

@@ -15,7 +15,12 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     {
         Invariant.That(speech.Outcome is null && speech.Left == say.Messages.Count);
         var seat = seats.Find(say.Group, say.Member, say.Call);
-        if (WhyNot(say, seat) is { } refusal)
+        // A program may speak before its join has made the group. The group has no quorum until then.
+        var rules = table.RulesOf(say.Group) ?? seat?.Rules ?? default;
+        speech.NeedsQuorum |= rules.IsPrimaryOnly;
+        var lacksQuorum = speech.NeedsQuorum && rules.Quorum != GroupQuorumRule.None
+            && quorum.IsQuorate(say.Group) != true;
+        if ((WhyNot(say, seat) ?? (lacksQuorum ? GroupOutcome.NoQuorum : null)) is { } refusal)
         {
             if (seat is not null) Abandon(seat, say.IsPart ? refusal : null);
             speech.End(refusal, effects);
@@ -67,8 +72,7 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
             return said + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
         if (own.IsFull) return GroupOutcome.Busy;
         var isMember = seat is { IsMember: true, IsWaiting: false };
-        if (table.RulesOf(say.Group) is { IsClosed: true } && !isMember) return GroupOutcome.NoMember;
-        return say.NeedsQuorum && quorum.IsQuorate(say.Group) == false ? GroupOutcome.NoQuorum : null;
+        return table.RulesOf(say.Group) is { IsClosed: true } && !isMember ? GroupOutcome.NoMember : null;
     }
 }
 

@@ -166,7 +166,7 @@ internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = f
     /// <summary>Null until it is answered.</summary>
     public GroupOutcome? Outcome { get; private set; }
 
-    public bool NeedsQuorum => needsQuorum;
+    public bool NeedsQuorum { get; set; } = needsQuorum;
 
     /// <summary>How many of its messages are not in the common order yet.</summary>
     public int Left { get; set; } = messages;

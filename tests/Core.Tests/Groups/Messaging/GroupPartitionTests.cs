@@ -34,6 +34,23 @@ public sealed class GroupPartitionTests
         Assert.Equal(["+a", "+c", "-NodeGone", "once", "+a", "next"], Heard(cluster.Nodes[2], c));
     }
 
+    /// <summary>GS10: no sender has asked for quorum. GS2: no message is heard in a later view.</summary>
+    [Fact]
+    public void In_a_primary_only_group_the_minority_hears_nothing()
+    {
+        var cluster = Formed(3);
+        var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
+        var c = Join(cluster.Nodes[2], "c", cluster);
+        cluster.Isolate(2);
+        var early = Say(cluster.Nodes[2], "early");
+        cluster.RunSeconds(3);
+        Assert.Equal(GroupOutcome.Unknown, Outcome(cluster.Nodes[2], early, cluster));
+        Assert.Equal(GroupOutcome.NoQuorum, Outcome(cluster.Nodes[2], Say(cluster.Nodes[2], "late"), cluster));
+        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "primary"), cluster));
+        Assert.Equal(["+a", "+c", "-NodeGone", "primary"], Heard(cluster.Nodes[0], a));
+        Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[2], c));
+    }
+
     /// <summary>GS2: a safe message that a lost node lacks comes only after the transitional view.</summary>
     [Fact]
     public void A_transitional_view_comes_before_the_messages_that_lost_nodes_may_lack()
