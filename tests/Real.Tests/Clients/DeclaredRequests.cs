@@ -30,6 +30,8 @@ internal static class DeclaredRequests
         {
             { Name: "Patience" } => patience,
             { Name: "Once" } => key,
+            { Name: "Key" } when type == typeof(HoldEntry) => "held", // Another request writes "x" for good.
+            { Name: "Count" } when type == typeof(JoinBarrier) => 1,
             { Name: "Node" } => EmptyOf(parameter.ParameterType), // The node of the program.
             { HasDefaultValue: true } => parameter.DefaultValue,
             _ when parameter.ParameterType == typeof(string) => "x",

@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
@@ -166,6 +167,42 @@ public abstract class EveryRequestRules
         }
 
         while (await CountKeptAsync() != before) await PauseAsync();
+    }
+
+    /// <summary>X5: requests with empty fields are often refused, so these have names.</summary>
+    [Fact]
+    public async Task Gives_back_what_it_holds_when_its_program_dies()
+    {
+        await BecomeQuorateAsync();
+        var (before, holding) = (await CountKeptAsync(), new List<Type>());
+        foreach (var request in DeclaredRequests.Filled(Long))
+        {
+            using (var program = await ConnectAsync(ClientAccess.Administer))
+            {
+                await program.AskAsync(1, request);
+                if (await program.HearAsync() is { IsLast: false } && await CountKeptAsync() > before)
+                    holding.Add(request.GetType());
+            }
+
+            while (await CountKeptAsync() != before) await PauseAsync();
+        }
+
+        Assert.Superset(
+            new HashSet<Type> { typeof(JoinGroup), typeof(JoinBarrier), typeof(JoinVoting), typeof(HoldEntry) },
+            holding.ToHashSet());
+    }
+
+    /// <summary>X13: an answer without quorum says so.</summary>
+    [Fact]
+    public async Task Is_answered_as_without_quorum_on_a_node_that_is_alone()
+    {
+        using var program = await ConnectAloneAsync();
+        var last = 0UL;
+        foreach (var request in Empty) await program.AskAsync(++last, request);
+        await program.AskAsync(++last, new WatchMembership());
+        ClientTold? told;
+        do Assert.False((told = await program.HearAsync())?.Standing.IsQuorate);
+        while (told?.Call != last);
     }
 
     /// <summary>X8: the program learns that it has no node any more.</summary>

@@ -1,17 +1,12 @@
 using System.Diagnostics;
-using System.Text.RegularExpressions;
-using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Ocf.Configuration;
+using static Ocf.Tests.DocumentedProgram;
 
 namespace Ocf.Tests;
 
 /// <summary>The programs that the pages show, compiled as they stand there, beside a real node.</summary>
-public sealed partial class ReadmeProgramTests : IDisposable
+public sealed class DocumentedProgramTests : IDisposable
 {
-    private static readonly string[] Usings =
-        ["System", "System.Collections.Generic", "System.Linq", "System.Threading", "System.Threading.Tasks"];
-
     private readonly TemporaryFolder _folder = new();
     private readonly LocalNode _local = new LocalNode().Start();
 
@@ -36,23 +31,9 @@ public sealed partial class ReadmeProgramTests : IDisposable
     [InlineData("docs/TRANSACTIONS.md", 4, "committed")]
     [InlineData("docs/LOCKS.md", 0, "changing order 17")]
     [InlineData("docs/LOCKS.md", 1, "Granted")]
-    public Task Does_what_the_page_says(string page, int place, string says) => RunAsync(ProgramOf(page, place), says);
-
-    [Theory]
-    [InlineData("A group", "ready")]
-    [InlineData("An election", "leading")]
-    [InlineData("A barrier", "passed first")]
-    [InlineData("A watch", "limits/connections = 100")]
-    [InlineData("Events", "version 12 is live")]
-    public Task Is_a_part_of_the_readme_behind_its_first_lines(string part, string says)
+    public async Task Does_what_the_page_says(string page, int place, string says)
     {
-        var parts = ProgramOf("README.md", 0).Split("\n\n");
-        return RunAsync($"{parts[0]}\n{parts.Single(each => each.StartsWith($"// {part}"))}", says);
-    }
-
-    private async Task RunAsync(string source, string says)
-    {
-        Compile(source);
+        Compile(ProgramOf(page, place), _folder);
         using var program = Process.Start(new ProcessStartInfo("dotnet", [_folder.At("program.dll")])
         {
             RedirectStandardOutput = true,
@@ -78,7 +59,7 @@ public sealed partial class ReadmeProgramTests : IDisposable
         using var local = new LocalNode().Start(new AccessOptions(Read: group));
         foreach (var folder in new[] { _folder.Path, Path.GetDirectoryName(local.Socket) ?? "" })
             File.SetUnixFileMode(folder, all);
-        Compile(ProgramOf("docs/PROGRAMS.md", 0));
+        Compile(ProgramOf("docs/PROGRAMS.md", 0), _folder);
         using var program = Process.Start(new ProcessStartInfo(
             "setpriv",
             ["--reuid=65534", "--regid=65534", "--clear-groups", "dotnet", _folder.At("program.dll")])
@@ -97,37 +78,5 @@ public sealed partial class ReadmeProgramTests : IDisposable
         program.Kill();
         await program.WaitForExitAsync();
         if (says is null) Assert.Contains("this user may not", await program.StandardError.ReadToEndAsync());
-    }
-
-    private static string ProgramOf(string page, int place) =>
-        Programs().Matches(File.ReadAllText(Path.Combine(Root(), page)))[place].Groups[1].Value;
-
-    [GeneratedRegex("```csharp\n(.*?)```", RegexOptions.Singleline)]
-    private static partial Regex Programs();
-
-    /// <summary>As a new console project does it: with the usual namespaces.</summary>
-    private void Compile(string program)
-    {
-        var assemblies = (AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") as string ?? "").Split(':');
-        var usings = string.Concat(Usings.Select(name => $"global using {name};"));
-        var compilation = CSharpCompilation.Create(
-            "program",
-            [CSharpSyntaxTree.ParseText(usings), CSharpSyntaxTree.ParseText(program)],
-            assemblies.Select(path => MetadataReference.CreateFromFile(path)),
-            new CSharpCompilationOptions(OutputKind.ConsoleApplication));
-        var result = compilation.Emit(_folder.At("program.dll"));
-        Assert.True(result.Success, string.Join('\n', result.Diagnostics));
-        foreach (var needed in assemblies.Where(path => Path.GetFileName(path) is "Ocf.Client.dll" or "Ocf.Core.dll"))
-            File.Copy(needed, _folder.At(Path.GetFileName(needed)));
-        File.WriteAllText(
-            _folder.At("program.runtimeconfig.json"),
-            """{"runtimeOptions": {"framework": {"name": "Microsoft.NETCore.App", "version": "10.0.0"}}}""");
-    }
-
-    private static string Root()
-    {
-        var folder = AppContext.BaseDirectory;
-        while (!File.Exists(Path.Combine(folder, "Ocf.sln"))) folder = Path.GetDirectoryName(folder) ?? "/";
-        return folder;
     }
 }
