@@ -1,4 +1,6 @@
 using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Plugins;
 
 namespace Ocf.Tests.Groups;
 
@@ -10,6 +12,9 @@ namespace Ocf.Tests.Groups;
 public sealed class PowerCutTests
 {
     private const int Writes = 5;
+
+    /// <summary>The key of the entries that only a leader has which was cut off.</summary>
+    private const string Unagreed = "unagreed";
 
     [Theory]
     [InlineData(0, 1, 2)]
@@ -26,6 +31,38 @@ public sealed class PowerCutTests
         Assert.Empty(cuts.Select(cut => Loss(before, cut, back)).OfType<string>());
     }
 
+    /// <param name="length">Of the values that the node misses. Long values make it fetch a snapshot.</param>
+    [Theory]
+    [InlineData(StatePiece.Length, 1)]
+    [InlineData(StatePiece.Length, 2)]
+    [InlineData(1, 1)]
+    [InlineData(1, 2)]
+    public void A_node_that_catches_up_keeps_no_entry_that_was_never_agreed_on(int length, int other)
+    {
+        int[] back = [0, other];
+        var cluster = Formed();
+        var lagging = cluster.Nodes[0];
+        cluster.Isolate(0);
+        // These entries reach beyond the snapshot, so a power cut can leave some of them behind it.
+        for (var i = 0; i < 10; i++) lagging.Set(Unagreed, "");
+        cluster.Run(TimeSpan.FromMilliseconds(50));
+        lagging.Crash();
+        Assert.True(HasUnagreed(lagging.Written));
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        for (var number = 1; number <= 2; number++) Write(cluster, 1, number, length);
+        var cuts = Record(cluster, back, () =>
+        {
+            lagging.Boot();
+            cluster.RunSeconds(5);
+            Write(cluster, 0, 3, length);
+        });
+        Assert.Equal(length > 1, lagging.Raised.OfType<StateApplied>().Any(applied => applied.IsFetched));
+        Assert.InRange(cuts.Count, 10, 500);
+        Assert.Empty(cuts.Select(cut => Loss(cluster, cut, back)).OfType<string>());
+        Assert.False(HasUnagreed(lagging.Written));
+    }
+
     [Fact]
     public void A_log_that_is_trimmed_before_its_snapshot_is_written_loses_a_write()
     {
@@ -39,11 +76,26 @@ public sealed class PowerCutTests
         Assert.Contains(cuts, cut => Loss(before, cut, back) is not null);
     }
 
-    /// <summary>Runs the writes, and notes before each step of any node what a power cut could leave.</summary>
-    private static (MiniCluster, List<PowerCut>) Record(int[] back)
+    private static MiniCluster Formed()
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(5);
+        return cluster;
+    }
+
+    /// <summary>All nodes are current, and each value fills a piece of a snapshot.</summary>
+    private static (MiniCluster, List<PowerCut>) Record(int[] back)
+    {
+        var cluster = Formed();
+        return (cluster, Record(cluster, back, () =>
+        {
+            for (var number = 1; number <= Writes; number++) Write(cluster, number % 3, number, StatePiece.Length);
+        }));
+    }
+
+    /// <summary>Notes before each step of any node what a power cut could leave.</summary>
+    private static List<PowerCut> Record(MiniCluster cluster, int[] back, Action run)
+    {
         var cuts = new SortedDictionary<string, PowerCut>(StringComparer.Ordinal);
         void Note()
         {
@@ -58,18 +110,29 @@ public sealed class PowerCutTests
         }
 
         cluster.AfterStep = _ => Note();
-        for (var number = 1; number <= Writes; number++)
-        {
-            // Each value fills a piece of a snapshot.
-            var (node, value) = (cluster.Nodes[number % 3], $"{number}".PadRight(StatePiece.Length));
-            var call = StatePrograms.Ask(node, call =>
-                new ChangeState([], [new("a", value), new("b", value)], "", TimeSpan.FromSeconds(1)) { Call = call });
-            cluster.Run(TimeSpan.FromMilliseconds(50));
-            Assert.Equal(StateOutcome.Done, node.OutcomeOf(call));
-        }
-
+        run();
         Note();
-        return (cluster, [.. cuts.Values]);
+        return [.. cuts.Values];
+    }
+
+    private static void Write(MiniCluster cluster, int index, int number, int length)
+    {
+        var (node, value) = (cluster.Nodes[index], $"{number}".PadRight(length));
+        var call = StatePrograms.Ask(node, call =>
+            new ChangeState([], [new("a", value), new("b", value)], "", TimeSpan.FromSeconds(1)) { Call = call });
+        cluster.Run(TimeSpan.FromMilliseconds(50));
+        Assert.Equal(StateOutcome.Done, node.OutcomeOf(call));
+    }
+
+    /// <summary>Entries up to the snapshot do not count: they are skipped, and the next snapshot deletes them.</summary>
+    private static bool HasUnagreed(IEnumerable<StoreChange> changes)
+    {
+        var disk = new StoredRecords();
+        foreach (var change in changes) disk.Apply(change);
+        var records = disk.Bytes.Select(bytes => Composition.Codec.DecodeRecord(bytes)).ToArray();
+        var folded = records.OfType<SnapshotRecord>().SingleOrDefault()?.Head.At.Position ?? 0;
+        return records.OfType<LogRecord>()
+            .Any(record => record.Key > folded && record.Entry.Command.Actions is [{ Key: Unagreed }]);
     }
 
     /// <returns>Null if the nodes go on, and all have one whole write that is the last acknowledged or later.</returns>
@@ -89,6 +152,8 @@ public sealed class PowerCutTests
         string[] states = [.. nodes.Select(node => node.Read().Replace(" ", "")).Distinct()];
         var isWhole = Enumerable.Range(cut.Done, 2).Any(number =>
             states.SequenceEqual([number == 0 ? "next=" : $"a={number}b={number}next="]));
+        if (HasUnagreed(before.Nodes[back[0]].Written.Take(cut.Kept[0]).Concat(nodes[0].Written)))
+            return $"disks {string.Join(' ', cut.Kept)}: an entry that was never agreed on stays on the disk";
         return isWhole && nodes[0].OutcomeOf(call) == StateOutcome.Done
             ? null
             : $"disks {string.Join(' ', cut.Kept)} after write {cut.Done}: {string.Join(", ", states)}";
