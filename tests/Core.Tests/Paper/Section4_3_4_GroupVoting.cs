@@ -67,8 +67,10 @@ public sealed class Section4_3_4_GroupVoting
         _voters[2].Ask(new CastVote(1, BallotOf(Continue) with { Message = "v3 is out", State = "v3" }));
         var asked = _voters[0].Last<VoteAsked>();
         Assert.Equal((2, "v3", "v3 is out"), (asked.Phase, asked.Proposal.State, asked.Votes[2].Message));
-        Cast(Approve, Approve, Approve);
-        Assert.Equal((2, "v3"), (Result.Phase, Result.State));
+        Cast(Approve, Approve);
+        _voters[2].Ask(new CastVote(1, BallotOf(Approve) with { Message = "v3 is ready" }));
+        Assert.Equal((2, "v3", "v3 is ready"), (Result.Phase, Result.State, Result.Votes[2].Message));
+        Assert.All(_voters, voter => Assert.Equal(Result, voter.Told[^1]));
     }
 
     /// <summary>VO3: the loss is told after the result. VO10: the side without quorum decides nothing.</summary>

@@ -113,6 +113,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal("lock=y", cluster.Nodes[2].Read());
     }
 
+    /// <summary>VO8: the loss of the leader.</summary>
     [Fact]
     public void An_exclusive_entry_of_a_lost_node_is_free_only_when_that_node_is_off()
     {
