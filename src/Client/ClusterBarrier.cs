@@ -8,6 +8,9 @@ namespace Ocf.Client;
 /// </summary>
 public sealed class ClusterBarrier : IAsyncDisposable
 {
+    /// <summary>A withdrawal waits so long for its answer. A new leader of the log takes a few seconds.</summary>
+    private static readonly TimeSpan WithdrawalPatience = TimeSpan.FromSeconds(10);
+
     private readonly Cluster _cluster;
     private readonly ProgramSession _session;
     private readonly string _name;
@@ -18,17 +21,22 @@ public sealed class ClusterBarrier : IAsyncDisposable
 
     /// <summary>Waits until all parties have entered.</summary>
     /// <param name="text">What the other parties are told, at most 256 bytes.</param>
-    /// <param name="cancellation">Withdraws this party, unless the release is decided already.</param>
+    /// <param name="cancellation">
+    /// Withdraws this party. If the release is decided first, the party passes all the same.
+    /// </param>
     /// <exception cref="BarrierBrokenException">A party was lost or came too late.</exception>
     /// <exception cref="OutcomeUnknownException">
-    /// The node has ended or lost quorum, and the place with it. The others may have passed.
+    /// The node has ended, has lost quorum, or has not confirmed a withdrawal within ten seconds. The place at the
+    /// barrier is lost, and the others may have passed.
     /// </exception>
     /// <exception cref="TimeoutException">This party has withdrawn after its timeout. It can enter again.</exception>
     /// <exception cref="RequestRefusedException">The party has not entered. The message says why.</exception>
     public async Task<BarrierPass> EnterAsync(string text = "", CancellationToken cancellation = default)
     {
         TextLimit.Check(text, SessionLimits.Text, "the text of a party");
+        cancellation.ThrowIfCancellationRequested();
         var told = await WaitAsync(text, cancellation).ConfigureAwait(false);
+        if (told.Outcome == BarrierOutcome.Withdrawn) cancellation.ThrowIfCancellationRequested();
         var nodes = string.Join(", ", told.Nodes);
         var late = $"the time at the barrier '{_name}' is over" + (nodes == "" ? "" : $"; missing: {nodes}");
         return told.Outcome switch
@@ -58,24 +66,40 @@ public sealed class ClusterBarrier : IAsyncDisposable
     private async Task<BarrierTold> WaitAsync(string text, CancellationToken cancellation)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using var patience = new CancellationTokenSource();
         var orders = new List<Task>();
         var refusal = default(string);
-        var arrival = new BarrierArrival(text, _options.Timeout, _options.OnTimeout);
+        var enter = new EnterBarrier(ProgramSession.Place, new(text, _options.Timeout, _options.OnTimeout));
         try
         {
-            return await _session
-                .AskAsync<BarrierTold>(new EnterBarrier(ProgramSession.Place, arrival), ending.Token, GoesOn)
+            var told = await _session
+                .AskAsync<BarrierTold>(enter, patience.Token, GoesOn, call => orders.Add(WithdrawAsync(call)))
                 .ConfigureAwait(false);
+            return refusal is null || told.Outcome == BarrierOutcome.Released
+                ? told
+                : throw new BarrierBrokenException(refusal);
         }
-        catch (OperationCanceledException) when (refusal is not null)
+        catch (OperationCanceledException)
         {
-            throw new BarrierBrokenException(refusal);
+            // The party may be a generation ahead without knowing it, so it must not enter again.
+            await DisposeAsync().ConfigureAwait(false);
+            throw new OutcomeUnknownException($"the withdrawal from the barrier '{_name}' was not confirmed in time");
         }
         finally
         {
+            await patience.CancelAsync().ConfigureAwait(false);
             await ending.CancelAsync().ConfigureAwait(false);
             // The barrier itself learns whether the nodes are off.
             await Task.WhenAll(orders).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task WithdrawAsync(ulong call)
+        {
+            await Task.Delay(Timeout.Infinite, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (patience.IsCancellationRequested) return;
+            patience.CancelAfter(WithdrawalPatience);
+            await _session.AskAsync<WithdrawalTaken>(new WithdrawFromBarrier(call), patience.Token)
+                .ConfigureAwait(false);
         }
 
         bool GoesOn(BarrierTold told)
@@ -86,15 +110,23 @@ public sealed class ClusterBarrier : IAsyncDisposable
 
         async Task FenceAsync(string node)
         {
-            try
-            {
-                await _cluster.Fencing.FenceAsync(node, $"the barrier '{_name}'", ending.Token).ConfigureAwait(false);
-            }
-            catch (RequestRefusedException refused)
-            {
-                refusal = $"{node} is late at the barrier '{_name}', and cannot be fenced: {refused.Message}";
-                await ending.CancelAsync().ConfigureAwait(false);
-            }
+            if (await RefusalToFenceAsync(node, ending.Token).ConfigureAwait(false) is not { } why) return;
+            refusal = why;
+            await ending.CancelAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <returns>Null if the node is off.</returns>
+    private async Task<string?> RefusalToFenceAsync(string node, CancellationToken cancellation)
+    {
+        try
+        {
+            await _cluster.Fencing.FenceAsync(node, $"the barrier '{_name}'", cancellation).ConfigureAwait(false);
+            return null;
+        }
+        catch (RequestRefusedException refused)
+        {
+            return $"{node} is late at the barrier '{_name}', and cannot be fenced: {refused.Message}";
         }
     }
 }

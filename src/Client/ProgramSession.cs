@@ -65,7 +65,9 @@ internal sealed class ProgramSession : IAsyncDisposable
     /// <param name="request">What the program asks for in its session.</param>
     /// <param name="stop">Ends the wait.</param>
     /// <param name="goesOn">Deals with an answer, and says whether another one follows.</param>
-    public async Task<T> AskAsync<T>(ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null)
+    /// <param name="onSent">Is given the number of the call.</param>
+    public async Task<T> AskAsync<T>(
+        ClientRequest request, CancellationToken stop, Func<T, bool>? goesOn = null, Action<ulong>? onSent = null)
         where T : ClientAnswer
     {
         ObjectDisposedException.ThrowIf(_isDisposed, this);
@@ -75,6 +77,7 @@ internal sealed class ProgramSession : IAsyncDisposable
         try
         {
             await SendAsync(request, call).ConfigureAwait(false);
+            onSent?.Invoke(call);
             while (true)
                 if ((T)await NextAsync(answers, stop).ConfigureAwait(false) is var told && goesOn?.Invoke(told) != true)
                     return told;

@@ -4,7 +4,8 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that pass barriers again and again, with short timeouts. The rules of each barrier are drawn for the run.
+/// Programs that pass barriers again and again, with short timeouts, and withdraw at times. The rules of each barrier
+/// are drawn for the run.
 /// </summary>
 internal sealed class BarrierWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
@@ -29,18 +30,23 @@ internal sealed class BarrierWorkload(IProgramStage stage, Workload workload) : 
     {
         private bool _hasJoined;
         private int _arrivals;
+        private ulong _entry;
 
         protected override void TakeTurn()
         {
+            if (IsWaiting && Dice.Below(8) == 0) Ask(new WithdrawFromBarrier(_entry));
             if (!_hasJoined || IsWaiting) return;
             IsWaiting = true;
-            var timeout = TimeSpan.FromMilliseconds(Dice.OneOf(0, 300, 2000, 5000));
+            // A withdrawal right behind the entry races with the release, and no timeout hides a missing answer.
+            TimeSpan? timeout = Dice.Below(6) == 0 ? null : TimeSpan.FromMilliseconds(Dice.OneOf(0, 300, 2000, 5000));
             var wish = Dice.Below(20) == 0 ? BarrierTimeout.Break : BarrierTimeout.Withdraw;
-            Ask(new EnterBarrier(Place, new BarrierArrival($"{++_arrivals}", timeout, wish)));
+            _entry = Ask(new EnterBarrier(Place, new BarrierArrival($"{++_arrivals}", timeout, wish)));
+            if (timeout is null) Ask(new WithdrawFromBarrier(_entry));
         }
 
         protected override void Hear(ClientAnswer answer)
         {
+            if (answer is WithdrawalTaken) return;
             (_hasJoined, IsWaiting) = (true, false);
             if (answer is ProgramRefused) Ended();
             if (answer is BarrierTold { Outcome: BarrierOutcome.PartyLost or BarrierOutcome.TimedOut }) Ended();

@@ -64,10 +64,12 @@ internal abstract class JudgedProgram(ProgramWorkload workload, NodeId node, Dic
 
     protected abstract void Hear(ClientAnswer answer);
 
-    protected void Ask(ClientRequest request)
+    /// <returns>The number of the call.</returns>
+    protected ulong Ask(ClientRequest request)
     {
         Note(request);
         _link?.Ask(++_last, request);
+        return _last;
     }
 
     private void Note(Message? what) => workload.Stage.Note(node, new ProgramTalked(this, what));

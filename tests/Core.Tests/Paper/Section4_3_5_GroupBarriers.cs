@@ -60,10 +60,44 @@ public sealed class Section4_3_5_GroupBarriers
     {
         var parties = JoinAll(BarrierParties.Count);
         Enter(parties[1]);
-        _cluster.Nodes[0].Crash();
-        _cluster.RunSeconds(5);
+        Crash(0);
         Assert.Equal([PartyLost, PartyLost], Outcomes(parties[1..]));
         Assert.Equal([NameOf(0)], parties[2].Last<BarrierTold>().Nodes);
+    }
+
+    /// <summary>BA3: the outcome does not depend on whether the node was lost before the barrier was made.</summary>
+    [Theory]
+    [InlineData(PartyLoss.Break, false, PartyLost)]
+    [InlineData(PartyLoss.Break, true, PartyLost)]
+    [InlineData(PartyLoss.Shrink, false, Released)]
+    [InlineData(PartyLoss.Shrink, true, Released)]
+    [InlineData(PartyLoss.Wait, false, Joined)]
+    [InlineData(PartyLoss.Wait, true, Joined)]
+    public void A_named_node_is_lost_before_its_party_joins(PartyLoss onLoss, bool isDown, BarrierOutcome outcome)
+    {
+        if (isDown) Crash(0);
+        var parties = Enumerable.Range(1, 2).Select(node => Enter(Join(node, Rules(BarrierParties.Nodes, onLoss))))
+            .ToArray();
+        if (!isDown) Crash(0);
+        Assert.Equal([outcome, outcome], Outcomes(parties));
+        string[] lost = outcome == PartyLost ? [NameOf(0)] : [];
+        Assert.All(parties, party => Assert.Equal(lost, party.Last<BarrierTold>().Nodes));
+    }
+
+    /// <summary>BA3, BA4.</summary>
+    [Fact]
+    public void A_node_that_comes_back_counts_again_once_its_party_has_joined()
+    {
+        var rules = Rules(BarrierParties.Nodes, PartyLoss.Shrink);
+        TestProgram[] parties = [Join(0, rules), Join(1, rules)];
+        Crash(2);
+        _cluster.Nodes[2].Boot();
+        _cluster.RunSeconds(5);
+        foreach (var party in parties) Enter(party);
+        Assert.Equal([Released, Released], Outcomes(parties));
+        var back = Join(2, rules);
+        foreach (var party in parties.Append(back)) Enter(party);
+        Assert.Equal((2UL, 3), (back.Last<BarrierTold>().Generation, back.Last<BarrierTold>().Parties.Count));
     }
 
     /// <summary>BA4.</summary>
@@ -121,6 +155,22 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal("second", parties[1].Last<BarrierTold>().Parties[0].Text);
     }
 
+    /// <summary>BA2, BA8: the withdrawal and the last arrival are under way at once, and the log orders them.</summary>
+    [Theory]
+    [InlineData(0, 1, Withdrawn, Joined)]
+    [InlineData(1, 0, Released, Released)]
+    public void A_party_that_withdraws_is_told_whether_it_was_counted(
+        int node, int otherNode, BarrierOutcome own, BarrierOutcome others)
+    {
+        var rules = Rules(BarrierParties.Count) with { Count = 2 };
+        var (party, other) = (Enter(Join(node, rules)), Join(otherNode, rules));
+        // The first node leads the log, so its request comes first.
+        party.Begin(new WithdrawFromBarrier(Entry: 2));
+        Enter(other);
+        Assert.Equal([own, others], Outcomes(party, other));
+        Assert.Single(party.Told.OfType<WithdrawalTaken>());
+    }
+
     /// <summary>BA9.</summary>
     [Fact]
     public void Wrong_rules_are_refused()
@@ -149,6 +199,12 @@ public sealed class Section4_3_5_GroupBarriers
         party.Ask(new EnterBarrier(1, new BarrierArrival("", TimeSpan.FromSeconds(1), wish)));
         Assert.Single(party.Told);
         _cluster.RunSeconds(2);
+    }
+
+    private void Crash(int node)
+    {
+        _cluster.Nodes[node].Crash();
+        _cluster.RunSeconds(5);
     }
 
     private string NameOf(int node) => _cluster.Configuration.Nodes[node].Name;

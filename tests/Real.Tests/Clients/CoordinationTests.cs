@@ -58,6 +58,21 @@ public sealed class CoordinationTests : IDisposable
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => waiting);
     }
 
+    /// <summary>BA2, BA8: the only party is released as soon as it has entered, so the cancellation is late.</summary>
+    [Fact]
+    public async Task A_party_that_cancels_is_told_of_a_release_that_was_decided_before()
+    {
+        await using var barrier = await Cluster.JoinBarrierAsync("b", new() { Parties = 1 });
+        for (var generation = 1UL; generation <= 10; generation++)
+        {
+            using var patience = new CancellationTokenSource();
+            var entering = barrier.EnterAsync("", patience.Token);
+            await patience.CancelAsync();
+            var pass = await entering;
+            Assert.Equal((generation, true), (pass.Generation, pass.IsSerial));
+        }
+    }
+
     /// <summary>VO2, VO7.</summary>
     [Fact]
     public async Task A_script_proposes_and_a_program_votes_in_two_phases()

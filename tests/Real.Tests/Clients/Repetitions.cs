@@ -53,7 +53,7 @@ internal static class Repetitions
             [
                 typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
                 typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches), typeof(TakeFromQueue),
-                typeof(FinishInQueue),
+                typeof(FinishInQueue), typeof(WithdrawFromBarrier),
             ]),
     ];
 

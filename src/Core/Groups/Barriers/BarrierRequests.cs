@@ -32,7 +32,7 @@ public enum BarrierParties
     Nodes,
 }
 
-/// <summary>What happens when a party dies or loses its node.</summary>
+/// <summary>What happens when a party dies or loses its node, or a node of the barrier is no member.</summary>
 public enum PartyLoss
 {
     /// <summary>The barrier breaks for all parties.</summary>
@@ -53,6 +53,21 @@ public sealed partial record EnterBarrier(ulong Party, BarrierArrival Arrival) :
     public override ClientAccess Needs =>
         Arrival.OnTimeout == BarrierTimeout.Fence ? ClientAccess.Administer : ClientAccess.Use;
 }
+
+/// <summary>
+/// A party waits no longer. The last answer to its entry says whether it has withdrawn, or was released before. A party
+/// that merely ends that call is withdrawn too, but never learns of such a release.
+/// </summary>
+/// <param name="Entry">The number of the call by which the party has entered.</param>
+[Wire(25, 19), Since(2)]
+public sealed partial record WithdrawFromBarrier(ulong Entry) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>The node has taken the withdrawal. The outcome is the last answer to the entry.</summary>
+[Wire(25, 20), Since(2)]
+public sealed partial record WithdrawalTaken : ClientAnswer;
 
 /// <param name="Text">What the other parties are told with the release.</param>
 /// <param name="Timeout">How long the party waits, at most a day; absent for any time.</param>
@@ -93,7 +108,7 @@ public enum BarrierOutcome
     Joined,
     Released,
 
-    /// <summary>The timeout of this party is over, and it was not counted. It can enter again.</summary>
+    /// <summary>This party has timed out or withdrawn, and was not counted. It can enter again.</summary>
     Withdrawn,
 
     /// <summary>The program is to order that the nodes are fenced. Another answer follows.</summary>

@@ -37,6 +37,8 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
         {
             var party = Add(new PartyEntry());
             Tell(party.Call, Told(BarrierOutcome.Joined, party));
+            if (rules is { Parties: BarrierParties.Nodes, OnLoss: not PartyLoss.Wait })
+                State.Notices.Add(new SessionWatch(party.Call, rules.Nodes));
         }
     }
 
@@ -89,6 +91,16 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
             Count = Math.Min(Head.Count, Math.Max(Head.Count - gone.Count, Members.Count)),
             Nodes = Head.Nodes - (lost - NodesOf(Members)),
         };
+    }
+
+    /// <summary>A node that has parties is lost with these parties, in <see cref="OnGone"/>.</summary>
+    protected override void OnNodesLost(NodeSet nodes)
+    {
+        Invariant.That(!nodes.Contains(State.Caller.Node));
+        var lost = (nodes & Head.Nodes) - NodesOf(Members) - Head.Condemned;
+        if (lost.IsEmpty) return;
+        if (Head.Rules.OnLoss == PartyLoss.Break) Break(BarrierOutcome.PartyLost, lost);
+        if (Head.Rules.OnLoss == PartyLoss.Shrink) Head = Head with { Nodes = Head.Nodes - lost };
     }
 
     protected override void Settle()

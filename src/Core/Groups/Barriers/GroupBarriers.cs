@@ -18,10 +18,11 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
     public static ComponentKind Kind { get; } = new("barriers", "replicated", 25)
     {
         Create = node => new GroupBarriers(node.Configuration),
-        Messages = [JoinBarrier.Wire, EnterBarrier.Wire, BarrierTold.Wire],
+        Messages =
+            [JoinBarrier.Wire, EnterBarrier.Wire, BarrierTold.Wire, WithdrawFromBarrier.Wire, WithdrawalTaken.Wire],
         Hears = [typeof(Reconfigured)],
-        Raises = [typeof(SessionRequest)],
-        Commands = [typeof(JoinBarrier), typeof(EnterBarrier)],
+        Raises = [typeof(SessionRequest), typeof(SessionWithdrawal)],
+        Commands = [typeof(JoinBarrier), typeof(EnterBarrier), typeof(WithdrawFromBarrier)],
         KeepsForLife = (_, path) => path == "properties.fencing-enabled",
     };
 
@@ -43,6 +44,10 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
                 break;
             case EnterBarrier enter:
                 effects.Raise(new SessionRequest(enter.Call, Prefix, enter.Party, enter.Arrival.Pack()));
+                break;
+            case WithdrawFromBarrier withdraw:
+                effects.Answer(withdraw.Call, new WithdrawalTaken());
+                effects.Raise(new SessionWithdrawal(withdraw.Call with { Number = withdraw.Entry }, Prefix));
                 break;
         }
     }

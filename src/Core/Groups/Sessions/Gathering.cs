@@ -80,6 +80,11 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     {
     }
 
+    /// <summary>Nodes that a member watches (<see cref="SessionWatch"/>) are not in the view.</summary>
+    protected virtual void OnNodesLost(NodeSet nodes)
+    {
+    }
+
     /// <summary>The members are closed, and stay among <see cref="Members"/> until they are removed.</summary>
     protected virtual void OnGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
     {
@@ -142,6 +147,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
                 break;
             case SessionStep.Cancel:
                 OnCancel(member, call.About);
+                break;
+            case SessionStep.NodesLost:
+                OnNodesLost(new NodeSet(call.About));
                 break;
             case SessionStep.Leave or SessionStep.Die:
                 member.IsOpen = false;

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Groups;
 
@@ -12,29 +13,16 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     private readonly SortedDictionary<ulong, OpenCall> _calls = [];
     private NodeSet _off;
 
+    // The view that all sessions have compared with the nodes that they watch.
+    private ViewId _lookedIn;
+
     public int Count => _calls.Count;
 
-    public void Take(SessionRequest request, bool isAvailable, Effects effects)
+    public void Take(SessionEvent asked, bool isAvailable, Effects effects)
     {
-        var session = request.Session is { } opened ? Find(request.Call with { Number = opened }) : null;
-        var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
-        var step = session is null ? SessionStep.Open : SessionStep.Act;
-        var key = session?.Key ?? request.Key;
-        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, 0, request.Data));
-        ProgramRefused? refusal =
-            request.Session is not null && !isKnown ? new(RefusalReason.Invalid, "no such call has joined")
-            : !isAvailable ? new(RefusalReason.TryAgain, "this node has no quorum")
-            : requests.Objection(command) is not null ? new(RefusalReason.TryAgain, "too many requests are under way")
-            : null;
-        if (refusal is not null)
-        {
-            effects.Answer(request.Call, refusal);
-            return;
-        }
-
-        var number = requests.Give(command, null, effects);
-        Invariant.That(session is null || session.Number < number);
-        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
+        Invariant.That(asked is SessionRequest or SessionWithdrawal);
+        if (asked is SessionRequest request) Ask(request, isAvailable, effects);
+        if (asked is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
     }
 
     /// <summary>A program wants no more answers, or has ended.</summary>
@@ -84,6 +72,10 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
                     if (timer.Revision > 0) effects.After(timer.Delay, new SessionDue(number, timer.Revision));
                     LookForOff(call, effects);
                     break;
+                case SessionWatch watch:
+                    Invariant.That(call.IsSession);
+                    (call.Watched, _lookedIn) = (watch.Nodes, ViewId.None);
+                    break;
             }
         }
 
@@ -105,6 +97,58 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         _off = off;
         if (_calls.Count == 0) return;
         foreach (var call in _calls.Values) LookForOff(call, effects);
+    }
+
+    /// <summary>
+    /// Reports the watched nodes that the view lacks. A report counts only in its view, because a node may be back in
+    /// the next one.
+    /// </summary>
+    public void LookForLost(View view, Effects effects)
+    {
+        if (_calls.Count == 0 || _lookedIn == view.Id) return;
+        Invariant.That(view.Contains(self));
+        _lookedIn = view.Id;
+        foreach (var call in _calls.Values)
+        {
+            var lost = call.Watched - view.Nodes;
+            if (lost.IsEmpty || call.ReportedIn == view.Id) continue;
+            call.ReportedIn = view.Id;
+            var report = new SessionCall(SessionStep.NodesLost, call.Session, lost.Bits);
+            requests.Give(CommandOf(call.Key, report), null, effects, onlyIn: view.Id);
+        }
+    }
+
+    private void Ask(SessionRequest request, bool isAvailable, Effects effects)
+    {
+        var session = request.Session is { } opened ? Find(request.Call with { Number = opened }) : null;
+        var isKnown = session is { IsSession: true } && session.Key.StartsWith(request.Key, StringComparison.Ordinal);
+        var step = session is null ? SessionStep.Open : SessionStep.Act;
+        var key = session?.Key ?? request.Key;
+        var command = CommandOf(key, new SessionCall(step, session?.Number ?? 0, 0, request.Data));
+        ProgramRefused? refusal =
+            request.Session is not null && !isKnown ? new(RefusalReason.Invalid, "no such call has joined")
+            : !isAvailable ? new(RefusalReason.TryAgain, "this node has no quorum")
+            : requests.Objection(command) is not null ? new(RefusalReason.TryAgain, "too many requests are under way")
+            : null;
+        if (refusal is not null)
+        {
+            effects.Answer(request.Call, refusal);
+            return;
+        }
+
+        var number = requests.Give(command, null, effects);
+        Invariant.That(session is null || session.Number < number);
+        _calls.Add(number, new OpenCall(request.Call, key, number, session?.Number ?? number));
+    }
+
+    /// <summary>The call stays open, so the log decides between the withdrawal and another last answer.</summary>
+    private void Withdraw(SessionWithdrawal withdrawal, Effects effects)
+    {
+        if (Find(withdrawal.Call) is not { IsSession: false, IsWithdrawn: false } call) return;
+        if (!call.Key.StartsWith(withdrawal.Key, StringComparison.Ordinal)) return;
+        Invariant.That(_calls.ContainsKey(call.Session));
+        call.IsWithdrawn = true;
+        Give(call, SessionStep.Cancel, call.Number, effects);
     }
 
     private static StateCommand CommandOf(string key, SessionCall call) =>
@@ -142,5 +186,11 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         public ulong Timer { get; set; }
 
         public NodeSet UntilOff { get; set; }
+
+        public bool IsWithdrawn { get; set; }
+
+        public NodeSet Watched { get; set; }
+
+        public ViewId ReportedIn { get; set; }
     }
 }

@@ -66,7 +66,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         [
             typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
-            typeof(Reconfigured), typeof(VotesChanged),
+            typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal),
         ],
         Raises =
         [
@@ -134,7 +134,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ReportDue due:
                 _member.OnReportDue(due, effects);
                 break;
-            case ClientRequest or CallEnded or PatienceOver or ProgramCommand or SessionRequest or SessionDue:
+            case ClientRequest or CallEnded or PatienceOver or ProgramCommand or SessionEvent or SessionDue:
                 OnProgram(input.Event, effects);
                 break;
             default:
@@ -175,9 +175,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 break;
             case NodesKnownOff off:
                 _member.OnKnownOff(off.Nodes, effects);
-                _fenced = off.Fenced;
                 _sessions.OnKnownOff(off.Nodes, effects);
-                _mayHoldForLost = true;
+                (_fenced, _mayHoldForLost) = (off.Fenced, true);
                 break;
             case LeaveBegun:
                 _member.IsLeaving = true;
@@ -208,8 +207,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ProgramCommand command:
                 _requests.Change(command, effects);
                 break;
-            case SessionRequest request:
-                _sessions.Take(request, _member is { View: not null, IsLeaving: false }, effects);
+            case SessionEvent asked:
+                _sessions.Take(asked, _member is { View: not null, IsLeaving: false }, effects);
                 break;
             case SessionDue due:
                 _sessions.OnDue(due, effects);
@@ -247,10 +246,11 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position);
-        if (!_isCurrent && _member.View is { } current && _machine.At.Term == current.Id.Packed)
+        if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
         {
+            if (!_isCurrent) StateNews.TellAll(_machine, isCurrent: true, effects);
             _isCurrent = true;
-            StateNews.TellAll(_machine, _isCurrent, effects);
+            _sessions.LookForLost(current, effects);
         }
 
         foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);

@@ -2,14 +2,21 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
+/// <summary>What a component passes on to the sessions of this node.</summary>
+public abstract record SessionEvent : Event;
+
 /// <summary>A program opens a session with a procedure, or asks for something in its session.</summary>
 /// <param name="Key">Of a new session: the barrier or group. Otherwise what that key must begin with.</param>
 /// <param name="Session">The number of the call by which the program has opened its session; null to open one.</param>
-public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event;
+public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : SessionEvent;
+
+/// <summary>A program takes back a request of its session, and still waits for its last answer.</summary>
+/// <param name="Key">What the key of the session must begin with.</param>
+public sealed record SessionWithdrawal(ClientCall Call, string Key) : SessionEvent;
 
 /// <summary>What has happened to a session, as the log has it.</summary>
 /// <param name="Session">The request that opened the session, among those of the caller's node.</param>
-/// <param name="About">The request that is cancelled, or the revision that set the timer.</param>
+/// <param name="About">The request that is cancelled, the revision that set the timer, or the lost nodes.</param>
 [Wire]
 public sealed partial record SessionCall(
     SessionStep Step, ulong Session, ulong About = 0, [Max(StateLimits.Data)] Payload Data = default);
@@ -30,6 +37,9 @@ public enum SessionStep
 
     /// <summary>The nodes that the session waits for are known to be off.</summary>
     NodesOff,
+
+    /// <summary>Nodes that the session watches are not in the view of this place of the log.</summary>
+    NodesLost,
 }
 
 /// <summary>The last answer to a request that is not carried out, or to a session that is lost.</summary>
@@ -80,5 +90,8 @@ internal sealed record SessionAnswer(ProgramCall To, ClientAnswer Answer, bool I
 /// <param name="UntilOff">The timer ends early when all these nodes are known to be off.</param>
 internal sealed record SessionTimer(ProgramCall To, ulong Revision, TimeSpan Delay, NodeSet UntilOff)
     : SessionNotice(To);
+
+/// <summary>The node of the session is to report each view that lacks some of these nodes.</summary>
+internal sealed record SessionWatch(ProgramCall To, NodeSet Nodes) : SessionNotice(To);
 
 internal sealed record SessionDue(ulong Session, ulong Revision) : Alarm;

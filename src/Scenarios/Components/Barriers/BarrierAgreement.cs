@@ -36,6 +36,8 @@ internal sealed class BarrierAgreement(IProgramTruth truth) : ProgramChecker<Bar
                     return Agrees(_counted, arrival, 0UL) ? null : "has withdrawn, and others have passed with it";
                 if (!Agrees(_ends, (told.Barrier, told.Generation), told with { Party = 0 }))
                     return $"is told another end of generation {told.Generation} than other parties are";
+                if (told.Outcome == BarrierOutcome.PartyLost && program.Rules.OnLoss != PartyLoss.Break)
+                    return $"is told that a loss has broken '{program.Rules.Barrier}', which is to shrink or wait";
                 if (told.Outcome != BarrierOutcome.Released) return null;
                 return told.Parties.Any(party => (party.Id, party.Text) == arrival)
                     ? Judge(program.Rules, told)

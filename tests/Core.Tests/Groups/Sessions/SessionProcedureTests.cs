@@ -23,7 +23,7 @@ public sealed class SessionProcedureTests
     /// Of all states on the way. Members of two releases must come to the same ones, so it changes only with the level.
     /// </param>
     [Theory]
-    [InlineData("barriers/b", 13377938185672072177UL)]
+    [InlineData("barriers/b", 7978998869745736146UL)]
     [InlineData("votes/g", 7599386251440134323UL)]
     public void No_order_of_calls_ends_a_request_twice_or_leaves_an_entry_behind(string key, ulong digest)
     {
@@ -77,11 +77,14 @@ public sealed class SessionProcedureTests
         var timer = _editor.Notices.OfType<SessionTimer>().LastOrDefault(t => t.To.Number == session && t.Revision > 0);
         var step = _random.Next(2) == 0 ? SessionStep.Act : (SessionStep)_random.Next(1, 7);
         if (step == SessionStep.NodesOff && timer?.UntilOff.IsEmpty != false) step = SessionStep.Overdue;
+        var about = timer?.Revision ?? 1;
+        if (rules is not null && _random.Next(20) == 0)
+            (step, about) = (SessionStep.NodesLost, (new NodeSet((ulong)_random.Next(16)) - node).Bits);
         var act = rules is null
             ? DrawVoterAct(open[0].Number).Pack()
             : new BarrierArrival("", TimeSpan.Zero, (BarrierTimeout)Math.Min(_random.Next(5), 2)).Pack();
         if (_random.Next(30) == 0) Lose(node);
-        else Call(key, node, new SessionCall(step, session, timer?.Revision ?? 1, act));
+        else Call(key, node, new SessionCall(step, session, about, act));
     }
 
     private VoterAct DrawVoterAct(ulong other)

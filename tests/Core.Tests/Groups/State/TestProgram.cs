@@ -31,6 +31,10 @@ internal sealed class TestProgram(MiniCluster cluster, int node)
 
     public TestProgram Ask(ClientRequest request) => Do(request with { Call = _first with { Number = ++_calls } });
 
+    /// <summary>Asks without letting the cluster run.</summary>
+    public void Begin(ClientRequest request) =>
+        cluster.Nodes[node].Raise(request with { Call = _first with { Number = ++_calls } });
+
     public void Cancel() => Do(new CallEnded(_first with { Number = _calls }));
 
     public void End(bool hasDied) => Do(new CallEnded(_first, hasDied));
