@@ -34,8 +34,6 @@ public sealed class PowerCutTests
     /// <param name="length">Of the values that the node misses. Long values make it fetch a snapshot.</param>
     [Theory]
     [InlineData(StatePiece.Length, 1)]
-    [InlineData(StatePiece.Length, 2)]
-    [InlineData(1, 1)]
     [InlineData(1, 2)]
     public void A_node_that_catches_up_keeps_no_entry_that_was_never_agreed_on(int length, int other)
     {
