@@ -18,11 +18,12 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
 
     public int Count => _calls.Count;
 
-    public void Take(SessionEvent asked, bool isAvailable, Effects effects)
+    public void Take(Event happened, bool isAvailable, Effects effects)
     {
-        Invariant.That(asked is SessionRequest or SessionWithdrawal);
-        if (asked is SessionRequest request) Ask(request, isAvailable, effects);
-        if (asked is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
+        Invariant.That(happened is SessionRequest or SessionWithdrawal or SessionDue);
+        if (happened is SessionRequest request) Ask(request, isAvailable, effects);
+        if (happened is SessionWithdrawal withdrawal) Withdraw(withdrawal, effects);
+        if (happened is SessionDue due) OnDue(due, effects);
     }
 
     /// <summary>A program wants no more answers, or has ended.</summary>
@@ -82,7 +83,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         notices.Clear();
     }
 
-    public void OnDue(SessionDue due, Effects effects)
+    private void OnDue(SessionDue due, Effects effects)
     {
         Invariant.That(due.Revision > 0);
         Invariant.That(IsStale(due) || _calls[due.Session].IsSession);

@@ -134,7 +134,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ReportDue due:
                 _member.OnReportDue(due, effects);
                 break;
-            case ClientRequest or CallEnded or PatienceOver or ProgramCommand or SessionEvent or SessionDue:
+            case ClientRequest or CallEnded or PatienceOver or ProgramCommand:
+            case SessionRequest or SessionWithdrawal or SessionDue:
                 OnProgram(input.Event, effects);
                 break;
             default:
@@ -207,11 +208,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case ProgramCommand command:
                 _requests.Change(command, effects);
                 break;
-            case SessionEvent asked:
-                _sessions.Take(asked, _member is { View: not null, IsLeaving: false }, effects);
-                break;
-            case SessionDue due:
-                _sessions.OnDue(due, effects);
+            case SessionRequest or SessionWithdrawal or SessionDue:
+                _sessions.Take(happened, _member is { View: not null, IsLeaving: false }, effects);
                 break;
             case HoldEntry hold:
                 _holds.Begin(hold, effects);

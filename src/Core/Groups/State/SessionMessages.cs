@@ -2,17 +2,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Groups;
 
-/// <summary>What a component passes on to the sessions of this node.</summary>
-public abstract record SessionEvent : Event;
-
 /// <summary>A program opens a session with a procedure, or asks for something in its session.</summary>
 /// <param name="Key">Of a new session: the barrier or group. Otherwise what that key must begin with.</param>
 /// <param name="Session">The number of the call by which the program has opened its session; null to open one.</param>
-public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : SessionEvent;
+public sealed record SessionRequest(ClientCall Call, string Key, ulong? Session, Payload Data) : Event;
 
 /// <summary>A program takes back a request of its session, and still waits for its last answer.</summary>
 /// <param name="Key">What the key of the session must begin with.</param>
-public sealed record SessionWithdrawal(ClientCall Call, string Key) : SessionEvent;
+public sealed record SessionWithdrawal(ClientCall Call, string Key) : Event;
 
 /// <summary>What has happened to a session, as the log has it.</summary>
 /// <param name="Session">The request that opened the session, among those of the caller's node.</param>

@@ -122,7 +122,7 @@ public sealed class PowerCutTests
         Assert.Equal(StateOutcome.Done, node.OutcomeOf(call));
     }
 
-    /// <summary>Entries up to the snapshot do not count: they are skipped, and the next snapshot deletes them.</summary>
+    /// <summary>Entries up to the snapshot do not count: no boot reads them, and the next fold deletes them.</summary>
     private static bool HasUnagreed(IEnumerable<StoreChange> changes)
     {
         var disk = new StoredRecords();
