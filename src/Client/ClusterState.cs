@@ -109,13 +109,24 @@ public sealed class ClusterState
         ChangeAsync([], [new StateWrite(key, null)], cancellation);
 
     /// <summary>
-    /// All entries whose keys begin with a text, and again what has changed, until the caller stops. No change is left
-    /// out, also while this node is down: after a long time all entries come again instead.
+    /// All entries whose keys begin with a text, and again what has changed, until the caller stops. If the node does
+    /// not have some changes any more, all entries come again instead (<see cref="StateUpdate.IsWhole"/>).
     /// </summary>
+    public IAsyncEnumerable<StateUpdate> WatchAsync(string prefix = "", CancellationToken cancellation = default) =>
+        WatchAsync(prefix, after: 0, resynchronise: true, cancellation);
+
+    /// <summary>Each change after a revision, without a gap, also across a restart of the node.</summary>
+    /// <param name="prefix">What the keys begin with.</param>
+    /// <param name="after">The revision that the program knows; zero to begin with all entries.</param>
+    /// <param name="resynchronise">All entries come again in the place of the exception.</param>
+    /// <param name="cancellation">Ends the wait for the next change.</param>
+    /// <exception cref="RevisionCompactedException">The node does not have the next changes any more.</exception>
     public async IAsyncEnumerable<StateUpdate> WatchAsync(
-        string prefix = "", [EnumeratorCancellation] CancellationToken cancellation = default)
+        string prefix, ulong after, bool resynchronise = false,
+        [EnumeratorCancellation] CancellationToken cancellation = default)
     {
-        var last = 0UL;
+        TextLimit.Check(prefix, StateLimits.Key, "a key");
+        var (last, mayBeWhole) = (after, resynchronise || after == 0);
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
@@ -124,13 +135,13 @@ public sealed class ClusterState
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
             {
+                if (told.IsWhole && !mayBeWhole) throw new RevisionCompactedException(last);
                 parts.Add(told);
                 if (told.IsMore) continue;
                 var update = UpdateOf(parts);
                 parts.Clear();
-                var isNews = last == 0 || update.IsWhole || update.Entries.Count + update.Removed.Count > 0;
-                last = Math.Max(last, told.Revision);
-                if (isNews) yield return update;
+                (last, mayBeWhole) = (Math.Max(last, told.Revision), resynchronise);
+                if (update.IsWhole || update.Entries.Count + update.Removed.Count > 0) yield return update;
             }
 
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);

@@ -16,6 +16,14 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
     public bool IsForbidden { get; init; }
 }
 
+/// <summary>A watch cannot go on without a gap: the node does not have the next changes any more.</summary>
+public sealed class RevisionCompactedException(ulong revision) : InvalidOperationException(
+    $"this node no longer has the changes after revision {revision}; watch from the present state instead")
+{
+    /// <summary>The program has been told all changes up to this one.</summary>
+    public ulong Revision => revision;
+}
+
 /// <summary>
 /// The lock was not granted, because programs would wait for each other for ever. The program has to release what it
 /// has, and begin anew.

@@ -44,13 +44,7 @@ internal static class StateCommand
                 var entries = parsed.GetValue(known) ? state.ListKnownAsync(below, stop) : state.ListAsync(below, stop);
                 foreach (var entry in await entries) terminal.Output.WriteLine(Text(entry));
             }).With(known),
-            ClientCommand.CreateEndless("watch", "Print all entries, and then each change with its revision", [prefix],
-                async (parsed, cluster, stop) =>
-                {
-                    await foreach (var update in cluster.State.WatchAsync(parsed.GetRequiredValue(prefix), stop))
-                        Tell(update, terminal);
-                    return ExitCode.Success;
-                }),
+            Watch(prefix, terminal),
         };
     }
 
@@ -74,9 +68,40 @@ internal static class StateCommand
         }).With(type);
     }
 
-    private static void Tell(StateUpdate update, Terminal terminal)
+    private static Command Watch(Argument<string> prefix, Terminal terminal)
+    {
+        var after = new Option<ulong?>("--after")
+        {
+            Description = "Only the changes after this revision; ends with 110 at a gap",
+            HelpName = "REVISION",
+        };
+        var resync = new Option<bool>("--resync") { Description = "With --after: print all entries at a gap instead" };
+        const string description = "Print all entries, and then each change with its revision";
+        return ClientCommand.CreateEndless("watch", description, [prefix], async (parsed, cluster, stop) =>
+        {
+            var (below, known) = (parsed.GetRequiredValue(prefix), parsed.GetValue(after));
+            var (hasBegun, goesOn) = (known > 0, known is null || parsed.GetValue(resync));
+            try
+            {
+                await foreach (var update in cluster.State.WatchAsync(below, known ?? 0, goesOn, stop))
+                {
+                    Tell(update, isGap: hasBegun && update.IsWhole, terminal);
+                    hasBegun = true;
+                }
+            }
+            catch (RevisionCompactedException gap)
+            {
+                throw new CommandFailure(ExitCode.Expired, $"{gap.Message}: add --resync");
+            }
+
+            return ExitCode.Success;
+        }).With(after, resync);
+    }
+
+    private static void Tell(StateUpdate update, bool isGap, Terminal terminal)
     {
         var revision = update.Revision.ToString(CultureInfo.InvariantCulture);
+        if (isGap) terminal.Output.WriteLine($"{revision}: changes are missing; all entries follow");
         foreach (var entry in update.Entries) terminal.Output.WriteLine($"{revision}: {Text(entry)}");
         foreach (var key in update.Removed) terminal.Output.WriteLine($"{revision}: {key} is removed");
         terminal.Output.Flush();

@@ -39,6 +39,9 @@ internal static class ExitCode
     /// <summary>What was to be made exists already.</summary>
     public const int Exists = 108;
 
+    /// <summary>What was asked for is not kept any more.</summary>
+    public const int Expired = 110;
+
     /// <summary>A command was passed on, and it is unknown whether it has taken effect.</summary>
     public const int Indeterminate = 112;
 

@@ -77,6 +77,34 @@ public sealed class ClusterStateTests : IDisposable
         }
     }
 
+    /// <summary>CF3: a node keeps no changes of its local entries through a restart.</summary>
+    [Fact]
+    public async Task A_watch_from_a_revision_gets_each_change_or_an_error()
+    {
+        var state = Cluster.State;
+        var known = await state.SetAsync("local/a", "1");
+        var last = await state.SetAsync("local/b", "2");
+        await using var watch = state.WatchAsync("local/", known).GetAsyncEnumerator();
+        Assert.True(await watch.MoveNextAsync());
+        Assert.Equal((false, "local/b"), (watch.Current.IsWhole, watch.Current.Entries.Single().Key));
+        _local.Crash();
+        _local.Start();
+        await state.SetAsync("local/c", "3");
+        _local.Crash();
+        _local.Start();
+        var gap = await Assert.ThrowsAsync<RevisionCompactedException>(async () => await watch.MoveNextAsync());
+        Assert.Equal(last, gap.Revision);
+        var anew = await state.WatchAsync("local/", known, resynchronise: true).FirstAsync();
+        Assert.Equal((true, 3), (anew.IsWhole, anew.Entries.Count));
+        string[] words = ["state", "watch", "local/", "--after", $"{known}", "--socket", _local.Socket];
+        using var resynced = new OcfProgram([.. words, "--resync"]);
+        using var script = new OcfProgram(words);
+        Assert.Equal((110, ""), (await script.EndAsync(90), script.Output));
+        Assert.Contains("add --resync", script.Error);
+        await Patience.UntilAsync(() => resynced.Output.Contains("local/c"), "all entries are printed", 90);
+        Assert.StartsWith("3: changes are missing; all entries follow\n3: local/a = 1\n", resynced.Output);
+    }
+
     /// <summary>X12: the node dies again and again while programs write, and every write is done once.</summary>
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()

@@ -22,6 +22,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     {
         Invariant.That(!_watches.Exists(each => each.Call == read.Call));
         if (read.IsWatch) _watches.Add((read.Call, read));
+        if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position;
         if (read is { IsWatch: true, After: > 0 } && read.After >= _recentAfter && read.After <= machine.At.Position)
             TellSince(read, effects);
         else

@@ -56,7 +56,8 @@ public sealed partial record StateChanged(StateResult Result) : ClientAnswer;
 /// </param>
 /// <param name="IsWatch">The program is told of each change from then on.</param>
 /// <param name="After">
-/// Of a watch: the revision that the program knows. It is told what came later, or everything if that is too long ago.
+/// Of a watch: the revision that the program knows. It is told what came later. If this node does not have those
+/// changes any more, it tells everything, and <see cref="StateTold.IsWhole"/> marks the gap.
 /// </param>
 [Wire(10, 18), Since(2)]
 public sealed partial record ReadState(

@@ -245,7 +245,7 @@ public sealed class ReplicatedStateTests
         Assert.Equal(["a"], told.SelectMany(each => each.Gone).Select(entry => entry.Key));
     }
 
-    /// <summary>CF3: in the place of an error.</summary>
+    /// <summary>CF3: the client makes an error of that mark.</summary>
     [Fact]
     public void A_program_that_comes_back_too_late_is_told_that_it_gets_everything_anew()
     {
@@ -260,6 +260,19 @@ public sealed class ReplicatedStateTests
 
         var told = node.Told<StateTold>(node.Watch("", revision)).Single();
         Assert.Equal((true, "1000"), (told.IsWhole, told.Entries.Single().Value));
+    }
+
+    /// <summary>CF3: the node has applied nothing since its start, and the program has missed nothing.</summary>
+    [Fact]
+    public void A_watch_from_the_present_revision_has_no_gap_after_a_restart()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        node.Set("local/a", "1");
+        cluster.RunSeconds(1);
+        node.Crash();
+        cluster.BootAll().RunSeconds(5);
+        Assert.False(node.Told<StateTold>(node.Watch("local/", after: 1)).Single().IsWhole);
     }
 
     private static ClientCall Once(MiniNode node, string value) => StatePrograms.Ask(
