@@ -164,6 +164,9 @@ public sealed class ClusterTransaction : IAsyncDisposable
                 return outcome;
             case TransactionOutcome.TimedOut:
                 throw new TransactionRolledBackException("the transaction took too long, and is rolled back");
+            case TransactionOutcome.NoGroupQuorum:
+                throw new TransactionRolledBackException(
+                    "the transaction is rolled back: its group has no quorum; 'ocf vote show' names the voters");
             case TransactionOutcome.Mixed:
                 throw new TransactionMixedException(
                     "a store had ended its branch otherwise than was decided; 'ocf transaction list' names it");

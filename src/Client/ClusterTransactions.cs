@@ -14,8 +14,19 @@ public sealed class ClusterTransactions
     private const int RoundsBetweenReports = 12;
 
     private readonly Cluster _cluster;
+    private readonly string _quorumOf;
 
-    internal ClusterTransactions(Cluster cluster) => _cluster = cluster;
+    internal ClusterTransactions(Cluster cluster, string quorumOf = "") => (_cluster, _quorumOf) = (cluster, quorumOf);
+
+    /// <summary>Transactions that are rolled back unless a voting group has quorum when they are decided.</summary>
+    /// <param name="group">Its name (<see cref="Cluster.JoinVotingAsync"/>).</param>
+    public ClusterTransactions WithQuorumOf(string group)
+    {
+        TextLimit.Check(group, SessionLimits.Name, "the name of a group", nameof(group));
+        return SessionLimits.ObjectionToName(group) is { } why
+            ? throw new ArgumentException(why, nameof(group))
+            : new ClusterTransactions(_cluster, group);
+    }
 
     /// <summary>The store of the node on this machine.</summary>
     public async Task<NodeStore> OpenNodeStoreAsync(CancellationToken cancellation = default) =>
@@ -39,7 +50,8 @@ public sealed class ClusterTransactions
         TimeSpan? patience = null, string? text = null, CancellationToken cancellation = default)
     {
         var program = text ?? $"{Path.GetFileName(Environment.ProcessPath)} (process {Environment.ProcessId})";
-        var begin = new BeginTransaction(patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(program));
+        var begin = new BeginTransaction(
+            patience ?? TimeSpan.FromMinutes(1), TransactionInfo.Describe(program), _quorumOf);
         while (true)
         {
             var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);

@@ -11,6 +11,26 @@ public sealed class NodeStoreTests : IDisposable
 
     public void Dispose() => _local.Dispose();
 
+    /// <summary>GQ5.</summary>
+    [Fact]
+    public async Task A_transaction_that_names_a_group_commits_only_with_its_quorum()
+    {
+        var store = await Transactions.OpenNodeStoreAsync();
+        var refused = await Assert.ThrowsAsync<TransactionRolledBackException>(CommitAsync);
+        Assert.Contains("its group has no quorum", refused.Message);
+        await using var group = await new Cluster(_local.Socket).JoinVotingAsync("g");
+        await CommitAsync();
+
+        async Task CommitAsync()
+        {
+            await using var transaction = await Transactions.WithQuorumOf("g").BeginAsync();
+            var branch = await transaction.OpenAsync(store);
+            Assert.Null(await branch.GetAsync("alice"));
+            branch.Set("alice", "10");
+            await transaction.CommitAsync();
+        }
+    }
+
     [Fact]
     public async Task What_is_committed_outlives_the_node()
     {

@@ -12,6 +12,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
 {
+    /// <summary>Whether the members may act for the name. Only a voting group has a rule for that.</summary>
+    public virtual bool HasQuorum => false;
+
     protected StateEditor State => state;
 
     /// <summary>All its fields are zero for a new name.</summary>

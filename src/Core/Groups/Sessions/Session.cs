@@ -46,6 +46,6 @@ public static class SessionLimits
     /// <summary>The longest timeout.</summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromDays(1);
 
-    internal static string? ObjectionToName(string name) =>
+    public static string? ObjectionToName(string name) =>
         name == "" || name.Contains(StateTopic.Separator) ? "a name is not empty, and has no '#'" : null;
 }

@@ -21,6 +21,8 @@ internal sealed class SessionProcedure<THead, TMember>(
         return new StateResult(StateOutcome.Done, state.Revision);
     }
 
+    internal override bool HasQuorum(StateEditor state, string key) => load(state, key).HasQuorum;
+
     internal override void OnLost(StateEditor state, IEnumerable<StateEntry> lost)
     {
         Invariant.That(state.Caller == default);

@@ -5,12 +5,14 @@ namespace Ocf.Groups;
 /// <summary>Decides whether a command can be carried out as a whole, before any part of it is.</summary>
 internal static class CommandJudge
 {
-    public static StateOutcome Judge(StateMachine machine, StateCommand command)
+    public static StateOutcome Judge(StateMachine machine, StateCommand command, StateEditor editor)
     {
         Invariant.That(machine.Changes.Count == 0);
         foreach (var (key, revision) in command.Conditions)
             if ((machine.Find(key)?.Changed ?? 0) != revision)
                 return StateOutcome.Conflict;
+        if (command.QuorumOf != "" && machine.OwnerOf(command.QuorumOf)?.HasQuorum(editor, command.QuorumOf) != true)
+            return StateOutcome.NoGroupQuorum;
         var added = 0;
         foreach (var action in command.Actions)
         {

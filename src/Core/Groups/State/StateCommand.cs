@@ -10,12 +10,14 @@ namespace Ocf.Groups;
 /// if the command is no repetition and will not be repeated. Texts that begin with <c>cluster/</c> are for components.
 /// </param>
 /// <param name="Author">For the audit trail; absent if no program has written the command itself.</param>
+/// <param name="QuorumOf">The key of a group that must have quorum at this place of the log; empty for none.</param>
 [Wire]
 public sealed partial record StateCommand(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateAction> Actions,
     [Max(StateCommand.MaxOnce)] string Once = "",
-    StateAuthor? Author = null)
+    StateAuthor? Author = null,
+    [Max(StateLimits.Key)] string QuorumOf = "")
 {
     public const int MaxOnce = 64;
 
@@ -30,7 +32,7 @@ public sealed partial record StateCommand(
     /// <summary>About how many bytes it takes in a message.</summary>
     public int CountBytes()
     {
-        var bytes = StateLimits.Overhead + Once.Length;
+        var bytes = StateLimits.Overhead + Once.Length + Encoding.UTF8.GetByteCount(QuorumOf);
         foreach (var condition in Conditions)
             bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(condition.Key);
         foreach (var action in Actions)
@@ -140,6 +142,9 @@ public enum StateOutcome
 
     /// <summary>Nothing was done: an entry to add to is no integer, or the sum needs more than 64 bits.</summary>
     NoSum,
+
+    /// <summary>Nothing was done: the group that the command names has no quorum.</summary>
+    NoGroupQuorum,
 }
 
 /// <summary>What became of a command, and when.</summary>

@@ -96,7 +96,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entry.Caller is { } caller) NoteCaller(caller);
         var (command, once) = (entry.Command, entry.Command.Once);
         if (once != "" && _results.TryGetValue(once, out var known)) return known;
-        var result = new StateResult(CommandJudge.Judge(this, command), At.Position);
+        var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
             result = editor.Call(call, entry.Caller ?? default);
         else if (result.Outcome == StateOutcome.Done)

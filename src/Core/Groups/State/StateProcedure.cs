@@ -21,6 +21,9 @@ public abstract class StateProcedure
 
     internal abstract StateResult Call(StateEditor state, StateAction call);
 
+    /// <summary>See <see cref="StateCommand.QuorumOf"/>. The question changes nothing.</summary>
+    internal virtual bool HasQuorum(StateEditor state, string key) => false;
+
     /// <summary>A command has changed entries of any kind. The procedure may add changes of its own entries.</summary>
     internal virtual void OnChanged(StateEditor state, StateAuthor? author)
     {

@@ -91,6 +91,9 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             case StateOutcome.Unknown:
                 End(TransactionOutcome.Unknown, effects);
                 break;
+            case StateOutcome.NoGroupQuorum:
+                RollBack(TransactionOutcome.NoGroupQuorum, effects);
+                break;
             default:
                 RollBack(TransactionOutcome.RolledBack, effects);
                 break;
@@ -165,7 +168,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
             return;
         }
 
-        var isSingle = _branches.Count == 1 && _superior is null;
+        // Only a decision in the log is ordered with the changes of a group.
+        var isSingle = _branches.Count == 1 && _superior is null && begun.QuorumOf == "";
         Phase = isSingle ? TransactionPhase.Single : TransactionPhase.Preparing;
         Tell(isSingle ? BranchAction.CommitAtOnce : BranchAction.Prepare, effects);
     }
@@ -182,7 +186,7 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
 
         Invariant.That(_branches.All(each => each.State == BranchState.Prepared));
         Phase = TransactionPhase.Deciding;
-        effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun.Text, _superior));
+        effects.Raise(TransactionCommands.Decide(number, name, _revision, _branches, begun, _superior));
     }
 
     private void EndSingle(BranchState state, Effects effects)
@@ -242,7 +246,8 @@ internal sealed class Transaction(ulong number, BeginTransaction begun, string n
         var command = TransactionCommands.Finish(branches, begun.Text);
         if (command.Actions.Count > 0) effects.Raise(new ComponentCommand(command));
         // A program that was late has yet to hear that all is to be rolled back.
-        var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut;
+        var isLost = _outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
+            or TransactionOutcome.NoGroupQuorum;
         _branches = [.. branches.Where(each => each.State is BranchState.Worked or BranchState.Prepared)];
         Tell(isLost ? BranchAction.Rollback : null, effects);
     }

@@ -20,10 +20,10 @@ internal static class TransactionCommands
     /// <summary>The transaction is to be committed in these branches, if it is still open.</summary>
     /// <param name="superior">Has the last word; null if the transaction is no branch of another.</param>
     public static ComponentCommand Decide(
-        ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, string text,
+        ulong number, string name, ulong revision, IReadOnlyList<BranchReport> branches, BeginTransaction begun,
         SuperiorBranch? superior)
     {
-        var open = TransactionEntries.Open(name);
+        var (open, text) = (TransactionEntries.Open(name), begun.Text);
         Invariant.That(branches.All(branch => branch.State == BranchState.Prepared));
         var commits = branches.Select(branch => new StateAction(
             StateActionKind.Set, TransactionEntries.Commit(branch.Participant, branch.Branch), text));
@@ -37,7 +37,8 @@ internal static class TransactionCommands
             actions.Add(new StateAction(StateActionKind.Set, key, entry.Value));
         }
 
-        return new ComponentCommand(new StateCommand(conditions, actions, Once: open), new Decision(number));
+        var group = begun.QuorumOf == "" ? "" : GroupVoting.Prefix + begun.QuorumOf;
+        return new ComponentCommand(new StateCommand(conditions, actions, open, QuorumOf: group), new Decision(number));
     }
 
     /// <summary>Nothing can be decided of the transaction any more.</summary>

@@ -133,10 +133,11 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
     private void Begin(BeginTransaction begin, Effects effects)
     {
         Invariant.That(_life > 0);
-        var isPatient = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience;
-        if (!isPatient || !_isQuorate || _transactions.Count >= MaxTransactions)
+        var isSound = begin.Patience > TimeSpan.Zero && begin.Patience <= BeginTransaction.MaxPatience
+            && !begin.QuorumOf.Contains(StateTopic.Separator);
+        if (!isSound || !_isQuorate || _transactions.Count >= MaxTransactions)
         {
-            Refuse(begin, isPatient ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
+            Refuse(begin, isSound ? TransactionOutcome.Unavailable : TransactionOutcome.Invalid, effects);
             return;
         }
 

@@ -8,9 +8,12 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="Patience">The time within which it is decided, at most a day.</param>
 /// <param name="Text">What others can read about it.</param>
+/// <param name="QuorumOf">A voting group that must have quorum when the transaction is decided; empty for none.</param>
 [Wire(14, 16), Since(2)]
 public sealed partial record BeginTransaction(
-    TimeSpan Patience, [Max(TransactionLimits.Text)] string Text) : ClientRequest
+    TimeSpan Patience,
+    [Max(TransactionLimits.Text)] string Text,
+    [Max(SessionLimits.Name)] string QuorumOf = "") : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromDays(1);
 
@@ -86,6 +89,9 @@ public enum TransactionOutcome
 
     /// <summary>All its branches are prepared, and wait for the decision of its superior.</summary>
     Prepared,
+
+    /// <summary>It is rolled back, because the group that it names had no quorum.</summary>
+    NoGroupQuorum,
 }
 
 /// <summary>One branch of a transaction: what it does in one store.</summary>

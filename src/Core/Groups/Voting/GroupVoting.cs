@@ -65,9 +65,9 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
             return;
         }
 
+        var quorum = VotingQuorum.Of(rules, configuration)?.CountingBy(configuration.MemberNodes, UnequalVotes());
         var voter = new VoterEntry(
-            join.Text, join.Weight, Quorum: VotingQuorum.Of(rules, configuration),
-            Admission: join.Weight > 0 ? join.Admission : null).Pack();
+            join.Text, join.Weight, Quorum: quorum, Admission: join.Weight > 0 ? join.Admission : null).Pack();
         Invariant.That(voter.Bytes.Length < StateLimits.Data);
         effects.Raise(new SessionRequest(join.Call, Prefix + join.Group, null, voter));
     }

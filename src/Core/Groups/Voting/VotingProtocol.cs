@@ -13,6 +13,9 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     // No name begins with the separator. The rule is an entry of its own, because the head has no room for it.
     private readonly string _ruleKey = key.Insert(key.IndexOf('/') + 1, $"{StateTopic.Separator}");
 
+    public override bool HasQuorum =>
+        NodesOf(Voters.Where(voter => voter.IsOpen)) is { IsEmpty: false } nodes && Quorum?.IsMetBy(nodes) != false;
+
     protected override string Value => Head.State;
 
     /// <summary>Null if the quorum of the cluster is enough. The rule goes with the last program.</summary>
@@ -113,7 +116,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
 
     private void OnProposal(Proposal proposal, VoterAct act)
     {
-        if (Head.Proposal is null && Quorum is { } rule && rule.CountingBy(act) is var next && next != rule)
+        if (Head.Proposal is null && Quorum?.CountingBy(act.Nodes, act.Votes) is { } next && next != Quorum)
             State.Put(_ruleKey, "", next.Pack());
         var weight = Voters.Where(voter => voter.Id != proposal.Expel).Sum(voter => voter.Data.Weight);
         var least = Math.Max(Math.Max(proposal.Quorum, proposal.Needed), proposal.Limit is null ? 0 : 1);

@@ -8,7 +8,7 @@ namespace Ocf.Groups;
 /// loss of voters and the result that follows from it are one step.
 /// </summary>
 /// <param name="Votes">
-/// Of each of the voters, as the last proposal has brought them; none if each has one vote.
+/// Of each of the voters, as the first program or the last proposal has brought them; none if each has one vote.
 /// </param>
 /// <param name="Last">Of dynamic voting: the nodes that had quorum last; none before the first time.</param>
 /// <param name="HasAllNodes">The group names no voters, so they are the members as of the last proposal.</param>
@@ -28,11 +28,11 @@ public sealed partial record VotingQuorum(
 
     /// <summary>Whether a program that joins with that rule means this one.</summary>
     internal bool IsMeantBy(VotingQuorum named) =>
-        named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = [], Last = default };
+        named == this with { Voters = HasAllNodes ? named.Voters : Voters, Votes = named.Votes, Last = default };
 
     /// <summary>A group that names its voters gives each of them one vote.</summary>
-    internal VotingQuorum CountingBy(VoterAct proposer) => HasAllNodes
-        ? this with { Voters = proposer.Nodes, Votes = Rule == GroupQuorumRule.Majority ? proposer.Votes : [] }
+    internal VotingQuorum CountingBy(NodeSet nodes, IReadOnlyList<int> votes) => HasAllNodes
+        ? this with { Voters = nodes, Votes = Rule == GroupQuorumRule.Majority ? votes : [] }
         : this;
 
     /// <param name="nodes">Those that have voters.</param>

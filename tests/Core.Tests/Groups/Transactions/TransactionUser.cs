@@ -21,9 +21,9 @@ internal sealed class TransactionUser(MiniCluster cluster, int node, params Test
 
     public string Id { get; private set; } = "";
 
-    public TransactionUser Begin(int seconds = 60)
+    public TransactionUser Begin(int seconds = 60, string quorumOf = "")
     {
-        Ask(new BeginTransaction(TimeSpan.FromSeconds(seconds), "test"));
+        Ask(new BeginTransaction(TimeSpan.FromSeconds(seconds), "test", quorumOf));
         cluster.RunSeconds(1);
         Id = Told?.Id ?? "";
         return this;

@@ -28,6 +28,27 @@ public sealed class AdmissionTests
         Assert.Equal(told.Voters, subscriber.Last<VotersTold>().Voters);
     }
 
+    [Fact]
+    public void Admitted_voters_hear_the_same_messages_in_one_order()
+    {
+        _first.Ask(Say("before"));
+        var second = Join(1);
+        Assert.Equal(RefusalReason.NotAsked, second.Ask(Say("early")).Refusal);
+        Cast(_first, Continue);
+        Cast(_first, Approve);
+        var known = _first.Told.Length;
+        second.Ask(Say("one"));
+        _first.Ask(Say("two"));
+        Assert.Equal(["one", "two"], Heard(second.Told));
+        Assert.Equal(["one", "two"], Heard(_first.Told[known..]));
+
+        static ProposeVote Say(string text) => new(1, new Proposal(text, Limit: null));
+
+        // A proposer is also answered with the result.
+        static IEnumerable<string> Heard(IEnumerable<Ocf.Kernel.ClientAnswer> told) =>
+            told.OfType<VoteDecided>().Select(each => each.Proposal.Text).Distinct();
+    }
+
     /// <summary>VO1: a change of the members takes precedence.</summary>
     [Fact]
     public void Applicants_wait_for_the_vote_under_way_and_each_votes_on_the_next()
