@@ -26,17 +26,18 @@ public sealed class ClusterState
     /// <param name="key">The whole key.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
     public async Task<Entry?> GetAsync(string key, CancellationToken cancellation = default) =>
-        (await ReadAsync(key, false, isNewest: true, cancellation).ConfigureAwait(false)).FirstOrDefault();
+        (await ReadAsync(key, false, isNewest: true, cancellation).ConfigureAwait(false)).Entries.FirstOrDefault();
 
     /// <summary>All entries whose keys begin with a text, in the order of their keys.</summary>
     /// <param name="prefix">Empty for all entries.</param>
     /// <param name="cancellation">Ends the wait. Without quorum the call waits until there is one.</param>
-    public Task<IReadOnlyList<Entry>> ListAsync(string prefix = "", CancellationToken cancellation = default) =>
-        ReadAsync(prefix, true, isNewest: true, cancellation);
+    public async Task<IReadOnlyList<Entry>> ListAsync(string prefix = "", CancellationToken cancellation = default) =>
+        (await ReadAsync(prefix, true, isNewest: true, cancellation).ConfigureAwait(false)).Entries;
 
     /// <summary>The same as this node knows them. They may be old, and come at once, also without quorum.</summary>
-    public Task<IReadOnlyList<Entry>> ListKnownAsync(string prefix = "", CancellationToken cancellation = default) =>
-        ReadAsync(prefix, true, isNewest: false, cancellation);
+    public async Task<IReadOnlyList<Entry>> ListKnownAsync(
+        string prefix = "", CancellationToken cancellation = default) =>
+        (await ReadAsync(prefix, true, isNewest: false, cancellation).ConfigureAwait(false)).Entries;
 
     /// <summary>Sets an entry, whatever it was.</summary>
     /// <returns>Its revision.</returns>
@@ -148,7 +149,11 @@ public sealed class ClusterState
         }
     }
 
-    private async Task<IReadOnlyList<Entry>> ReadAsync(
+    /// <summary>That of the whole state, with everything that was written before the call.</summary>
+    internal async Task<ulong> GetRevisionAsync(CancellationToken cancellation) =>
+        (await ReadAsync("", false, isNewest: true, cancellation).ConfigureAwait(false)).Revision;
+
+    private async Task<StateUpdate> ReadAsync(
         string key, bool isPrefix, bool isNewest, CancellationToken cancellation)
     {
         TextLimit.Check(key, StateLimits.Key, "a key");
@@ -161,7 +166,7 @@ public sealed class ClusterState
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
             {
                 parts.Add(told);
-                if (!told.IsMore) return UpdateOf(parts).Entries;
+                if (!told.IsMore) return UpdateOf(parts);
             }
 
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);

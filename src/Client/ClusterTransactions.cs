@@ -19,7 +19,7 @@ public sealed class ClusterTransactions
     internal ClusterTransactions(Cluster cluster, string quorumOf = "") => (_cluster, _quorumOf) = (cluster, quorumOf);
 
     /// <summary>Transactions that are rolled back unless a voting group has quorum when they are decided.</summary>
-    /// <param name="group">Its name (<see cref="Cluster.JoinVotingAsync"/>).</param>
+    /// <param name="group">The name of a <see cref="VotingGroup"/>.</param>
     public ClusterTransactions WithQuorumOf(string group)
     {
         TextLimit.Check(group, SessionLimits.Name, "the name of a group", nameof(group));

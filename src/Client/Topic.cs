@@ -116,8 +116,12 @@ public sealed class Topic
             places.Add(new TopicPlace(open._name, last, open._generation));
         }
 
+        // The topics were opened one after the other. From this revision on none of them has a gap.
+        var begin = wanted is { After: null, Cursor: "" } && places.Count > 1
+            ? await _cluster.State.GetRevisionAsync(cancellation).ConfigureAwait(false)
+            : 0;
         return new TopicReading(
-            FollowAsync(wanted, [.. places], CancellationToken.None),
+            FollowAsync(wanted, [.. places], begin, CancellationToken.None),
             (done, stop) => wanted.Cursor == ""
                 ? Task.CompletedTask
                 : topics.First(topic => topic._name == done.Topic)
@@ -125,7 +129,7 @@ public sealed class Topic
     }
 
     private async IAsyncEnumerable<TopicEvent> FollowAsync(
-        Subscription wanted, TopicPlace[] places, [EnumeratorCancellation] CancellationToken cancellation)
+        Subscription wanted, TopicPlace[] places, ulong begin, [EnumeratorCancellation] CancellationToken cancellation)
     {
         var missed = new ulong[places.Length];
         while (true)
@@ -137,7 +141,7 @@ public sealed class Topic
                 if (told.IsLeaving) break;
                 var i = told.Place;
                 (places[i], missed[i]) = (places[i] with { After = told.Last }, missed[i] + told.Lost);
-                foreach (var next in told.Events)
+                foreach (var next in told.Events.Where(each => each.Id > begin))
                 {
                     var (number, text, subject, priority, publisher, node, at, id, reference, bytes) = next;
                     DateTimeOffset? time = at == 0 ? null : DateTimeOffset.FromUnixTimeSeconds(at);

@@ -1,5 +1,4 @@
 using Ocf.Groups;
-using Ocf.Kernel;
 
 namespace Ocf.Events;
 
@@ -19,7 +18,12 @@ public sealed record ClusterTopic(
         new(Topics.Membership, "each view with quorum", @"view=(?<view>\S+) members=(?<members>\S+)"),
         new(Topics.Liveness, "each new judgement of a node", @"node=(?<node>\S+) condition=(?<condition>\S+)"),
         new(Topics.Quorum, "each node that has quorum again", @"node=(?<node>\S+) lost=(?<lost>\d+)"),
-        new(Topics.Configuration, "each change of the cluster file", @"change=(?<change>\d+)"),
+        new(
+            Topics.Nodes, "what a node finds of its lease, storage, fence devices, peers and groups",
+            """node=(?<node>\S+) part=(?<part>\S+) name="(?<name>[^"]*)" state=(?<state>\S+)"""),
+        new(
+            Topics.Configuration, "each change of the cluster file", @"change=(?<change>\d+)",
+            Follows: ConfigurationChanges.Prefix),
         new(
             Topics.Resources, "orders to start, stop or move a resource",
             @"(?<at>\d+) (?<resource>\S+) (?<action>\S+) (?<node>\S+) (?<reason>.*)"),
@@ -30,17 +34,24 @@ public sealed record ClusterTopic(
             + @"text=""(?<text>[^""]*)"" why=""(?<why>[^""]*)""",
             IsSecret: true),
         new(Topics.Groups, "members that come or go", """group="(?<group>[^"]*)" members=(?<members>\d+)"""),
-        new(Topics.Locks, "each deadlock that is ended", @"deadlock=""(?<deadlock>[^""]*)"""),
+        new(
+            Topics.Locks, "lockspaces, recoveries and deadlocks",
+            @"node=(?<node>\S+) (lockspace=""(?<lockspace>[^""]*)"" change=(?<change>opened|closed)|"
+            + @"recovered=(?<view>\S+) names=(?<names>\d+) stale=(?<stale>\d+)|deadlock=""(?<deadlock>[^""]*)"")"),
         new(
             Topics.Audit, "each change of the replicated state by a program",
             @"revision=(?<revision>\d+) change=(?<change>set|removed) key=""(?<key>[^""]*)""", IsSecret: true),
         new("cluster/attributes", "attributes and tickets", Entries, IsSecret: true, AttributeName.Prefix),
+        new("cluster/decisions", "decisions of operators", Entries, IsSecret: true, ClusterEntry.Decisions),
         new("cluster/transactions", "transactions", Entries, IsSecret: true, TransactionEntries.Prefix),
         new("cluster/elections", "leaders and candidates", Entries, Follows: "elections/"),
         new("cluster/votes", "voters, phases and state values", Entries, Follows: GroupVoting.Prefix),
         new("cluster/barriers", "parties and generations", Entries, Follows: GroupBarriers.Prefix),
         new("cluster/queues", "workers and lengths", Entries, Follows: WorkQueue.Prefix),
     ];
+
+    /// <summary>Under which the replicated state keeps the topic.</summary>
+    internal string Key { get; } = IsSecret ? Name : Topics.Prefix + Name;
 
     /// <summary>Null if the cluster has no such topic.</summary>
     internal static ClusterTopic? Find(ReadOnlySpan<char> name)
@@ -59,6 +70,3 @@ public sealed record ClusterTopic(
         return $"\"{text.Replace('"', '\'').ReplaceLineEndings(" ")}\"";
     }
 }
-
-/// <summary>A component of this node has news for a topic of the cluster, if a program has opened that topic.</summary>
-public sealed record Announcement(string Topic, string Subject, string Text) : Event;

@@ -26,14 +26,16 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until the cluster has a topic, or a program asks for one.
     private TopicReaders? _readers;
 
+    // Null until one of its topics is open.
+    private CoordinatorNews? _common;
+
     // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
     private long _epoch;
     private long _now;
     private long _due = long.MaxValue;
 
-    // The view while this node coordinates it with quorum.
-    private View? _led;
-    private ViewId _announced;
+    // Null without quorum.
+    private View? _view;
     private bool _isLeaving;
 
     public static StateProcedure Procedure { get; } = new TopicProcedure();
@@ -45,9 +47,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Messages = [PublishEvent.Wire, UseTopic.Wire, ReadEvents.Wire, EventsTold.Wire],
         Hears =
         [
-            typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(ConfigurationAgreed), typeof(LeaveBegun),
-            typeof(CallEnded), typeof(GroupSizeChanged), typeof(Announcement), typeof(LastingEvent),
-            typeof(ComponentCommandDone), typeof(PeerJudged),
+            typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(LeaveBegun), typeof(CallEnded),
+            typeof(GroupSizeChanged), typeof(GroupQuorumDecided), typeof(TopicNews), typeof(LastingEvent),
+            typeof(ComponentCommandDone), typeof(PeerJudged), typeof(ConfigurationDiffers),
         ],
         Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept)],
         Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
@@ -58,6 +60,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private TopicReaders Readers => _readers ??= new TopicReaders(node);
 
+    private bool IsCoordinator => _view?.Coordinator == node.Self;
+
     public void Step(in Input input, Effects effects)
     {
         _now = _epoch + input.Now.Ticks / TimeSpan.TicksPerSecond;
@@ -66,26 +70,21 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             case Started started:
                 _epoch = started.Date - _now;
                 break;
-            case QuorumDecided decided:
-                _led = decided.Quorate && decided.View.Coordinator == node.Self ? decided.View : null;
-                if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum)) Announce(back, effects);
-                break;
-            case PeerJudged judged when _nodes.Of(judged) is { } news && _led is not null && IsOpen(news.Topic):
-                Announce(news, effects);
-                break;
             case MirroredEntriesChanged changed:
                 Readers.OnChanged(changed, effects);
+                if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
                 break;
-            case ConfigurationAgreed agreed when _led is not null && Readers.IsOpen(Topics.Configuration):
-                Announce(Topics.Configuration, "change", $"{agreed.Number}", "", effects);
+            case ComponentCommandDone { Purpose: CoordinatorNews common } done:
+                common.OnDone(done.Result.Outcome);
                 break;
-            case GroupSizeChanged(var group, var members) when _led is not null && IsOpen(Topics.Groups):
-                var text = $"group={ClusterTopic.Quote(group)} members={members}";
-                Announce(new Announcement(Topics.Groups, "members", text), effects);
+            case PeerJudged judged:
+                if (_nodes.Take(judged) && IsOpen(Topics.Liveness)) _common?.Add(_nodes.JudgementOf(judged.Peer));
                 break;
-            case Announcement news when IsOpen(news.Topic):
-                Invariant.That(ClusterTopic.Find(news.Topic) is { Follows: null });
-                Announce(news, effects);
+            case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
+                _common?.Add(new(Topics.Groups, "members", $"group={ClusterTopic.Quote(group)} members={members}"));
+                break;
+            case QuorumDecided decided:
+                OnQuorumDecided(decided, effects);
                 break;
             case LastingEvent lasting:
                 Keep(lasting, effects);
@@ -106,11 +105,15 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             case ClientRequest request:
                 OnRequest(request, effects);
                 break;
+            default:
+                if (NewsOf(input.Event) is { } news) effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+                break;
         }
 
         if (_isLeaving) _readers?.Dismiss(effects);
         Invariant.That(!_isLeaving || Programs == 0);
-        if (_readers is not null && _led is not null) Coordinate(_led, effects);
+        _common?.GoOn(_view, _now, effects);
+        if (_readers is not null && IsCoordinator) WatchRetentions(effects);
     }
 
     public IReadOnlyList<EventTold> EventsOf(string topic) => _readers?.EventsOf(topic) ?? [];
@@ -140,9 +143,6 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         _ => null,
     };
 
-    private static StateCommand Publishing(string topic, string text, EventHeader header, string once) =>
-        new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: header.Pack())], once);
-
     private static StateCommand Calling(string key, TopicCall call, string once = "") =>
         new([], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
 
@@ -162,7 +162,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                     IsBinary: publish.Bytes is not null, Reference: publish.Reference,
                     NeedsTopic: publish.IsRestricted);
                 var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
-                var command = Publishing(publish.Topic, text, header, publish.Once);
+                var command = header.Publishing(publish.Topic, text, publish.Once);
                 effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
                 break;
             case UseTopic use:
@@ -176,17 +176,29 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         }
     }
 
-    /// <summary>What one node does for all: it announces its view, and watches the retentions.</summary>
-    private void Coordinate(View view, Effects effects)
+    private void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
-        Invariant.That(view.Coordinator == node.Self);
-        if (view.Id != _announced && Readers.IsOpen(Topics.Membership))
-        {
-            _announced = view.Id;
-            var members = string.Join(',', view.Members.Select(member => node.Configuration.NameOf(member.Node)));
-            Announce(Topics.Membership, "view", $"{view.Id}", $" members={members}", effects);
-        }
+        Invariant.That(decided.View.Contains(node.Self));
+        _view = decided.Quorate ? decided.View : null;
+        _common?.Doubt();
+        if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum))
+            effects.Raise(new ProgramCommand(back.ToCommand(_now)));
+    }
 
+    /// <summary>What this node says of itself. Null if the topic for that is not open.</summary>
+    private Announcement? NewsOf(Event happened) => happened switch
+    {
+        TopicNews news when IsOpen(news.TopicName) => news.Announce(node),
+        GroupQuorumDecided(var group, var isQuorate) when IsOpen(Topics.Nodes) =>
+            Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
+        ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.OfPart(
+            node, "peer", node.Configuration.NameOf(differs.Node), differs.IsKeptOut ? "kept-out" : "differs"),
+        _ => null,
+    };
+
+    private void WatchRetentions(Effects effects)
+    {
+        Invariant.That(IsCoordinator);
         if (Readers.NextEnd is not { } end) return;
         var due = Math.Clamp(end, _now + 1, _now + MaxWait);
         if (due >= _due) return;
@@ -198,7 +210,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Invariant.That(_readers is not null && _due < long.MaxValue);
         _due = long.MaxValue;
-        if (_led is null) return;
+        if (!IsCoordinator) return;
         foreach (var key in Readers.Overdue(_now).Take(MaxCleared))
             effects.Raise(new ProgramCommand(Calling(key, new TopicCall(TopicAct.Clear, "", null, _now))));
     }
@@ -207,16 +219,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         Invariant.That(ClusterTopic.Find(lasting.Topic) is { Follows: null } && lasting.Id != "");
         var header = new EventHeader(lasting.Subject, lasting.Id, 0, _now, IsLasting: true);
-        effects.Raise(new ComponentCommand(Publishing(lasting.Topic, lasting.Text, header, ""), lasting));
+        effects.Raise(new ComponentCommand(header.Publishing(lasting.Topic, lasting.Text), lasting));
     }
 
     private bool IsOpen(string topic) => _readers?.IsOpen(topic) == true;
-
-    private void Announce(Announcement news, Effects effects) => effects.Raise(
-        new ProgramCommand(Publishing(news.Topic, news.Text, new EventHeader(news.Subject, "", 0, _now), "")));
-
-    /// <param name="id">Of the view or change. A second coordinator that announces the same one adds nothing.</param>
-    private void Announce(string topic, string subject, string id, string more, Effects effects) => effects.Raise(
-        new ProgramCommand(
-            Publishing(topic, $"{subject}={id}{more}", new EventHeader(subject, "", 0, _now), $"{topic}/{id}")));
 }

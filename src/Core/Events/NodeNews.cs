@@ -11,16 +11,23 @@ internal sealed class NodeNews(ComponentContext node)
     private bool _isQuorate;
     private long? _lostAt;
 
-    /// <summary>Null if only a complaint about the peer has changed.</summary>
-    public Announcement? Of(PeerJudged judged)
+    /// <returns>False if only a complaint about the peer has changed.</returns>
+    public bool Take(PeerJudged judged)
     {
         Invariant.That(judged.Peer != node.Self);
         NodeSet.Of(judged.Peer).MakeRoomIn(ref _conditions);
-        var condition = judged.Evidence.Condition;
-        if (_conditions[judged.Peer.Index] == condition) return null;
-        _conditions[judged.Peer.Index] = condition;
-        var word = condition.ToString().ToLowerInvariant();
-        return new Announcement(Topics.Liveness, word, $"node={judged.Evidence.Node} condition={word}");
+        var before = _conditions[judged.Peer.Index];
+        _conditions[judged.Peer.Index] = judged.Evidence.Condition;
+        return before != judged.Evidence.Condition;
+    }
+
+    public PeerCondition ConditionOf(NodeId peer) =>
+        peer == node.Self ? PeerCondition.Alive : _conditions.ElementAtOrDefault(peer.Index);
+
+    public Announcement JudgementOf(NodeId peer)
+    {
+        var word = ConditionOf(peer).ToString().ToLowerInvariant();
+        return new Announcement(Topics.Liveness, word, $"node={node.Configuration.NameOf(peer)} condition={word}");
     }
 
     /// <summary>Null unless this node has quorum again: without quorum it can publish nothing.</summary>
@@ -32,7 +39,6 @@ internal sealed class NodeNews(ComponentContext node)
         _isQuorate = decided.Quorate;
         if (!_isQuorate || _lostAt is not { } lostAt) return null;
         _lostAt = null;
-        var name = node.Configuration.NameOf(node.Self);
-        return new Announcement(Topics.Quorum, "regained", $"node={name} lost={lostAt}");
+        return Announcement.By(node, Topics.Quorum, "regained", $"lost={lostAt}");
     }
 }

@@ -22,8 +22,9 @@ internal static class StateChronicle
         for (var i = 0; i < ClusterTopic.All.Count; i++)
         {
             if (ClusterTopic.All[i] is not { Follows: { } prefix } topic || !Concerns(state, prefix, count)) continue;
-            var key = Topics.KeyOf(topic.Name);
-            if (state.Find(key)?.Data.Unpack<TopicHead>() is { IsRemoved: false }) Follow(state, key, prefix, count);
+            if (state.Find(topic.Key)?.Data.Unpack<TopicHead>() is not { IsRemoved: false }) continue;
+            if (topic.Name == Topics.Configuration) FollowFile(state, topic.Key, count, author?.At ?? 0);
+            else Follow(state, topic.Key, prefix, count);
         }
     }
 
@@ -56,6 +57,18 @@ internal static class StateChronicle
             where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
             select LineOf(change) + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
         Publish(state, key, lines, new EventHeader("state", "", 0, 0));
+    }
+
+    /// <summary>The file is left out, as it can have passwords. Number zero is the file before any change.</summary>
+    private static void FollowFile(StateEditor state, string key, int count, long date)
+    {
+        Invariant.That(count <= state.Changes.Count);
+        var lines =
+            from change in state.Changes.Take(count)
+            let number = ConfigurationChanges.NumberOf(change.Key)
+            where number > 0 && change.Before is null
+            select $"change={number}";
+        Publish(state, key, lines, new EventHeader("change", "", 0, date));
     }
 
     private static string LineOf(StateChange change) =>

@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 
 namespace Ocf.Events;
@@ -29,7 +30,11 @@ public sealed partial record EventHeader(
     bool IsLasting = false,
     bool IsBinary = false,
     ulong Reference = 0,
-    bool NeedsTopic = false);
+    bool NeedsTopic = false)
+{
+    internal StateCommand Publishing(string topic, string text, string once = "") =>
+        new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())], once);
+}
 
 /// <summary>A <see cref="UseTopic"/> as the log has it.</summary>
 /// <param name="Now">If above zero, the events are cleared whose retention is over by that time.</param>

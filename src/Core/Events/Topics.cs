@@ -26,6 +26,9 @@ public static class Topics
     /// <summary>The nodes that have had no quorum for a time.</summary>
     public const string Quorum = ClusterEntry.Prefix + "quorum";
 
+    /// <summary>What the components of each node find, once a program has opened the topic.</summary>
+    public const string Nodes = ClusterEntry.Prefix + "nodes";
+
     /// <summary>Each change of the cluster file, once a program has opened the topic.</summary>
     public const string Configuration = ClusterEntry.Prefix + "configuration";
 
@@ -38,7 +41,7 @@ public static class Topics
     /// <summary>The number of members of a group after each change, once a program has opened the topic.</summary>
     public const string Groups = ClusterEntry.Prefix + "groups";
 
-    /// <summary>Each deadlock of transactions that is ended, once a program has opened the topic.</summary>
+    /// <summary>Lockspaces, recoveries and deadlocks, once a program has opened the topic.</summary>
     public const string Locks = ClusterEntry.Prefix + "locks";
 
     /// <summary>Which user has changed which entries of the replicated state, where and when.</summary>
@@ -54,7 +57,7 @@ public static class Topics
 
     internal static bool IsSecret(ReadOnlySpan<char> topic) => ClusterTopic.Find(topic) is { IsSecret: true };
 
-    internal static string KeyOf(string topic) => IsSecret(topic) ? topic : Prefix + topic;
+    internal static string KeyOf(string topic) => ClusterTopic.Find(topic)?.Key ?? Prefix + topic;
 
     /// <summary>The key of the topic to which the entry of an event or cursor belongs.</summary>
     internal static ReadOnlySpan<char> TopicOf(ReadOnlySpan<char> key) =>

@@ -1,5 +1,4 @@
 using Ocf.Configuration;
-using Ocf.Events;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -64,8 +63,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         [
             typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured),
         ],
-        Raises = [typeof(Announcement)],
-        Tells = [typeof(LockMasterOpened)],
+        Raises = [typeof(LockMasterOpened), typeof(LockspaceUsed), typeof(DeadlockEnded)],
         Commands =
         [
             typeof(TakeLock), typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(OpenLockspace),
@@ -228,8 +226,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
                 Invariant.That(from == _term.View.Coordinator);
                 _report.AddVictim(victim, found.Cycle, now);
-                var text = $"deadlock={ClusterTopic.Quote(found.Cycle)}";
-                effects.Raise(new Announcement(Topics.Locks, "deadlock", text));
+                effects.Raise(new DeadlockEnded(found.Cycle));
                 _wishes.Withdraw(victim, LockOutcome.Deadlock, effects);
                 break;
             case PurgeWanted wanted:

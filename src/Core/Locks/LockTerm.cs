@@ -127,8 +127,3 @@ internal sealed class LockTerm(
     private static bool IsOfTransaction(OwnLock own) =>
         own.Taken.Owner != "" && !own.IsOrphan && !own.Flags.HasAny(LockFlags.NoDeadlockBlock);
 }
-
-/// <summary>A master has learnt which locks there are, and grants from now on. Told to observers.</summary>
-/// <param name="Stale">How many of these names have a value that may be stale.</param>
-/// <param name="Witnessed">How many have a value that only a witness shows to be the newest.</param>
-public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : Event;

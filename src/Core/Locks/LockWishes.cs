@@ -67,6 +67,7 @@ internal sealed class LockWishes(
         Invariant.That(!own.HasChildren);
         var unclean = own.Mode is null ? LockOutcome.Unavailable : LockOutcome.Lost;
         Detach(own, isClean ? LockOutcome.Released : unclean, effects);
+        if (own is { IsSpace: true, Mode: not null }) effects.Raise(new LockspaceUsed(own.Taken.Name, false));
         var parent = own.Parent;
         locks.Remove(own);
         SayFarewell(own, isClean, effects);
@@ -147,6 +148,7 @@ internal sealed class LockWishes(
                 Drop(own, isClean: true, effects);
                 break;
             case LockOutcome.Granted:
+                if (own is { IsSpace: true, Mode: null }) effects.Raise(new LockspaceUsed(own.Taken.Name, true));
                 own.Grant(news);
                 Grants++;
                 Answer(own, LockOutcome.Granted, effects);

@@ -2,6 +2,8 @@ using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Locks;
+using Ocf.Nodes;
+using Ocf.Resources;
 using Ocf.Tests.Groups;
 
 namespace Ocf.Tests;
@@ -20,7 +22,7 @@ public sealed class ClusterTopicTests
         foreach (var topic in ClusterTopic.All) Ask(new UseTopic(topic.Name, TopicAct.Open, "", null, "", Patience));
         Ask(new JoinGroup("g", "", IsMember: true), node: 2);
         Ask(new HoldEntry("elections/e", "me \"too\"", IsExclusive: true), node: 2);
-        Ask(new JoinVoting("v", "", 1)).Ask(new ProposeVote(1, new Proposal("", null, "v2")));
+        Ask(new JoinVoting("v", "", 1)).Ask(new ProposeVote(1, new Ocf.Groups.Proposal("", null, "v2")));
         Ask(new JoinBarrier("b", BarrierParties.Count, 2, [], PartyLoss.Break));
         Ask(new BeginTransaction(Patience, "t"));
         Ask(new PutInQueue("q", "text", 0, "", Patience));
@@ -63,7 +65,46 @@ public sealed class ClusterTopicTests
         foreach (var (name, owner) in ((string, string)[])[("x", "a"), ("y", "b"), ("y", "a"), ("x", "b")])
             Ask(new TakeLock(name, LockMode.Exclusive, TimeSpan.FromMinutes(1), "", owner));
         _cluster.RunSeconds(5);
-        Assert.Single(LinesOf(Topics.Locks));
+        Assert.Single(LinesOf(Topics.Locks), line => line.Contains("deadlock="));
+    }
+
+    /// <summary>EV10.</summary>
+    [Fact]
+    public void Lockspaces_and_recoveries_are_published()
+    {
+        Ask(new UseTopic(Topics.Locks, TopicAct.Open, "", null, "", Patience));
+        Ask(new OpenLockspace("none", null, false, false, ""), node: 1);
+        var user = Ask(new OpenLockspace("files", new(32, false, false, []), false, false, ""), node: 1);
+        _cluster.Nodes[2].Crash();
+        _cluster.RunSeconds(10);
+        user.Ask(new TakeLock("x", LockMode.Exclusive, Patience, "", "")).End(hasDied: true);
+        Assert.Equal(
+            ["node=n1 lockspace=\"files\" change=opened", "node=n1 lockspace=\"files\" change=closed"],
+            LinesOf(Topics.Locks).Where(line => line.Contains("lockspace=")));
+        Assert.Contains(LinesOf(Topics.Locks), line => line.Contains($"recovered={_cluster.Nodes[0].View?.Id} "));
+    }
+
+    /// <summary>EV10.</summary>
+    [Fact]
+    public void Each_node_publishes_what_its_components_find()
+    {
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        Ask(new JoinGroup("g", "", true, new GroupRules(false, false, GroupQuorumRule.Majority)), node: 1);
+        var (self, other, device) = (new NodeId(1), new NodeId(0), _cluster.Configuration.Fencing[0].Id);
+        Event[] found =
+        [
+            new DeviceDoubted(0, NodeSet.Of(self), self), new DeviceDoubted(0, NodeSet.Of(self) + other, other),
+            new ConfigurationDiffers(other, IsKeptOut: true, ""), new LeaseChanged(false),
+            new StorageChanged(StorageAccess.Open, []),
+        ];
+        foreach (var happened in found) _cluster.Nodes[1].Raise(happened);
+        _cluster.RunSeconds(1);
+        Assert.Equal(
+            [
+                "group name=\"g\" state=inquorate", $"device name=\"{device}\" state=fails",
+                "peer name=\"n0\" state=kept-out", "lease name=\"\" state=none", "storage name=\"\" state=open",
+            ],
+            LinesOf(Topics.Nodes).Where(line => line.StartsWith("node=n1")).Select(line => line.Split("part=")[1]));
     }
 
     /// <summary>CF9: a repetition and a refused change leave no trace, and no user can erase one.</summary>

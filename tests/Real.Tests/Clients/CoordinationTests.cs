@@ -160,6 +160,17 @@ public sealed class CoordinationTests : IDisposable
         Assert.Equal("b 2: \na 3: last\n", shell.Output);
     }
 
+    /// <summary>EV4: events are published while the reader opens one topic after the other.</summary>
+    [Fact]
+    public async Task A_reader_of_several_topics_has_no_gap_at_its_start()
+    {
+        string[] names = ["a", "b", "c", "d", "e", "f"];
+        var reading = Cluster.Topic("a").ReadAsync(new Subscription { OtherTopics = names }).Take(12).ToListAsync();
+        for (var i = 0; !reading.IsCompleted; i++) await Cluster.Topic(i % 2 == 0 ? "a" : "f").PublishAsync($"{i}");
+        var read = (await reading).ConvertAll(each => int.Parse(each.Text));
+        Assert.Equal(Enumerable.Range(read[0], 12), read);
+    }
+
     /// <summary>EV7.</summary>
     [Fact]
     public async Task A_reader_stays_with_its_topic_when_the_name_is_given_to_a_new_one()

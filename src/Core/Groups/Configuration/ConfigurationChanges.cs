@@ -44,7 +44,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         Messages = [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire],
         Records = [SettledRecord.Wire],
         Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured)],
-        Raises = [typeof(ConfigurationAgreed)],
+        Tells = [typeof(ConfigurationAgreed)],
     };
 
     /// <summary>The newest change that this node has seen settled, or has been told of.</summary>

@@ -22,7 +22,7 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         Create = node => new ConfigurationComparison(node.Configuration),
         Messages = [SettingsWanted.Wire, SettingsTold.Wire],
         Hears = [typeof(PeerDiffers), typeof(ContactsChanged), typeof(PeerReconfigured), typeof(Reconfigured)],
-        Tells = [typeof(ConfigurationDiffers)],
+        Raises = [typeof(ConfigurationDiffers)],
         HearsLate = true,
     };
 

@@ -1,4 +1,6 @@
 using Ocf.Configuration;
+using Ocf.Events;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -100,4 +102,13 @@ public sealed record FenceBegun(NodeId Target, NodeId Executor, string Device, i
 public sealed record FenceEnded(FenceEntry Entry) : Event;
 
 /// <summary>Told by the watch over the fence devices: the members whose last check of that device failed.</summary>
-public sealed record DeviceDoubted(int Device, NodeSet By) : Event;
+/// <param name="Checker">The member whose check has changed that.</param>
+public sealed record DeviceDoubted(int Device, NodeSet By, NodeId Checker) : TopicNews
+{
+    internal override string TopicName => Topics.Nodes;
+
+    internal override Announcement? Announce(ComponentContext node) => Checker != node.Self
+        ? null
+        : Announcement.OfPart(
+            node, "device", node.Configuration.Fencing[Device].Id, By.Contains(Checker) ? "fails" : "answers");
+}

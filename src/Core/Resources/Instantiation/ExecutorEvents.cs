@@ -1,3 +1,5 @@
+using Ocf.Events;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -55,4 +57,10 @@ public sealed record EverythingStopped : Event;
 /// <summary>
 /// Told where a watchdog takes the place of a power switch: whether this node may begin to run resources.
 /// </summary>
-public sealed record LeaseChanged(bool IsHeld) : Event;
+public sealed record LeaseChanged(bool IsHeld) : TopicNews
+{
+    internal override string TopicName => Topics.Nodes;
+
+    internal override Announcement Announce(ComponentContext node) =>
+        Announcement.OfPart(node, "lease", "", IsHeld ? "held" : "none");
+}

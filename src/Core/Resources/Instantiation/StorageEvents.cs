@@ -1,4 +1,6 @@
 using Ocf.Configuration;
+using Ocf.Events;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -21,7 +23,13 @@ public enum StorageAccess
 
 /// <summary>Told to the component that runs resources here.</summary>
 /// <param name="CutBy">The devices that say that they have cut this node off.</param>
-public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingDevice> CutBy) : Event;
+public sealed record StorageChanged(StorageAccess Access, IReadOnlyList<FencingDevice> CutBy) : TopicNews
+{
+    internal override string TopicName => Topics.Nodes;
+
+    internal override Announcement Announce(ComponentContext node) =>
+        Announcement.OfPart(node, "storage", string.Join(',', CutBy.Select(device => device.Id)), $"{Access}");
+}
 
 /// <summary>Told while access is cut: nothing that uses the storage is left here, so it may be given back.</summary>
 public sealed record StorageUnused : Event;

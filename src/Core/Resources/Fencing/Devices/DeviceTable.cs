@@ -22,7 +22,7 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
             if (device.Id != id) continue;
             var before = DoubtersOf(device);
             _problems[device.Index, by.Index] = problem;
-            if (DoubtersOf(device) != before) effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device)));
+            if (DoubtersOf(device) != before) effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device), by));
             if (problem == "") _answered[device.Index] = now;
         }
     }

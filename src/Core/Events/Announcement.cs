@@ -1,0 +1,33 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>An event of a component that is news for a topic of the cluster too (paper 4.8.3).</summary>
+public abstract record TopicNews : Event
+{
+    internal abstract string TopicName { get; }
+
+    /// <summary>Called only while the topic is open. Null if this node has nothing to say.</summary>
+    internal abstract Announcement? Announce(ComponentContext node);
+}
+
+/// <summary>A line for a topic of the cluster.</summary>
+internal sealed record Announcement(string Topic, string Subject, string Text)
+{
+    /// <summary>A line that begins with the name of this node.</summary>
+    public static Announcement By(ComponentContext node, string topic, string subject, string fields) =>
+        new(topic, subject, $"node={node.Configuration.NameOf(node.Self)} {fields}");
+
+    /// <summary>A line of <see cref="Topics.Nodes"/>.</summary>
+    public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
+        By(node, Topics.Nodes, part, $"part={part} name={ClusterTopic.Quote(name)} state={state.ToLowerInvariant()}");
+
+    /// <param name="date">In seconds since 1970.</param>
+    public StateCommand ToCommand(long date)
+    {
+        Invariant.That(ClusterTopic.Find(Topic) is { Follows: null });
+        return new EventHeader(Subject, "", 0, date).Publishing(Topic, Text);
+    }
+}

@@ -1,0 +1,147 @@
+using System.Globalization;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Events;
+
+/// <summary>
+/// Views, judgements of nodes and sizes of groups (paper 4.8.3). All members know them, and the coordinator publishes
+/// them. In each view it first compares the topics with what it knows, so the loss of a coordinator leaves no gap.
+/// </summary>
+/// <remarks>
+/// Its commands count only in their view. So no event of an earlier view comes after the comparison, and a coordinator
+/// that was cut off publishes nothing outdated when it is back.
+/// </remarks>
+internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics, NodeNews nodes)
+{
+    private const int MaxViews = 64;
+
+    /// <summary>So many commands are under way at most, so that programs find room for theirs.</summary>
+    private const int Window = 64;
+
+    // What this node has seen last while the topics were open. The coordinator is the oldest member and has seen most.
+    private readonly List<(ViewId Id, Announcement News)> _views = [];
+    private readonly Queue<Announcement> _sizes = new();
+
+    private readonly Queue<Announcement> _due = new();
+    private Phase _phase;
+    private int _underWay;
+
+    private enum Phase
+    {
+        /// <summary>This node's copy of the topics may lack events.</summary>
+        Unsure,
+
+        /// <summary>An empty command is under way. When it is applied, so is all that came before.</summary>
+        Asking,
+
+        Publishing,
+    }
+
+    public static bool IsWanted(TopicReaders topics) =>
+        topics.IsOpen(Topics.Membership) || topics.IsOpen(Topics.Liveness) || topics.IsOpen(Topics.Groups);
+
+    /// <summary>The topics have to be compared again.</summary>
+    public void Doubt()
+    {
+        _phase = Phase.Unsure;
+        _due.Clear();
+    }
+
+    public void Add(Announcement news)
+    {
+        Invariant.That(news.Topic is Topics.Liveness or Topics.Groups);
+        if (news.Topic == Topics.Groups) _sizes.Enqueue(news);
+        if (_sizes.Count > Topics.MaxEvents) _sizes.Dequeue();
+        if (_phase == Phase.Publishing) _due.Enqueue(news);
+        if (_due.Count > 2 * Topics.MaxEvents) Doubt();
+    }
+
+    public void OnDone(StateOutcome outcome)
+    {
+        Invariant.That(_underWay > 0 && (_phase != Phase.Asking || _underWay == 1));
+        _underWay--;
+        // This node has fetched the state, and the copy of the topics follows later.
+        if (outcome == StateOutcome.Unknown) Doubt();
+        else if (_phase == Phase.Asking) Compare();
+    }
+
+    /// <param name="view">Null without quorum.</param>
+    /// <param name="date">In seconds since 1970.</param>
+    public void GoOn(View? view, long date, Effects effects)
+    {
+        if (!topics.IsOpen(Topics.Groups)) _sizes.Clear();
+        if (!topics.IsOpen(Topics.Membership)) _views.Clear();
+        else if (view is not null && (_views is not [.., var last] || last.Id != view.Id)) Remember(view);
+        if (view is null || view.Coordinator != node.Self) return;
+        if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
+        {
+            _phase = Phase.Asking;
+            Give(StateCommand.Nothing, view, effects);
+        }
+
+        while (_underWay < Window && _due.TryDequeue(out var news)) Give(news.ToCommand(date), view, effects);
+    }
+
+    /// <summary>What a line is about. Its last field says how that is.</summary>
+    private static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];
+
+    private static ViewId ViewOf(string line) => line.Split('=', '.', ' ') is ["view", var epoch, var founder, ..]
+        ? new ViewId(
+            ulong.Parse(epoch, CultureInfo.InvariantCulture),
+            new NodeId(byte.Parse(founder, CultureInfo.InvariantCulture)))
+        : ViewId.None;
+
+    private void Remember(View view)
+    {
+        Invariant.That(_views is not [.., var last] || last.Id.CompareTo(view.Id) < 0);
+        var members = string.Join(',', view.Members.Select(member => node.Configuration.NameOf(member.Node)));
+        _views.Add((view.Id, new Announcement(Topics.Membership, "view", $"view={view.Id} members={members}")));
+        if (_views.Count > MaxViews) _views.RemoveAt(0);
+        Doubt();
+    }
+
+    private void Compare()
+    {
+        Invariant.That(_due.Count == 0 && _underWay == 0);
+        _phase = Phase.Publishing;
+        var published = topics.EventsOf(Topics.Membership) is [.., var last] ? ViewOf(last.Text) : ViewId.None;
+        foreach (var (id, news) in _views)
+            if (id.CompareTo(published) > 0)
+                _due.Enqueue(news);
+        var said = LastLinesOf(Topics.Groups);
+        foreach (var news in Enumerable.Reverse(_sizes).DistinctBy(each => KeyOf(each.Text)).Reverse())
+            if (said.GetValueOrDefault(KeyOf(news.Text)) != news.Text)
+                _due.Enqueue(news);
+        if (topics.IsOpen(Topics.Liveness)) CompareNodes(LastLinesOf(Topics.Liveness));
+    }
+
+    private void CompareNodes(SortedDictionary<string, string> said)
+    {
+        Invariant.That(_phase == Phase.Publishing);
+        foreach (var each in node.Configuration.AllNodes)
+        {
+            var news = nodes.JudgementOf(each);
+            var isNews = said.TryGetValue(KeyOf(news.Text), out var line)
+                ? line != news.Text
+                : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
+            if (isNews) _due.Enqueue(news);
+        }
+    }
+
+    private SortedDictionary<string, string> LastLinesOf(string topic)
+    {
+        var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var told in topics.EventsOf(topic)) lines[KeyOf(told.Text)] = told.Text;
+        return lines;
+    }
+
+    private void Give(StateCommand command, View view, Effects effects)
+    {
+        Invariant.That(_phase != Phase.Unsure && _underWay < Window);
+        _underWay++;
+        effects.Raise(new ComponentCommand(command, this) { OnlyIn = view.Id });
+    }
+}

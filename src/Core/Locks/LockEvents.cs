@@ -1,0 +1,34 @@
+using Ocf.Events;
+using Ocf.Hosting;
+using Ocf.Nodes;
+
+namespace Ocf.Locks;
+
+/// <summary>A master has learnt which locks there are, and grants from now on.</summary>
+/// <param name="Stale">How many of these names have a value that may be stale.</param>
+/// <param name="Witnessed">How many have a value that only a witness shows to be the newest.</param>
+public sealed record LockMasterOpened(ViewId View, int Names, int Stale, int Witnessed) : TopicNews
+{
+    internal override string TopicName => Topics.Locks;
+
+    internal override Announcement Announce(ComponentContext node) =>
+        Announcement.By(node, TopicName, "recovery", $"recovered={View} names={Names} stale={Stale}");
+}
+
+/// <summary>A program on this node has opened a lockspace, or has it no more.</summary>
+public sealed record LockspaceUsed(string Name, bool IsOpen) : TopicNews
+{
+    internal override string TopicName => Topics.Locks;
+
+    internal override Announcement Announce(ComponentContext node) => Announcement.By(
+        node, TopicName, "lockspace", $"lockspace={ClusterTopic.Quote(Name)} change={(IsOpen ? "opened" : "closed")}");
+}
+
+/// <summary>A program on this node is refused a lock, because these transactions wait for each other.</summary>
+public sealed record DeadlockEnded(string Cycle) : TopicNews
+{
+    internal override string TopicName => Topics.Locks;
+
+    internal override Announcement Announce(ComponentContext node) =>
+        Announcement.By(node, TopicName, "deadlock", $"deadlock={ClusterTopic.Quote(Cycle)}");
+}
