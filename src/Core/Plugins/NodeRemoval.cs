@@ -21,18 +21,20 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
     private NodeSet _dismissed;
 
+    private View? View => stack.Context.IsRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
+
     /// <summary>Called between two steps for each change, until it is true. Only then the file is written.</summary>
     /// <param name="runs">The last change that the node has kept. Components hear only of those that differ.</param>
     public bool TryPrepare(ClusterConfiguration next, ulong runs)
     {
-        if (stack.Context.IsRemote) return true; // A remote node recovers nothing by itself.
         var removed = stack.Context.Configuration.AllNodes - next.AllNodes;
         var dismissed = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs) ? removed : NodeSet.Empty;
-        if (dismissed != _dismissed) tell(new NodesDismissed(_dismissed = dismissed));
+        // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
+        if (dismissed != _dismissed && !stack.Context.IsRemote) tell(new NodesDismissed(_dismissed = dismissed));
         return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
     }
 
-    private bool HasMemberAmong(NodeSet nodes) => stack.Of<IMembership>().View?.Nodes.Overlaps(nodes) == true;
+    private bool HasMemberAmong(NodeSet nodes) => View?.Nodes.Overlaps(nodes) == true;
 
     private bool AreOff(NodeSet nodes) => stack.Context.Configuration.Properties.FencingEnabled
         ? stack.Of<IFencing>().KnownOff.Contains(nodes)

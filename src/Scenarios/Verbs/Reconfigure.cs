@@ -150,11 +150,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         foreach (var each in reading.Values.List(value, "'without'"))
             if (ReadNode(reading, each, "a node") is { } node)
                 nodes += node;
-        if (value is not null && (nodes == cluster.AllNodes || cluster.Quorum.TwoNode
-                || !cluster.RemoteNodes.IsEmpty || cluster.Locations.Count > 0))
+        if (value is not null && (nodes.Contains(cluster.MemberNodes) || nodes.Overlaps(cluster.RemoteNodes)
+                || cluster.Quorum.TwoNode || cluster.Locations.Count > 0))
             reading.Error(
                 value.Place, Codes.Contradiction,
-                "'without' leaves some node, and needs a cluster without 'two-node', remote nodes and locations");
+                "'without' names some of the members, and needs a cluster without 'two-node' and locations");
         return nodes;
     }
 
