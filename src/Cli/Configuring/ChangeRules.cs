@@ -30,6 +30,18 @@ internal static class ChangeRules
         ];
     }
 
+    /// <summary>Some nodes may run a change for which this node still waits, such as a removal.</summary>
+    public static IEnumerable<Objection> JudgeWaiting(
+        ClusterConfiguration next, IEnumerable<KeyValuePair<ulong, ConfigurationChange?>> changes)
+    {
+        foreach (var (number, change) in changes)
+            if (change is not null && ClusterFileReader.Read(change.File, "").Value?.Cluster is { } other
+                && !other.Quorum.TwoNode && !next.Quorum.TwoNode && VoteChange.CanSplit(other, next))
+                yield return new Objection(
+                    $"some nodes could have quorum by change {number} while others have it by this file; " +
+                    "wait until that change is in force, or roll it back first");
+    }
+
     private static IEnumerable<Objection> JudgeNumbers(ClusterConfiguration now, ClusterConfiguration next)
     {
         foreach (var node in next.AllNodes)

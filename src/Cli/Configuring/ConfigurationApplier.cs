@@ -23,8 +23,11 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         var (now, next) = (Read(running.File, "the running configuration"), Read(file, name));
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
         var isSame = running.File.AsSpan().SequenceEqual(file);
+        var status = await cluster.StatusAsync();
+        // Without quorum the history cannot be read, and the rules refuse each change.
+        var kept = status.Quorate || isSame ? await cluster.ReadHistoryAsync() : [];
         // A node that has refused a change still runs the file that would undo it.
-        if (isSame && IsNewest(file, await cluster.ReadHistoryAsync()))
+        if (isSame && IsNewest(file, kept))
         {
             terminal.Output.WriteLine("no difference");
             return;
@@ -39,7 +42,6 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
             terminal.Output.WriteLine(isSame
                 ? "this node runs the file, but the last change of the cluster is another one"
                 : "no setting differs, only the text");
-        var status = await cluster.StatusAsync();
         var packed = RunningCluster.Pack(ChangeTo(file));
         var (toStop, toReload) = await FindConcernedAsync(difference, packed, status);
         if (toReload.Length > 0)
@@ -47,7 +49,11 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (toStop.Length > 0) terminal.Output.WriteLine($"stops while it changes: {string.Join(", ", toStop)}");
         TellCost(now.Cluster, next.Cluster);
         Objection[] objections =
-            [.. ChangeRules.Judge(now, next, status), .. await KeyChanges.JudgeAsync(now, next, status, cluster)];
+        [
+            .. ChangeRules.Judge(now, next, status),
+            .. ChangeRules.JudgeWaiting(next.Cluster, kept.Where(each => each.Key > running.Change)),
+            .. await KeyChanges.JudgeAsync(now, next, status, cluster),
+        ];
         foreach (var objection in objections)
             terminal.Output.WriteLine($"{(objection.CanBeForced ? "only with --force" : "refused")}: {objection.Why}");
         if (isTrial)
@@ -60,7 +66,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (objections.Any(objection => !isForced || !objection.CanBeForced))
             throw new CommandFailure(ExitCode.Unsatisfied, "nothing was changed");
         string[] disabled = [.. status.Groups.Where(each => each.Disabled).Select(each => each.Id)];
-        await ChangeAsync(running, file, next.Cluster, toStop, [.. toStop.Except(disabled)], isForced);
+        await ChangeAsync(running, file, kept, toStop, [.. toStop.Except(disabled)], isForced);
         foreach (var resource in toReload) await cluster.ReloadAsync(resource);
     }
 
@@ -111,13 +117,13 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     private static ConfigurationChange ChangeTo(byte[] file) =>
         new(DateTimeOffset.UtcNow, $"{Environment.UserName}@{Environment.MachineName}", file);
 
+    /// <param name="kept">The history by which the change was judged. The write fails if it has grown since.</param>
     /// <param name="toStop">The groups that must be stopped before.</param>
     /// <param name="stopped">Those of them that an operator had not stopped already.</param>
     private async Task ChangeAsync(
-        RunningConfiguration running, byte[] file, ClusterConfiguration wanted, string[] toStop, string[] stopped,
-        bool isForced)
+        RunningConfiguration running, byte[] file, SortedDictionary<ulong, ConfigurationChange?> kept,
+        string[] toStop, string[] stopped, bool isForced)
     {
-        var kept = await cluster.ReadHistoryAsync();
         var newest = kept.Keys.LastOrDefault();
 
         // What must stop was judged by what this node runs. By a newer configuration it could be something else.
@@ -127,7 +133,6 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                 ExitCode.Unsatisfied,
                 $"nothing was changed: this node does not run change {newest}; try again, or ask another node. If it " +
                 "cannot follow that change or its file was edited, --force puts this one in the place of that change");
-        RefuseSplit(wanted, kept.Where(each => each.Key > running.Change));
         var number = Math.Max(running.Change, newest) + 1;
         var change = RunningCluster.Pack(ChangeTo(file));
 
@@ -143,19 +148,6 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
                 $"this node cannot run change {number}, and goes on with the last configuration; its log says why");
         foreach (var old in kept.Keys.Where(each => each + MaxKept <= number)) await cluster.ForgetAsync(old);
         terminal.Output.WriteLine($"change {number} is in force");
-    }
-
-    /// <summary>Some nodes may run a change for which this node still waits, such as a removal.</summary>
-    internal static void RefuseSplit(
-        ClusterConfiguration next, IEnumerable<KeyValuePair<ulong, ConfigurationChange?>> changes)
-    {
-        foreach (var (number, change) in changes)
-            if (change is not null && ClusterFileReader.Read(change.File, "").Value?.Cluster is { } other
-                && !other.Quorum.TwoNode && !next.Quorum.TwoNode && VoteChange.CanSplit(other, next))
-                throw new CommandFailure(
-                    ExitCode.Unsatisfied,
-                    $"nothing was changed: some nodes could have quorum by change {number} while others have it by " +
-                    "this file; wait until that change is in force, or roll it back first");
     }
 
     /// <summary>

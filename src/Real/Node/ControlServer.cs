@@ -103,6 +103,11 @@ internal sealed class ControlServer : IDisposable
         File.Delete(_path);
     }
 
+    /// <param name="alike">How many clients have these rights.</param>
+    /// <param name="spare">For how many more clients the node has room.</param>
+    internal static bool IsFull(ClientAccess? access, int alike, long spare) =>
+        alike >= MinPrograms && (spare <= 0 || access != ClientAccess.Administer);
+
     private static long DescriptorLimit() => long.Parse(
         File.ReadLines("/proc/self/limits").First(line => line.StartsWith("Max open files", StringComparison.Ordinal))
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)[3],
@@ -151,8 +156,8 @@ internal sealed class ControlServer : IDisposable
     {
         lock (_sessions)
         {
-            var isFull = (_sessions.Count >= _room || session.Access != ClientAccess.Administer)
-                && _sessions.Count(each => each.Access == session.Access) >= MinPrograms;
+            var alike = _sessions.Count(each => each.Access == session.Access);
+            var isFull = IsFull(session.Access, alike, spare: _room - _sessions.Count);
             var rivals = _sessions.FindAll(each => each.Access == session.Access && !each.IsHolding);
             if (isFull || rivals.Count >= MaxClients)
             {

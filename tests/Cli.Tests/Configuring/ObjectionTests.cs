@@ -29,10 +29,27 @@ public sealed class ObjectionTests
     public void A_change_is_also_judged_against_a_removal_that_waits()
     {
         KeyValuePair<ulong, ConfigurationChange?>[] waiting = [new(1, new(default, "root", BytesOf("1 1 1", "all")))];
-        ConfigurationApplier.RefuseSplit(FileOf("1 1 1 1", "all").Cluster, waiting);
-        var refusal = Assert.Throws<CommandFailure>(
-            () => ConfigurationApplier.RefuseSplit(FileOf("2 1 1 1", "all").Cluster, waiting));
-        Assert.Contains("could have quorum by change 1", refusal.Message);
+        Assert.Empty(ChangeRules.JudgeWaiting(FileOf("1 1 1 1", "all").Cluster, waiting));
+        var (why, canBeForced) = Assert.Single(ChangeRules.JudgeWaiting(FileOf("2 1 1 1", "all").Cluster, waiting));
+        Assert.Contains("could have quorum by change 1", why);
+        Assert.False(canBeForced);
+    }
+
+    [Theory]
+    [InlineData(2, null)]
+    [InlineData(1, "with 'two-node' a node is removed only while both members are there")]
+    public void Two_nodes_remove_a_remote_node_only_together(int members, string? says)
+    {
+        byte[] two = [.. "quorum: {two-node: true}\n"u8, .. BytesOf("1 1", "all")];
+        byte[] three = [.. two, .. "  edge: {address: 10.0.0.9, remote: true}\n"u8];
+        var status = StatusMapperTests.Coordinator with
+        {
+            View = new(1, "n0", [.. Enumerable.Range(0, members).Select(i => new MemberStatus($"n{i}", 1, 1))], []),
+            KnowsAll = true,
+            Fencing = StatusMapperTests.Coordinator.Fencing with { KnownOff = ["edge"] },
+        };
+        var (now, next) = (ConfigurationApplier.Read(three, "now"), ConfigurationApplier.Read(two, "next"));
+        Assert.Equal(says is null ? [] : [new Objection(says)], ChangeRules.Judge(now, next, status));
     }
 
     private static ClusterFile FileOf(string votes, string targets) =>

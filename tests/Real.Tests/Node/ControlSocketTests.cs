@@ -97,6 +97,16 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task An_endless_line_is_cut_off() => Assert.Equal("", await Say(new string('x', 70_000)));
 
+    /// <summary>GM10. <see cref="ManyGroupsTests"/> opens the connections of an administrator.</summary>
+    [Theory]
+    [InlineData(ClientAccess.Use, 1023, 0, false)]
+    [InlineData(ClientAccess.Use, 1024, 9000, true)]
+    [InlineData(ClientAccess.Read, 1024, 9000, true)]
+    [InlineData(ClientAccess.Administer, 1024, 9000, false)]
+    [InlineData(ClientAccess.Administer, 1024, 0, true)]
+    public void Only_administrators_get_more_than_1024_places(ClientAccess access, int alike, int spare, bool isFull) =>
+        Assert.Equal(isFull, ControlServer.IsFull(access, alike, spare));
+
     [Fact]
     public async Task Idle_clients_do_not_keep_the_administrator_out()
     {

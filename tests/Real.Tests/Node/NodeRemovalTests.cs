@@ -1,6 +1,12 @@
+using System.Text;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Real;
+
 namespace Ocf.Tests;
 
-/// <summary>CF8, CF10: a node that no device can fence is removed on the word of an administrator.</summary>
+/// <summary>CF8, CF10: a node is removed only when it is known to be off.</summary>
 public sealed class NodeRemovalTests : ChangingCluster
 {
     private const int Network = 200;
@@ -25,5 +31,25 @@ public sealed class NodeRemovalTests : ChangingCluster
         await Patience.UntilAsync(
             () => File.ReadAllText(Folder.At("asked")).Contains("=d\n"), "d is to be fenced");
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+    }
+
+    /// <summary>The change is written past the rules, as if the node had joined again after they were asked.</summary>
+    [Fact]
+    public async Task A_removal_that_restarts_the_nodes_waits_until_the_node_has_left()
+    {
+        await StartAsync("a b c", Text("a b c", "web", Network));
+        var next = Text("a b", "web", Network).Replace("freeze", "freeze, fencing-enabled: false");
+        var change = new ConfigurationChange(DateTimeOffset.UtcNow, "test", Encoding.UTF8.GetBytes(next));
+        await new Cluster(Socket).State.SetAsync(ConfigurationChanges.KeyOf(1), change.ToString());
+        await Patience.UntilAsync(() => Nodes["a"].ToString().Contains("waits until these nodes"), "a waits", 60);
+        Assert.Contains("starts again with it", Nodes["a"].ToString());
+        await File.WriteAllTextAsync(
+            Folder.At("next"), Text("a b c", "web", Network).Replace("  c: {", "  c: {votes: 3, "));
+        Assert.Contains(
+            "refused: some nodes could have quorum by change 1", await RunAsync("config", "diff", Folder.At("next")));
+        await Task.Delay(TimingOptions.Default.Token * 2);
+        Assert.NotEqual(next, await File.ReadAllTextAsync(Folder.At("a/cluster.yaml")));
+        await LeaveAsync("c");
+        await Patience.UntilAsync(() => File.ReadAllText(Folder.At("a/cluster.yaml")) == next, "a follows", 60);
     }
 }
