@@ -57,6 +57,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         if (_sizes.Count > Topics.MaxEvents) _sizes.Dequeue();
         if (_phase == Phase.Publishing) _due.Enqueue(news);
         if (_due.Count > 2 * Topics.MaxEvents) Doubt();
+        Invariant.That(_sizes.Count <= Topics.MaxEvents);
     }
 
     public void OnDone(StateOutcome outcome)
@@ -72,6 +73,8 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     /// <param name="date">In seconds since 1970.</param>
     public void GoOn(View? view, long date, Effects effects)
     {
+        Invariant.That(_phase == Phase.Publishing || _due.Count == 0);
+        Invariant.That(_phase == Phase.Unsure || view?.Coordinator == node.Self);
         if (!topics.IsOpen(Topics.Groups)) _sizes.Clear();
         if (!topics.IsOpen(Topics.Membership)) _views.Clear();
         else if (view is not null && (_views is not [.., var last] || last.Id != view.Id)) Remember(view);
@@ -133,6 +136,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
 
     private SortedDictionary<string, string> LastLinesOf(string topic)
     {
+        Invariant.That(_underWay == 0); // Else the topic could lack an event that this node has given.
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var told in topics.EventsOf(topic)) lines[KeyOf(told.Text)] = told.Text;
         return lines;

@@ -78,7 +78,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 common.OnDone(done.Result.Outcome);
                 break;
             case PeerJudged judged:
-                if (_nodes.Take(judged) && IsOpen(Topics.Liveness)) _common?.Add(_nodes.JudgementOf(judged.Peer));
+                if (_nodes.Take(judged) && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
+                    _common?.Add(_nodes.JudgementOf(judged.Peer));
                 break;
             case GroupSizeChanged(var group, var members) when IsOpen(Topics.Groups):
                 _common?.Add(new(Topics.Groups, "members", $"group={ClusterTopic.Quote(group)} members={members}"));

@@ -26,6 +26,7 @@ internal sealed class NodeNews(ComponentContext node)
 
     public Announcement JudgementOf(NodeId peer)
     {
+        Invariant.That(node.Knows(peer));
         var word = ConditionOf(peer).ToString().ToLowerInvariant();
         return new Announcement(Topics.Liveness, word, $"node={node.Configuration.NameOf(peer)} condition={word}");
     }
