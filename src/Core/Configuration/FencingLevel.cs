@@ -12,10 +12,11 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public const int MaxDevices = 4;
 
     /// <summary>The ids of its devices; no id contains the sign between them.</summary>
-    public string Id { get; } = string.Join('+', Devices.Select(device => device.Id));
+    public string Id { get; } =
+        Devices is [var only] ? only.Id : string.Join('+', Devices.Select(device => device.Id));
 
     /// <summary>The most that one of its devices takes from the node.</summary>
-    public FencingScope Cuts { get; } = Devices.Min(device => device.Cuts);
+    public FencingScope Cuts { get; } = Devices is [var only] ? only.Cuts : Devices.Min(device => device.Cuts);
 
     /// <summary>How long each step may take: all devices work at the same time.</summary>
     public TimeSpan Timeout => Devices.Max(device => device.Timeout);

@@ -3,11 +3,17 @@ using Ocf.Kernel;
 namespace Ocf.Configuration;
 
 /// <summary>The votes of the nodes by one configuration (paper 4.2.4). A node that it lacks has none.</summary>
-internal readonly struct Votes(IReadOnlyList<NodeConfiguration> nodes)
+internal readonly struct Votes
 {
-    private readonly int[] _of = [.. nodes.Select(node => node.Votes)];
+    private readonly int[] _of;
 
-    public int All { get; } = nodes.Sum(node => node.Votes);
+    public Votes(IReadOnlyList<NodeConfiguration> nodes)
+    {
+        _of = new int[nodes.Count];
+        for (var i = 0; i < _of.Length; i++) All += _of[i] = nodes[i].Votes;
+    }
+
+    public int All { get; }
 
     public int Of(NodeSet members)
     {

@@ -36,7 +36,7 @@ internal sealed class TopicLog
         Invariant.That(header.Priority is >= 0 and <= Topics.LowestPriority);
         if (header.Generation > _generation) return new StateResult(StateOutcome.Invalid, 0);
         if (header.NeedsTopic && _state.Find(_key) is null) return new StateResult(StateOutcome.Conflict, 0);
-        if (header.IsLasting && Events.FirstOrDefault(each => HeaderOf(each).Publisher == header.Publisher) is { } same)
+        if (header.IsLasting && FindBy(header.Publisher) is { } same)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
         if (bytes > _state.Room && !isChronicle && !header.IsLasting) return new StateResult(StateOutcome.Full, 0);
@@ -53,7 +53,7 @@ internal sealed class TopicLog
         _kept[header.Priority]++;
         NodeId? node = _state.Caller.Life > 0 ? _state.Caller.Node : null;
         header = header with { Node = node, Generation = header.Generation ?? _generation, NeedsTopic = false };
-        _state.Put(StateTopic.KeyOf(_key, ++_last), text, header.Pack());
+        _state.Put(StateTopic.KeyOf(_key, ++_last), text, header.Pack(_state.Writer));
         Invariant.That(_kept.Sum() <= Topics.MaxEvents);
         return Save(_last);
     }
@@ -111,6 +111,16 @@ internal sealed class TopicLog
 
     private static EventHeader HeaderOf(StateEntry entry) => entry.Data.Unpack<EventHeader>();
 
+    /// <summary>Decodes only those headers whose bytes contain the name.</summary>
+    private StateEntry? FindBy(string publisher)
+    {
+        var name = Encoding.UTF8.GetBytes(publisher);
+        foreach (var entry in Events)
+            if (entry.Data.Bytes.Span.IndexOf(name) >= 0 && HeaderOf(entry).Publisher == publisher)
+                return entry;
+        return null;
+    }
+
     private void RemoveCursors()
     {
         foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
@@ -129,7 +139,7 @@ internal sealed class TopicLog
         // A user who may only read must not be able to fill the state with empty topics.
         var isNeeded = isCreated || _last > 0 || _generation > 0 || ClusterEntry.IsMeant(_key)
             || _key.StartsWith(Topics.Prefix + ClusterEntry.Prefix, StringComparison.Ordinal);
-        var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack();
+        var head = new TopicHead(_last, _kept, _isRemoved, _generation).Pack(_state.Writer);
         if (isNeeded && head != _state.Find(_key)?.Data) PutNumber(_key, _last, head);
         return new StateResult(StateOutcome.Done, number);
     }

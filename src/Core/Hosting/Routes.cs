@@ -46,10 +46,11 @@ public sealed class Routes
     public ReadOnlySpan<int> HearersOf(int component, Event raised)
     {
         // A component raises a handful of types, so comparing them is quicker than a table.
+        var type = raised.GetType();
         foreach (var route in _routes[component])
-            if (route.Type == raised.GetType())
+            if (ReferenceEquals(route.Type, type))
                 return route.Hearers;
-        throw new InvariantViolation($"{Kinds[component]} raises {raised.GetType().Name}, which it does not declare");
+        throw new InvariantViolation($"{Kinds[component]} raises {type.Name}, which it does not declare");
     }
 
     /// <summary>The components that hear events of that type, whatever raised them.</summary>

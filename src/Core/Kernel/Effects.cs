@@ -78,9 +78,8 @@ public sealed class Effects
 
     public void Clear()
     {
-        if (Count == 0) return;
-        Array.Clear(_effects, 0, Count);
-        Count = 0;
+        // Most steps have one effect or two, for which a call of Array.Clear costs more than the loop.
+        while (Count > 0) _effects[--Count] = default;
     }
 
     private void Add(in Effect effect)

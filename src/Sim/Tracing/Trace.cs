@@ -14,11 +14,8 @@ public sealed class Trace
 {
     public const int CheckpointEvery = 4096;
 
-    private readonly Dictionary<Type, ulong> _kinds = [];
     private readonly List<ulong> _checkpoints = [];
     private readonly ITraceWindow? _window;
-    private (Type? Type, ulong Hash) _lastMessage;
-    private (Type? Type, ulong Hash) _lastOther;
 
     internal Trace(ITraceWindow? window) => _window = window;
 
@@ -30,11 +27,11 @@ public sealed class Trace
     public IReadOnlyList<ulong> Checkpoints => _checkpoints;
 
     /// <summary>A component's step on a node.</summary>
-    internal void Step(long time, NodeId node, int component, string role, Event happened, ulong digest)
+    internal void Step(long time, NodeId node, int component, string role, Event happened, ulong kind, ulong digest)
     {
         if (_window is not null && _window.Wants(Entries))
             _window.Step(Entries, time, node, role, happened, digest);
-        Add(time, (ulong)node.Index << 8 | (uint)component, KindOf(happened), digest);
+        Add(time, (ulong)node.Index << 8 | (uint)component, kind, digest);
     }
 
     /// <summary>Something in the world itself: power, a fault, what an agent did.</summary>
@@ -51,17 +48,5 @@ public sealed class Trace
     {
         Hash = StableHash.Mix(StableHash.Mix(Hash, (ulong)time ^ place << 48), kind ^ digest);
         if (++Entries % CheckpointEvery == 0) _checkpoints.Add(Hash);
-    }
-
-    // Looked up, never enumerated: the order of a Dictionary decides nothing.
-    private ulong KindOf(Event happened)
-    {
-        // Most messages are heartbeats, and most of all else are alarms for the next one.
-        var type = happened.GetType();
-        ref var last = ref happened is Message ? ref _lastMessage : ref _lastOther;
-        if (type == last.Type) return last.Hash;
-        if (!_kinds.TryGetValue(type, out var hash)) _kinds.Add(type, hash = StableHash.Of(type.Name));
-        last = (type, hash);
-        return hash;
     }
 }

@@ -32,7 +32,7 @@ internal sealed class Beliefs(World world)
 
     public void Raised(NodeId node, Event raised)
     {
-        if (world.Options.Testbed.Observed.TryGetValue(raised.GetType(), out var probes))
+        if (world.Types.Of(raised).Probes is { } probes)
         {
             world.Truth.Changed |= Aspect.Raised;
             world.Watcher.Coverage.CountRaised(raised, probes);

@@ -146,7 +146,12 @@ internal sealed class SimDisk : IDisk, IWorldPart
     }
 
     /// <summary>The number of the disk on which the node had that life, in the order in which it got them.</summary>
-    public int NumberIn(ulong incarnation) => _firstLives.FindLastIndex(first => (ulong)first <= incarnation);
+    public int NumberIn(ulong incarnation)
+    {
+        var number = _firstLives.Count - 1;
+        while (number >= 0 && (ulong)_firstLives[number] > incarnation) number--;
+        return number;
+    }
 
     /// <summary>An empty disk that works takes its place, while no daemon writes.</summary>
     /// <param name="life">The next of the node.</param>

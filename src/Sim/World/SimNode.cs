@@ -275,7 +275,7 @@ internal sealed class SimNode : IWorldPart, IClock
 
     private void Handle(NodeHost host, in Occurrence occurrence)
     {
-        Digest = occurrence.Content is Alarm ? 0 : occurrence.Digest;
+        Digest = occurrence.Code == NodeInput.Alarm ? 0 : occurrence.Digest;
         Program.Tell(host, occurrence);
         EndIfHalted(host);
     }

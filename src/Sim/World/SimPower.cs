@@ -40,7 +40,13 @@ internal sealed class SimPower
         PowerSupplies.AreCut(_world.Configuration, node, device => _devices[device.Index].HasSaidCut(node));
 
     /// <summary>Does no device keep it from the shared storage?</summary>
-    public bool HasStorage(NodeId node) => !Array.Exists(_devices, device => device.LeavesPower && device.HasCut(node));
+    public bool HasStorage(NodeId node)
+    {
+        foreach (var device in _devices)
+            if (device.LeavesPower && device.HasCut(node))
+                return false;
+        return true;
+    }
 
     public void RequesterLostPower(NodeId node)
     {

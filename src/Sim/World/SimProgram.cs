@@ -33,26 +33,32 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     public void Tell(NodeHost host, in Occurrence occurrence)
     {
         var number = (int)occurrence.Number;
-        switch (occurrence.Content)
+        // The code comes first, because each test for a base class walks up the classes of the event.
+        switch (occurrence.Code, occurrence.Content)
         {
-            case Message message and not ClientRequest:
+            case (NodeInput.Message, Message { Channel: not Channel.Local } message):
                 host.OnMessage(new NodeId((byte)number), Read(message));
                 break;
-            case Alarm alarm:
+            case (NodeInput.Alarm, Alarm alarm):
                 host.OnAlarm(number, alarm);
                 break;
-            case Reply reply:
-                host.OnReply(number, reply);
-                break;
-            case Event command:
-                host.OnCommand(command);
-                break;
-            case string storeFailed:
-                host.Halt(storeFailed);
-                break;
-            default:
+            case (NodeInput.Durable, _):
                 host.OnDurable(occurrence.Number);
                 break;
+            case (NodeInput.Reply, Reply reply):
+                host.OnReply(number, reply);
+                break;
+            case (NodeInput.StoreFailed, string why):
+                host.Halt(why);
+                break;
+            case (_, Message message and not ClientRequest):
+                host.OnMessage(new NodeId((byte)number), Read(message));
+                break;
+            case (_, Event command):
+                host.OnCommand(command);
+                break;
+            default:
+                throw new InvariantViolation($"input {occurrence.Code} of a node has no content");
         }
     }
 

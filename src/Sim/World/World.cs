@@ -31,6 +31,7 @@ internal sealed class World : IHostObserver
         Choices = choices;
         Options = options;
         Simulation = new Simulation(OrderOf(options.Reordering, choices));
+        Types = new EventTypes(options.Testbed);
         Trace = new Trace(window);
         Watcher = new Watcher(this);
         Truth = new PhysicalTruth(this);
@@ -62,6 +63,8 @@ internal sealed class World : IHostObserver
     public WorldOptions Options { get; }
 
     public Simulation Simulation { get; }
+
+    public EventTypes Types { get; }
 
     public Trace Trace { get; }
 
@@ -161,9 +164,10 @@ internal sealed class World : IHostObserver
     void IHostObserver.OnStep(NodeId node, int component, in Input input)
     {
         Steps++;
-        if (input.Event is Message message) Watcher.Coverage.CountMessage(message.Tag);
+        var type = Types.Of(input.Event);
+        if (type.Tag >= 0) Watcher.Coverage.CountMessage(type.Tag);
         var machine = Nodes[node.Index];
-        Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, machine.Digest);
+        Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
         Simulation.Recorder?.Stepped(node, component, input.Event);
         machine.CountStep();
     }

@@ -5,11 +5,13 @@ namespace Ocf.Groups;
 /// <summary>The records of a procedure as the bytes that calls and entries carry.</summary>
 internal static class StateData
 {
-    public static Payload Pack<T>(this T part)
+    /// <param name="writer">To be used again; null for a new one.</param>
+    public static Payload Pack<T>(this T part, WireWriter? writer = null)
         where T : IWirePart<T>
     {
         // Most parts are a few numbers.
-        var writer = new WireWriter(capacity: 24);
+        writer ??= new WireWriter(capacity: 24);
+        writer.Clear();
         part.Encode(writer);
         return new Payload(writer.Written.ToArray());
     }

@@ -21,6 +21,9 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>What the command means for programs. Each node passes on what is for its own.</summary>
     public List<SessionNotice> Notices { get; } = [];
 
+    /// <summary>For <see cref="StateData.Pack"/>.</summary>
+    public WireWriter Writer => field ??= new WireWriter(capacity: 64);
+
     /// <summary>For answers only: while the configuration changes, members can know different names.</summary>
     public string NameOf(NodeId node) => context.Knows(node) ? context.Configuration.NameOf(node) : "";
 

@@ -193,8 +193,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
                 Put(known with { Waiting = [.. known.Waiting, new StateWaiter(caller, action.Value)] });
                 break;
             case StateActionKind.Release:
-                var ended = caller with { Number = action.Number };
-                Release(known, each => each == ended, StateChangeReason.Released);
+                Release(known, (caller with { Number = action.Number }).Equals, StateChangeReason.Released);
                 break;
             default:
                 EndLife(action);

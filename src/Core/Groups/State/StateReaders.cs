@@ -76,7 +76,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>Tells what one command has done to the entries that the program watches.</summary>
     private void Tell(ReadState watch, Change change, Effects effects)
     {
-        Invariant.That(change.Parts.Count > 0);
+        Invariant.That(change.Parts.Length > 0);
         var parts = change.Parts.Where(part => IsMeant(watch, part.Key)).ToArray();
         if (parts.Length == 0) return;
         // An entry that the command changed twice is told as the command has left it.
@@ -127,5 +127,5 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         : key == read.Key;
 
     /// <param name="Parts">What the command changed, in order.</param>
-    private readonly record struct Change(ulong Revision, IReadOnlyList<StateChange> Parts);
+    private readonly record struct Change(ulong Revision, StateChange[] Parts);
 }

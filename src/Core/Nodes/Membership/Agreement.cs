@@ -270,7 +270,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     private void SendAccept(NodeSet to, Effects effects)
     {
         Invariant.That(promise.Epoch > 0 && state.Configured.Contains(to));
-        effects.Send(to, OwnAccept(), state.Timing.Heartbeat);
+        if (!to.IsEmpty) effects.Send(to, OwnAccept(), state.Timing.Heartbeat);
     }
 
     private Accept OwnAccept()
@@ -278,7 +278,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         var born = state.View?.BornOf(state.Self) ?? 0;
         Invariant.That(born <= promise.Epoch);
         return new Accept(
-            promise.Epoch, state.Incarnation, born, state.Beacon, [.. promise.LastSeen], promise.IsNew, promise.Level,
+            promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
             promise.Before.Packed);
     }
 }

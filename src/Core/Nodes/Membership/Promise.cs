@@ -9,6 +9,7 @@ namespace Ocf.Nodes;
 internal sealed class Promise(NodeSet configured)
 {
     private ulong[] _lastSeen = new ulong[configured.IndexLimit];
+    private ulong[] _told = [];
 
     /// <summary>
     /// This node may have forgotten what it promised: its store was empty when it first started, and no view of which
@@ -33,7 +34,8 @@ internal sealed class Promise(NodeSet configured)
     /// <summary>The life in which it proposed. On an empty disk a node may propose in the same epoch again.</summary>
     public ulong FounderLife { get; private set; }
 
-    public IReadOnlyList<ulong> LastSeen => _lastSeen;
+    /// <summary>A copy, which messages and records share until a life changes.</summary>
+    public IReadOnlyList<ulong> LastSeen => _told.AsSpan().SequenceEqual(_lastSeen) ? _told : _told = [.. _lastSeen];
 
     /// <summary>The newest protocol level that this node promised to speak.</summary>
     public int Level { get; private set; }
@@ -119,5 +121,5 @@ internal sealed class Promise(NodeSet configured)
     }
 
     private void Write(Effects effects) =>
-        effects.Write(new PromiseRecord(Epoch, Founder, [.. _lastSeen], IsNew));
+        effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, IsNew));
 }

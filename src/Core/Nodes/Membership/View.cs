@@ -71,6 +71,11 @@ public sealed partial record View(
     [Since(2)] NodeSet Remotes = default,
     [Since(Propose.VotesLevel)] ulong Votes = 0) : IWireChecked
 {
+    // An array, because membership walks the members with each change of a heartbeat.
+    private readonly Member[] _members = Members as Member[] ?? [.. Members];
+
+    public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
+
     public NodeSet Nodes { get; } = NodesOf(Members);
 
     /// <summary>The members that may have forgotten what earlier views agreed on.</summary>
@@ -79,15 +84,15 @@ public sealed partial record View(
         get
         {
             var newcomers = NodeSet.Empty;
-            for (var i = 0; i < Members.Count; i++)
-                if (Members[i].IsNew)
-                    newcomers += Members[i].Node;
+            foreach (var member in _members)
+                if (member.IsNew)
+                    newcomers += member.Node;
             return newcomers;
         }
     }
 
     /// <summary>The member that decides for the others: Pacemaker's DC.</summary>
-    public NodeId Coordinator => Members[0].Node;
+    public NodeId Coordinator => _members[0].Node;
 
     public bool Contains(NodeId node) => Nodes.Contains(node);
 
@@ -103,9 +108,9 @@ public sealed partial record View(
     /// <summary>The life of that node which is a member, or zero.</summary>
     public ulong IncarnationOf(NodeId node)
     {
-        for (var i = 0; i < Members.Count; i++)
-            if (Members[i].Node == node)
-                return Members[i].Incarnation;
+        foreach (var member in _members)
+            if (member.Node == node)
+                return member.Incarnation;
         Invariant.That(!Contains(node)); // A copy with other members would keep the set of the old ones.
         return 0;
     }
@@ -114,7 +119,7 @@ public sealed partial record View(
     public int PlaceOf(NodeId node)
     {
         var place = 0;
-        while (place < Members.Count && Members[place].Node != node) place++;
+        while (place < _members.Length && _members[place].Node != node) place++;
         return place;
     }
 
@@ -124,9 +129,9 @@ public sealed partial record View(
     /// <summary>The epoch in which that member joined, or zero.</summary>
     public ulong BornOf(NodeId node)
     {
-        for (var i = 0; i < Members.Count; i++)
-            if (Members[i].Node == node)
-                return Members[i].Born;
+        foreach (var member in _members)
+            if (member.Node == node)
+                return member.Born;
         return 0;
     }
 

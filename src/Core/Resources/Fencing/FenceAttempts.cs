@@ -163,13 +163,10 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var knownOff = off.KnownOff;
         Invariant.That(!knownOff.Overlaps(off.View.Nodes));
         Invariant.That(off.View.Id.CompareTo(Told.View) >= 0);
-        var changed = new FencingChanged(off.View.Id, knownOff, pending)
-        {
-            Unsteady = rate.Unsteady, Fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty,
-        };
-        if (Told == changed) return;
+        var fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty;
         var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff;
-        Told = changed;
+        if (!isNews && (Told.Pending, Told.Unsteady, Told.Fenced) == (pending, rate.Unsteady, fenced)) return;
+        Told = new FencingChanged(off.View.Id, knownOff, pending) { Unsteady = rate.Unsteady, Fenced = fenced };
         effects.Raise(Told);
         var members = configuration.MemberNodes;
         if (isNews) effects.Raise(new NodesKnownOff(knownOff & members, off.Fenced & members));

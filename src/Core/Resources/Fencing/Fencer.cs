@@ -149,7 +149,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _attempts.OnExecuted(input.Now, input.From, executed, effects);
                 break;
             case OffNotice notice:
-                if (notice.Facts.Any(IsAboutThisLife)) effects.Raise(new DeclaredOff());
+                if (IsAboutThisLife(notice)) effects.Raise(new DeclaredOff());
                 NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
                 break;
@@ -246,8 +246,12 @@ public sealed class Fencer : IFencing, IDescribed
                 NoteRate(now, node, effects);
     }
 
-    private bool IsAboutThisLife(OffFact fact) =>
-        fact.Node == _self && fact.Reason == OffReason.Fenced && fact.Life >= _life;
+    private bool IsAboutThisLife(OffNotice notice)
+    {
+        for (var i = 0; i < notice.Facts.Count; i++)
+            if (notice.Facts[i] is (var node, var life, OffReason.Fenced) && node == _self && life >= _life) return true;
+        return false;
+    }
 
     private void OnFenceExecute(in Input input, FenceExecute execute, Effects effects)
     {

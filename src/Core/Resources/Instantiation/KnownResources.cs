@@ -115,7 +115,10 @@ internal abstract class KnownResources
     private void Arrange(LocalResource[] all)
     {
         _all = all;
-        _groupOf = [.. Configuration.Groups.SelectMany(group => group.Members.Select(_ => group.Index))];
+        _groupOf = new int[Configuration.Resources.Count];
+        foreach (var group in Configuration.Groups)
+            for (var i = 0; i < group.Members.Count; i++)
+                _groupOf[group.Members[i].Index] = group.Index;
         for (var i = 0; i < all.Length; i++) Invariant.That(all[i].Definition.Index == i);
         Invariant.That(_groupOf.Length == all.Length);
     }

@@ -15,6 +15,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private IReadOnlyList<FencingDevice> _cutBy = [];
     private ulong _settings = SettingList.Of(configuration).Hash;
     private ulong _heard;
+    private NamedStatus[] _reported = [];
 
     // The configuration has changed in this view. No order is taken and nothing is reported until the next one.
     private bool _isOutdated;
@@ -270,14 +271,18 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var first = 0;
         do
         {
-            var statuses = new NamedStatus[Math.Min(Count - first, NodeReport.MaxStatuses)];
-            for (var i = 0; i < statuses.Length; i++)
+            // The coordinator asks for what this node has just sent, and most views change nothing here.
+            var count = Math.Min(Count - first, NodeReport.MaxStatuses);
+            var statuses = _reported.Length == count ? _reported : new NamedStatus[count];
+            for (var i = 0; i < count; i++)
             {
-                var resource = this[first + i];
-                statuses[i] = new NamedStatus(resource.Definition.Id, StatusOf(resource, View.Id));
+                var status = new NamedStatus(this[first + i].Definition.Id, StatusOf(this[first + i], View.Id));
+                if (status == statuses[i]) continue;
+                if (statuses == _reported) statuses = [.. _reported];
+                statuses[i] = status;
             }
 
-            effects.Send(to, new NodeReport(View.Id, first, statuses, _settings));
+            effects.Send(to, new NodeReport(View.Id, first, _reported = statuses, _settings));
             first += statuses.Length;
         }
         while (first < Count);

@@ -10,11 +10,12 @@ namespace Ocf.Resources;
 internal sealed class MemberReports(ManagerView view)
 {
     private int[] _reportedUpTo = new int[view.Configuration.Nodes.Count];
+    private ResourceTable? _table;
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
 
-    /// <summary>Which resource is in which state on which node.</summary>
-    public ResourceTable Table { get; private set; } = new(view.Configuration);
+    /// <summary>Which resource is in which state on which node. Most lives never get a report.</summary>
+    public ResourceTable Table => _table ??= new ResourceTable(view.Configuration);
 
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public NodeSet Seen { get; private set; }
@@ -31,7 +32,7 @@ internal sealed class MemberReports(ManagerView view)
     public void Begin(View begun)
     {
         Seen |= begun.Nodes;
-        Table.Clear();
+        _table?.Clear();
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
@@ -42,7 +43,7 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>What was reported is of the resources of the last configuration.</summary>
     public void OnReconfigured()
     {
-        (Table, Seen) = (new ResourceTable(view.Configuration), Seen & view.Configuration.AllNodes);
+        (_table, Seen) = (null, Seen & view.Configuration.AllNodes);
         view.Configuration.AllNodes.MakeRoomIn(ref _reportedUpTo);
         if (view.Current is { } current) Begin(current);
         Invariant.That(Reported.IsEmpty);

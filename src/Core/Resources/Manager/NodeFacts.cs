@@ -17,14 +17,14 @@ internal sealed class NodeFacts
     private readonly SortedSet<string> _askedFor = new(StringComparer.Ordinal);
 
     // By node: by scope and name. What is permanent comes first, and counts if both scopes have the name.
-    private readonly SortedDictionary<(string Scope, string Name), string>[] _all;
+    private readonly SortedDictionary<(string Scope, string Name), string>?[] _all;
 
     public NodeFacts(ClusterConfiguration configuration)
     {
         Invariant.That(configuration.Locations.All(location => location.Rules.Count <= 1));
         _configuration = configuration;
-        _all = [.. configuration.Nodes.Select(_ => new SortedDictionary<(string, string), string>())];
-        All = [.. configuration.Nodes.Select(_ => new List<(string, string)>())];
+        _all = new SortedDictionary<(string, string), string>?[configuration.Nodes.Count];
+        All = Array.ConvertAll(_all, Listed);
         foreach (var rule in configuration.Locations.SelectMany(location => location.Rules)) Ask(rule);
         for (var i = 0; i < configuration.Colocations.Count; i++)
             if (configuration.Colocations[i].NodeAttribute is { } attribute)
@@ -41,11 +41,8 @@ internal sealed class NodeFacts
         var isNews = false;
         if (changed.IsWhole)
         {
-            foreach (var facts in _all)
-            {
-                isNews |= facts.Count > 0;
-                facts.Clear();
-            }
+            isNews = Array.Exists(_all, facts => facts is { Count: > 0 });
+            Array.Clear(_all);
         }
 
         foreach (var (name, value) in changed.Changes)
@@ -54,13 +51,16 @@ internal sealed class NodeFacts
             if (!IsAskedFor(name.Name)) continue;
             if (_configuration.FindNode(name.Owner) is not { } node) continue;
             isNews = true;
-            if (value is null) _all[node.Index].Remove((name.Scope, name.Name));
-            else _all[node.Index][(name.Scope, name.Name)] = value;
+            if (value is null) _all[node.Index]?.Remove((name.Scope, name.Name));
+            else (_all[node.Index] ??= [])[(name.Scope, name.Name)] = value;
         }
 
-        if (isNews) All = [.. _all.Select(facts => facts.Select(fact => (fact.Key.Name, fact.Value)).ToList())];
+        if (isNews) All = Array.ConvertAll(_all, Listed);
         return isNews;
     }
+
+    private static (string, string)[] Listed(SortedDictionary<(string Scope, string Name), string>? facts) =>
+        facts is null ? [] : [.. facts.Select(fact => (fact.Key.Name, fact.Value))];
 
     private bool IsAskedFor(string name) => _askedFor.Contains(name)
         || (_configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None

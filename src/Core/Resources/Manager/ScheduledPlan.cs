@@ -140,8 +140,9 @@ internal sealed class ScheduledPlan
 
     private Obstacle ObstacleOf(ResourceGroup group)
     {
-        foreach (var member in group.Members)
-            if (ObstacleOf(member.Index) is { Kind: not ObstacleKind.None } obstacle)
+        var members = group.Members;
+        for (var i = 0; i < members.Count; i++)
+            if (ObstacleOf(members[i].Index) is { Kind: not ObstacleKind.None } obstacle)
                 return obstacle.Kind == ObstacleKind.WaitsForAction && PlacementLock.Delays(group, _situation)
                     ? obstacle with { Kind = ObstacleKind.WaitsForState }
                     : obstacle;
@@ -155,13 +156,12 @@ internal sealed class ScheduledPlan
             return held.Node is { } node
                 ? Obstacle.Of(ObstacleKind.ShutdownLock, NodeSet.Of(node), group.Members[0].Index)
                 : Obstacle.Of(ObstacleKind.RanTwice, resource: group.Members[0].Index);
-        foreach (var member in group.Members)
-            if (Demanding(member.Index, OnFail.Stop) is { IsEmpty: false } down)
-                return After(ObstacleKind.KeptDown, down, member.Index);
-        foreach (var member in group.Members)
-            if (_situation.Table.InvalidSays(member.Index) is { IsEmpty: false } says)
-                return Obstacle.Of(
-                    ObstacleKind.Invalid, says, member.Index, _situation.Table[says.Lowest, member.Index].Reason);
+        for (var i = 0; i < members.Count; i++)
+            if (Demanding(members[i].Index, OnFail.Stop) is { IsEmpty: false } down)
+                return After(ObstacleKind.KeptDown, down, members[i].Index);
+        for (var i = 0; i < members.Count; i++)
+            if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
+                return After(ObstacleKind.Invalid, says, members[i].Index);
         if (_active[group.Members[^1].Index].IsEmpty && Refusals.MissingTicket(_situation, group) is { } ticket)
             return Obstacle.Of(ObstacleKind.NoTicket, detail: ticket);
         return _active[group.Members[^1].Index].IsEmpty

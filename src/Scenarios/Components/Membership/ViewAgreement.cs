@@ -47,8 +47,8 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         last = view.Id;
         _lives[node.Index] = life;
         if (JudgeLevel(node, view) is { } offence) return offence;
-        foreach (var member in view.Members)
-            if (view.LastLifeOf(member.Node) < member.Incarnation)
+        for (var i = 0; i < view.Members.Count; i++)
+            if (view.Members[i] is var member && view.LastLifeOf(member.Node) < member.Incarnation)
                 return $"{name} installs {view} with a life of {truth.Cluster.NameOf(member.Node)} that none agreed to";
 
         var id = (view.Id, DiskOf(view.Id.Founder, view));
@@ -58,7 +58,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
             return null;
         }
 
-        return known.Level == view.Level && known.Members.SequenceEqual(view.Members)
+        return known.Level == view.Level && WireList.AreEqual(known.Members, view.Members)
             ? null
             : $"{name} installs {view}, another installed {known}";
     }

@@ -10,8 +10,9 @@ internal static class MostVotes
 {
     public static bool Have(NodeSet nodes, ClusterConfiguration configuration)
     {
-        var votes = 0;
+        var (votes, all) = (0, 0);
         foreach (var node in nodes) votes += configuration.Nodes[node.Index].Votes;
-        return votes * 2 > configuration.Nodes.Sum(node => node.Votes);
+        for (var i = 0; i < configuration.Nodes.Count; i++) all += configuration.Nodes[i].Votes;
+        return votes * 2 > all;
     }
 }

@@ -165,6 +165,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
 
     public static Instance[] PrimitivesOf(List<Instance> resources)
     {
+        if (resources.TrueForAll(each => each.IsPrimitive)) return [.. resources];
         var all = new List<Instance>(resources.Count);
         foreach (var resource in resources) all.AddRange(resource.Primitives);
         Invariant.That(all.TrueForAll(each => each.IsPrimitive));
@@ -220,7 +221,7 @@ internal sealed record Colocation(
     bool Influences);
 
 /// <summary>What a location constraint says of a resource and a node, apart from the score.</summary>
-internal enum Mention
+internal enum Mention : byte
 {
     None,
 

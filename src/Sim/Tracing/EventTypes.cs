@@ -1,0 +1,36 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>What the world asks of each event of one type.</summary>
+/// <param name="Hash">Of its name, for the trace.</param>
+/// <param name="Tag">The number of a message; -1 for other events.</param>
+/// <param name="Probes">The places of the probes that watch it; null if no slice observes it.</param>
+internal sealed record EventType(Type Type, ulong Hash, int Tag, int[]? Probes);
+
+/// <summary>Finds the <see cref="EventType"/> of an event, which every step of every node needs.</summary>
+internal sealed class EventTypes(Testbed testbed)
+{
+    private const int RecentBits = 9;
+
+    // Looked up, never enumerated: the order of a Dictionary decides nothing.
+    private readonly Dictionary<Type, EventType> _all = [];
+
+    // By a hash of the address of the type, which decides only how quickly the type is found.
+    private readonly EventType?[] _recent = new EventType?[1 << RecentBits];
+
+    public EventType Of(Event happened)
+    {
+        var type = happened.GetType();
+        ref var recent = ref _recent[unchecked((ulong)type.TypeHandle.Value * 0x9e3779b97f4a7c15) >> 64 - RecentBits];
+        return ReferenceEquals(recent?.Type, type) ? recent : recent = Find(type, happened);
+    }
+
+    private EventType Find(Type type, Event happened)
+    {
+        if (_all.TryGetValue(type, out var known)) return known;
+        var tag = happened is Message message ? message.Tag : -1;
+        return _all[type] = new EventType(type, StableHash.Of(type.Name), tag, testbed.Observed.GetValueOrDefault(type));
+    }
+}
