@@ -70,8 +70,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 _led = decided.Quorate && decided.View.Coordinator == node.Self ? decided.View : null;
                 if (_nodes.Of(decided, _now) is { } back && IsOpen(Topics.Quorum)) Announce(back, effects);
                 break;
-            case PeerJudged judged when _nodes.Take(judged) && _led is not null && IsOpen(Topics.Liveness):
-                Announce(NodeNews.Of(judged), effects);
+            case PeerJudged judged when _nodes.Of(judged) is { } news && _led is not null && IsOpen(news.Topic):
+                Announce(news, effects);
                 break;
             case MirroredEntriesChanged changed:
                 Readers.OnChanged(changed, effects);

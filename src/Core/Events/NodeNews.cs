@@ -11,20 +11,15 @@ internal sealed class NodeNews(ComponentContext node)
     private bool _isQuorate;
     private long? _lostAt;
 
-    /// <summary>False if only a complaint about the peer has changed.</summary>
-    public bool Take(PeerJudged judged)
+    /// <summary>Null if only a complaint about the peer has changed.</summary>
+    public Announcement? Of(PeerJudged judged)
     {
         Invariant.That(judged.Peer != node.Self);
         NodeSet.Of(judged.Peer).MakeRoomIn(ref _conditions);
         var condition = judged.Evidence.Condition;
-        if (_conditions[judged.Peer.Index] == condition) return false;
+        if (_conditions[judged.Peer.Index] == condition) return null;
         _conditions[judged.Peer.Index] = condition;
-        return true;
-    }
-
-    public static Announcement Of(PeerJudged judged)
-    {
-        var word = judged.Evidence.Condition.ToString().ToLowerInvariant();
+        var word = condition.ToString().ToLowerInvariant();
         return new Announcement(Topics.Liveness, word, $"node={judged.Evidence.Node} condition={word}");
     }
 

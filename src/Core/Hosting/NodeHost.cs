@@ -25,7 +25,7 @@ public sealed class NodeHost
     private readonly Ports _ports;
     private readonly IHostObserver? _observer;
     private readonly Effects _effects = new();
-    private readonly Queue<Pending> _inbox = new();
+    private readonly Queue<Pending> _inbox = new(capacity: 64);
     private readonly HeldEffects _held = new(MaxHeld);
     private readonly long[] _dependsOn;
     private readonly long[] _hearsLateUpTo;

@@ -28,6 +28,7 @@ internal sealed class LockLists
     {
         Invariant.That(view.Id != _view?.Id);
         _view = view;
+        if (_open.Count == 0) return;
         foreach (var question in _open.Values.Take(Window)) question.Ask(view, effects);
     }
 

@@ -54,6 +54,9 @@ public static class Composition
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> KnownRoutes = [];
 
+    // Threads may overwrite each other here: routes are immutable, and follow from the kinds alone.
+    private static Routes? _lastRoutes;
+
     /// <summary>Reads what any of these kinds says or keeps.</summary>
     public static Codec Codec { get; } = new(Kinds);
 
@@ -118,7 +121,7 @@ public static class Composition
     /// starts thousands of lives with one.
     /// </summary>
     public static Routes RoutesOf(ClusterConfiguration configuration) =>
-        KnownRoutes.GetValue(configuration, configuration => new Routes(For(configuration)));
+        KnownRoutes.GetValue(configuration, configuration => RoutesBetween(For(configuration)));
 
     /// <summary>The components of one life of a node.</summary>
     public static Stack Build(
@@ -126,4 +129,10 @@ public static class Composition
         NodeId self,
         Func<ComponentKind, IComponent, IComponent>? replace = null) =>
         new(RoutesOf(configuration), new ComponentContext(self, configuration), replace);
+
+    /// <summary>A search makes a configuration for each run, and nearly all of them have the same kinds.</summary>
+    private static Routes RoutesBetween(IReadOnlyList<ComponentKind> kinds) =>
+        _lastRoutes is { } last && last.Kinds.SequenceEqual(kinds, ReferenceEqualityComparer.Instance)
+            ? last
+            : _lastRoutes = new Routes(kinds);
 }

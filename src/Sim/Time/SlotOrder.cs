@@ -6,8 +6,8 @@ namespace Ocf.Sim;
 internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
 {
     private readonly List<Occurrence> _ready = [];
+    private readonly List<DueInput> _inputs = [];
     private readonly List<DueInput> _due = [];
-    private readonly List<long> _ids = [];
     private readonly List<long> _causes = [];
     private long _lastId;
     private bool _shared;
@@ -27,7 +27,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
     {
         _ready.Add(occurrence);
         _causes.Add(cause);
-        _ids.Add(_lastId++);
+        _inputs.Add(InputOf(occurrence, _lastId++));
     }
 
     public Occurrence Take(long now, out long cause)
@@ -35,7 +35,8 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
         FindEnabled();
         var chosen = order.Next(_due, now, _shared);
         Invariant.That(chosen >= 0 && chosen < _due.Count);
-        var place = _ids.IndexOf(_due[chosen].Id);
+        var place = 0;
+        while (_inputs[place].Id != _due[chosen].Id) place++;
         _shared = false;
         var occurrence = _ready[place];
         cause = _causes[place];
@@ -59,7 +60,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
     private void Forget(int place)
     {
         _ready.RemoveAt(place);
-        _ids.RemoveAt(place);
+        _inputs.RemoveAt(place);
         _causes.RemoveAt(place);
     }
 
@@ -71,7 +72,7 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
         _due.Clear();
         for (var i = 0; i < _ready.Count; i++)
         {
-            var input = InputOf(i);
+            var input = _inputs[i];
             var place = _due.Count;
             while (place > 0 && input.Lane < _due[place - 1].Lane) place--;
             var isBehind = place > 0 && _due[place - 1].Lane == input.Lane;
@@ -79,11 +80,10 @@ internal sealed class SlotOrder(long slotTicks, IDeliveryOrder order)
         }
     }
 
-    private DueInput InputOf(int place)
+    private static DueInput InputOf(in Occurrence occurrence, long id)
     {
-        var occurrence = _ready[place];
         var node = occurrence.Part.Owner is { } owner ? owner.Index : -1;
         var from = occurrence.Code == NodeInput.Message ? (int)occurrence.Number : 0xff;
-        return new DueInput(_ids[place], node, node << 16 | occurrence.Code << 8 | from);
+        return new DueInput(id, node, node << 16 | occurrence.Code << 8 | from);
     }
 }

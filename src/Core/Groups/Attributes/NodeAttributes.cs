@@ -153,8 +153,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         if (changed.IsWhole) _known.Clear();
         var values = new List<AttributeValue>();
         var boot = default(string);
-        foreach (var entry in changed.Entries)
+        for (var i = 0; i < changed.Entries.Count; i++)
         {
+            var entry = changed.Entries[i];
             if (entry.Key == _bootKey) boot = entry.Value;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);

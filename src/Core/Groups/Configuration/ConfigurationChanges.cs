@@ -78,8 +78,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 Settled = settled;
                 break;
             case ClusterEntriesChanged changed:
-                foreach (var (key, value, _) in changed.Entries)
-                    if (value is not null)
+                for (var i = 0; i < changed.Entries.Count; i++)
+                    if (changed.Entries[i] is (var key, { } value, _))
                         Learn(NumberOf(key), value, effects);
                 break;
             case PeerDiffers { LowLevel: > 0 and < Level } differs when _mayTalk:

@@ -19,7 +19,7 @@ public sealed class FenceLedger(NodeSet configured)
         get
         {
             // Told to every view, and hardly ever changed.
-            return _known ??= [.. from fact in _facts where fact.HasValue select fact.Value];
+            return _known ??= [.. _facts.OfType<OffFact>()];
         }
     }
 

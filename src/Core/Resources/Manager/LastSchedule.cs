@@ -43,23 +43,24 @@ internal sealed class LastSchedule
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         facts.Add(situation.Members.Bits);
         facts.Add((situation.Standby | situation.StandbyByFailure).Bits);
-        facts.Add(situation.Unsteady.Bits);
-        facts.Add(situation.Flapping.Bits);
+        facts.Add((situation.Unsteady & situation.Members).Bits);
         facts.Add(situation.Maintenance.Bits);
         facts.Add(situation.Leaving.Bits);
-        facts.Add(plan.Fence.Bits);
+        facts.Add((plan.Fence & situation.Members).Bits); // The scheduler takes every other node for down.
         facts.Add(plan.NotKnownOff.IsEmpty ? 0UL : 1);
         facts.Add(situation.MayMigrate ? 1UL : 0);
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
         facts.Add(situation.LacksAttributes ? 1UL : 0);
         facts.Add((ulong)situation.Date);
-        foreach (var group in situation.Configuration.Groups)
+        for (var index = 0; index < situation.Configuration.Groups.Count; index++)
         {
+            var group = situation.Configuration.Groups[index];
             facts.Add(situation.IsWanted[group.Index] && situation.KeptDownOn(group).IsEmpty ? 1UL : 0);
             facts.Add(situation.IsManaged[group.Index] ? 1UL : 0);
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);
-            facts.Add(Of(situation.LastTargets[group.Index]));
+            if (group.CloneOptions is null) facts.Add(Of(SchedulerStatus.PlaceOf(situation, group)));
+            facts.Add(SchedulerStatus.NeedsPlace(situation, group) ? situation.Flapping.Bits : 0);
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);
             if (group.IsPromotable && situation.PromotionScores is { } scores)

@@ -136,12 +136,12 @@ internal static class SchedulerStatus
     }
 
     /// <summary>The group runs on no member, and no member has been chosen for it.</summary>
-    private static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
+    public static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
         group.CloneOptions is null && !IsActive(situation, group)
         && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
-    private static NodeId? PlaceOf(in Situation situation, ResourceGroup group)
+    public static NodeId? PlaceOf(in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.CloneOptions is null);
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;

@@ -26,9 +26,10 @@ internal sealed class StepsAhead
         for (var i = 0; i < _steps.Length; i++)
         {
             var (resource, node) = (steps[i].Resource, steps[i].Node);
+            var after = steps[i].After as int[] ?? [.. steps[i].After];
             _steps[i] = resource is null || node is null || ActionOf(steps[i]) is not { } action
-                ? new Step(-1, default, default, steps[i].After)
-                : new Step(model.ResourceNamed(resource), model.NodeNamed(node), action, steps[i].After);
+                ? new Step(-1, default, default, after)
+                : new Step(model.ResourceNamed(resource), model.NodeNamed(node), action, after);
         }
 
         Reopen();
@@ -88,11 +89,10 @@ internal sealed class StepsAhead
         Invariant.That(next.Count == 0); // What was ordered before is pending, and not planned again.
         for (var i = 0; i < _steps.Length; i++)
         {
-            var step = _steps[i];
+            ref readonly var step = ref _steps[i];
             _waits[i] = false;
-            for (var each = 0; each < step.After.Count; each++)
+            foreach (var before in step.After)
             {
-                var before = step.After[each];
                 Invariant.That(before < i);
                 _waits[i] |= _waits[before] || IsOpen(_steps[before]);
             }
@@ -133,5 +133,5 @@ internal sealed class StepsAhead
     };
 
     /// <param name="Resource">-1 where nothing is to be done.</param>
-    private readonly record struct Step(int Resource, NodeId Node, AgentAction Action, IReadOnlyList<int> After);
+    private readonly record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After);
 }

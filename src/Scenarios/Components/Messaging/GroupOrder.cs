@@ -17,9 +17,10 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     // By the lives of a hearer and of a sender: the number of the last message.
     private readonly Dictionary<(string Hearer, NodeId Sender, ulong Life), ulong> _heard = [];
 
-    // The last items that were put into words, each in the place that its sender and number give it.
-    private readonly (GroupItem? Item, OrderId Order, string Name, string Content)[] _recent = new (
-        GroupItem?, OrderId, string, string)[1024];
+    // The last items that were put into words, each in the place that its sender and number give it. Most runs
+    // have no groups, and a short run allocates little else.
+    private (GroupItem? Item, OrderId Order, string Name, string Content)[] Recent =>
+        field ??= new (GroupItem?, OrderId, string, string)[1024];
 
     public Aspect Judges => Aspect.Raised;
 
@@ -89,7 +90,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     /// <summary>Each node tells of the same item, and to write it costs more than to judge it.</summary>
     private (string Name, string Content) WordsFor(GroupItem item, OrderId order)
     {
-        ref var known = ref _recent[(item.Number * 8 + item.From.Node.Index) % (ulong)_recent.Length];
+        ref var known = ref Recent[(item.Number * 8 + item.From.Node.Index) % (ulong)Recent.Length];
         if (known.Order != order || known.Item != item)
             known = (item, order, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}@{order}",
                 $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");

@@ -35,6 +35,8 @@ public sealed class LastScheduleTests
         (table, any) => table.Situation = table.Situation with { Condemned = Member(table, any) },
         (table, any) => table.Situation = table.Situation with { Preferred = [Node(any), null, Node(any + 1)] },
         (table, any) => table.Situation = table.Situation with { IsWanted = [any % 2 == 0, true, any % 3 == 0] },
+        (table, any) => table.Situation = table.Situation with { Flapping = NodeSet.Of(Node(any)) },
+        (table, any) => table.Situation = table.Situation with { Unsteady = NodeSet.Of(Node(any)) },
         (table, any) => Lose(table, Node(any), isOff: true),
         (table, any) => Lose(table, Node(any), isOff: false),
     ];
