@@ -115,6 +115,7 @@ internal sealed class TopicLog
     private StateEntry? FindBy(string publisher)
     {
         var name = Encoding.UTF8.GetBytes(publisher);
+        Invariant.That(name.Length > 0); // Else each event without a publisher would count as the same one.
         foreach (var entry in Events)
             if (entry.Data.Bytes.Span.IndexOf(name) >= 0 && HeaderOf(entry).Publisher == publisher)
                 return entry;

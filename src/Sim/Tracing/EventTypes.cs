@@ -31,6 +31,7 @@ internal sealed class EventTypes(Testbed testbed)
     {
         if (_all.TryGetValue(type, out var known)) return known;
         var tag = happened is Message message ? message.Tag : -1;
-        return _all[type] = new EventType(type, StableHash.Of(type.Name), tag, testbed.Observed.GetValueOrDefault(type));
+        var probes = testbed.Observed.GetValueOrDefault(type);
+        return _all[type] = new EventType(type, StableHash.Of(type.Name), tag, probes);
     }
 }

@@ -249,7 +249,7 @@ public sealed class Fencer : IFencing, IDescribed
     private bool IsAboutThisLife(OffNotice notice)
     {
         for (var i = 0; i < notice.Facts.Count; i++)
-            if (notice.Facts[i] is (var node, var life, OffReason.Fenced) && node == _self && life >= _life) return true;
+            if (notice.Facts[i] is (var of, var life, OffReason.Fenced) && of == _self && life >= _life) return true;
         return false;
     }
 

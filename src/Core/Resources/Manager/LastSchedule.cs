@@ -17,6 +17,7 @@ internal sealed class LastSchedule
 
     public Schedule For(SchedulerModel model, in Situation situation, Plan plan)
     {
+        Invariant.That(plan.LastSchedule == this); // The steps of a schedule belong to one plan.
         _facts.Clear();
         _facts.EnsureCapacity(_lastFacts.Count);
         AddFacts(situation, plan, _facts);
