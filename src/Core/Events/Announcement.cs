@@ -24,6 +24,9 @@ internal sealed record Announcement(string Topic, string Subject, string Text)
     public static Announcement OfPart(ComponentContext node, string part, string name, string state) =>
         By(node, Topics.Nodes, part, $"part={part} name={ClusterTopic.Quote(name)} state={state.ToLowerInvariant()}");
 
+    /// <summary>What a line is about. Its last field says how that is.</summary>
+    public static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];
+
     /// <param name="date">In seconds since 1970.</param>
     public StateCommand ToCommand(long date)
     {

@@ -23,9 +23,14 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
 
     // What this node has seen last while the topics were open. The coordinator is the oldest member and has seen most.
     private readonly List<(ViewId Id, Announcement News)> _views = [];
-    private readonly Queue<Announcement> _sizes = new();
+    private readonly GroupSizes _sizes = new();
+
+    // What was published last. The topics may have dropped those events.
+    private readonly SortedDictionary<string, string> _judgements = new(StringComparer.Ordinal);
+    private ViewId _published = ViewId.None;
 
     private readonly Queue<Announcement> _due = new();
+    private int _mostDue;
     private Phase _phase;
     private int _underWay;
 
@@ -53,11 +58,21 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     public void Add(Announcement news)
     {
         Invariant.That(news.Topic is Topics.Liveness or Topics.Groups);
-        if (news.Topic == Topics.Groups) _sizes.Enqueue(news);
-        if (_sizes.Count > Topics.MaxEvents) _sizes.Dequeue();
+        if (news.Topic == Topics.Groups) _sizes.OnChanged(news);
         if (_phase == Phase.Publishing) _due.Enqueue(news);
-        if (_due.Count > 2 * Topics.MaxEvents) Doubt();
-        Invariant.That(_sizes.Count <= Topics.MaxEvents);
+        // The comparison finds the last of these events for each node and group again.
+        if (_due.Count > _mostDue) Doubt();
+        Invariant.That(_due.Count <= _mostDue);
+    }
+
+    /// <summary>Each member notes what is published, because it may be the next coordinator.</summary>
+    public void OnWritten(StateEntry entry)
+    {
+        if (IsEventOf(Topics.Groups, entry)) _sizes.OnPublished(entry.Value);
+        else if (IsEventOf(Topics.Membership, entry)) _published = ViewOf(entry.Value);
+        else if (IsEventOf(Topics.Liveness, entry)) _judgements[Announcement.KeyOf(entry.Value)] = entry.Value;
+        // The names of removed nodes must not pile up.
+        if (_judgements.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _judgements.Clear();
     }
 
     public void OnDone(StateOutcome outcome)
@@ -76,8 +91,17 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         Invariant.That(_phase == Phase.Publishing || _due.Count == 0);
         Invariant.That(_phase == Phase.Unsure || view?.Coordinator == node.Self);
         if (!topics.IsOpen(Topics.Groups)) _sizes.Clear();
-        if (!topics.IsOpen(Topics.Membership)) _views.Clear();
-        else if (view is not null && (_views is not [.., var last] || last.Id != view.Id)) Remember(view);
+        if (!topics.IsOpen(Topics.Liveness)) _judgements.Clear();
+        if (!topics.IsOpen(Topics.Membership))
+        {
+            _views.Clear();
+            _published = ViewId.None;
+        }
+        else if (view is not null && (_views is not [.., var last] || last.Id != view.Id))
+        {
+            Remember(view);
+        }
+
         if (view is null || view.Coordinator != node.Self) return;
         if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
         {
@@ -88,8 +112,8 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         while (_underWay < Window && _due.TryDequeue(out var news)) Give(news.ToCommand(date), view, effects);
     }
 
-    /// <summary>What a line is about. Its last field says how that is.</summary>
-    private static string KeyOf(string line) => line[..(line.LastIndexOf('=') + 1)];
+    private static bool IsEventOf(string topic, StateEntry entry) =>
+        entry.Key.Contains(StateTopic.Separator) && Topics.TopicOf(entry.Key).SequenceEqual(Topics.KeyOf(topic));
 
     private static ViewId ViewOf(string line) => line.Split('=', '.', ' ') is ["view", var epoch, var founder, ..]
         ? new ViewId(
@@ -112,13 +136,11 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         _phase = Phase.Publishing;
         var published = topics.EventsOf(Topics.Membership) is [.., var last] ? ViewOf(last.Text) : ViewId.None;
         foreach (var (id, news) in _views)
-            if (id.CompareTo(published) > 0)
+            if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
                 _due.Enqueue(news);
-        var said = LastLinesOf(Topics.Groups);
-        foreach (var news in Enumerable.Reverse(_sizes).DistinctBy(each => KeyOf(each.Text)).Reverse())
-            if (said.GetValueOrDefault(KeyOf(news.Text)) != news.Text)
-                _due.Enqueue(news);
+        foreach (var news in _sizes.Unpublished(LastLinesOf(Topics.Groups))) _due.Enqueue(news);
         if (topics.IsOpen(Topics.Liveness)) CompareNodes(LastLinesOf(Topics.Liveness));
+        _mostDue = _due.Count + 2 * Topics.MaxEvents;
     }
 
     private void CompareNodes(SortedDictionary<string, string> said)
@@ -127,7 +149,8 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         foreach (var each in node.Configuration.AllNodes)
         {
             var news = nodes.JudgementOf(each);
-            var isNews = said.TryGetValue(KeyOf(news.Text), out var line)
+            var key = Announcement.KeyOf(news.Text);
+            var isNews = _judgements.TryGetValue(key, out var line) || said.TryGetValue(key, out line)
                 ? line != news.Text
                 : nodes.ConditionOf(each) is not (PeerCondition.Alive or PeerCondition.Unknown);
             if (isNews) _due.Enqueue(news);
@@ -138,7 +161,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     {
         Invariant.That(_underWay == 0); // Else the topic could lack an event that this node has given.
         var lines = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var told in topics.EventsOf(topic)) lines[KeyOf(told.Text)] = told.Text;
+        foreach (var told in topics.EventsOf(topic)) lines[Announcement.KeyOf(told.Text)] = told.Text;
         return lines;
     }
 

@@ -71,8 +71,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 _epoch = started.Date - _now;
                 break;
             case MirroredEntriesChanged changed:
-                Readers.OnChanged(changed, effects);
-                if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
+                OnChanged(changed, effects);
                 break;
             case ComponentCommandDone { Purpose: CoordinatorNews common } done:
                 common.OnDone(done.Result.Outcome);
@@ -146,6 +145,15 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private static StateCommand Calling(string key, TopicCall call, string once = "") =>
         new([], [new StateAction(StateActionKind.Call, key, Data: call.Pack())], once);
+
+    private void OnChanged(MirroredEntriesChanged changed, Effects effects)
+    {
+        Invariant.That(_common is null || _readers is not null);
+        Readers.OnChanged(changed, effects);
+        if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
+        if (_common is null) return;
+        foreach (var entry in changed.Written) _common.OnWritten(entry);
+    }
 
     private void OnRequest(ClientRequest request, Effects effects)
     {

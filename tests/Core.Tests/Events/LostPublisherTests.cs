@@ -72,6 +72,68 @@ public sealed class LostPublisherTests
         Assert.Equal((300, 300), (LinesOf(Topics.Groups).Length, LastOf(Topics.Groups).Length));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(3)]
+    public void Cleared_events_do_not_come_again_in_the_next_view(int lost)
+    {
+        new TestProgram(_cluster, 2).Ask(new JoinGroup("g", "", IsMember: true));
+        _cluster.Nodes[4].Crash();
+        _cluster.RunSeconds(5);
+        foreach (var topic in (string[])[Topics.Membership, Topics.Liveness, Topics.Groups])
+        {
+            Assert.NotEmpty(EventsOf(topic));
+            foreach (var told in EventsOf(topic))
+                new TestProgram(_cluster, 1).Ask(
+                    new UseTopic(topic, TopicAct.Clear, "", told.Number, "", TimeSpan.FromSeconds(9)));
+        }
+
+        _cluster.Nodes[lost].Crash();
+        _cluster.RunSeconds(5);
+        Assert.Equal([$"view={_cluster.Nodes[1].View?.Id}"], LinesOf(Topics.Membership).Select(KeyOf));
+        Assert.Equal([$"node=n{lost} condition=dead"], LastOf(Topics.Liveness));
+        Assert.Empty(LinesOf(Topics.Groups));
+    }
+
+    [Fact]
+    public void Each_group_of_a_lost_member_gets_its_last_event()
+    {
+        const int groups = Topics.MaxEvents + 100;
+        for (var i = 0; i < groups; i++)
+        {
+            var join = new JoinGroup($"g{i}", "", IsMember: true);
+            StatePrograms.Ask(_cluster.Nodes[2], call => join with { Call = call });
+            if (i % 100 == 99) _cluster.Run(100 * Tick);
+        }
+
+        _cluster.Nodes[2].Crash();
+        _cluster.RunSeconds(5);
+        Assert.Equal(2UL * groups, EventsOf(Topics.Groups)[^1].Number);
+    }
+
+    [Fact]
+    public void A_coordinator_that_falls_behind_leaves_no_group_out()
+    {
+        const int groups = 4 * Topics.MaxEvents + 100;
+        for (var i = 0; i < groups; i++) _cluster.Nodes[0].Raise(new GroupSizeChanged($"g{i}", 1));
+        _cluster.RunSeconds(3);
+        Assert.Equal((ulong)groups, EventsOf(Topics.Groups)[^1].Number);
+    }
+
+    [Theory]
+    [MemberData(nameof(Delays))]
+    public void A_group_that_returns_to_an_earlier_size_ends_with_that_size(int delay)
+    {
+        // The second change of the group is the last command that the coordinator has under way at first.
+        GroupSizeChanged[] changes =
+            [new("g", 1), .. Enumerable.Range(0, 62).Select(i => new GroupSizeChanged($"h{i}", 1)), new("g", 2)];
+        foreach (var node in _cluster.Nodes)
+        foreach (var change in changes.Append(changes[0]))
+            node.Raise(change);
+        LoseCoordinator(delay);
+        Assert.Contains("group=\"g\" members=1", LastOf(Topics.Groups));
+    }
+
     private static string KeyOf(string line) => line.Split(' ')[0];
 
     private void LoseCoordinator(int delay)
@@ -82,8 +144,10 @@ public sealed class LostPublisherTests
         _cluster.RunSeconds(5);
     }
 
-    private string[] LinesOf(string topic) =>
-        [.. _cluster.Nodes[1].Stack?.Of<IEvents>().EventsOf(topic).Select(each => each.Text) ?? []];
+    private IReadOnlyList<EventTold> EventsOf(string topic) =>
+        _cluster.Nodes[1].Stack?.Of<IEvents>().EventsOf(topic) ?? [];
+
+    private string[] LinesOf(string topic) => [.. EventsOf(topic).Select(each => each.Text)];
 
     private string[] LastOf(string topic) => [.. LinesOf(topic).GroupBy(KeyOf).Select(lines => lines.Last()).Order()];
 }
