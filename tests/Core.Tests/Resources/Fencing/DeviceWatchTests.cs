@@ -1,7 +1,9 @@
 using Ocf.Configuration;
+using Ocf.Events;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Tests.Groups;
 
 namespace Ocf.Tests.Resources;
 
@@ -65,6 +67,24 @@ public sealed class DeviceWatchTests
         foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.Off;
         cluster.BootAll().RunSeconds(30);
         Assert.Contains("may cut another node instead", Assert.Single(HealthOf(cluster.Nodes[0])).Problem);
+    }
+
+    [Fact]
+    public void A_device_that_a_new_configuration_has_mended_is_published_as_answering()
+    {
+        var cluster = TestProgram.Formed(2);
+        var node = cluster.Nodes[0];
+        var program = new TestProgram(cluster, 0);
+        program.Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", TimeSpan.FromSeconds(9)));
+        node.Switch = _ => PowerOutcome.Failed;
+        program.Ask(new TestDevices(""));
+        cluster.RunSeconds(1);
+        node.Switch = _ => PowerOutcome.On;
+        for (var i = 0; i < 2; i++) node.Raise(new Reconfigured(cluster.Configuration, 0));
+        program.Ask(new TestDevices("")).Ask(new TestDevices(""));
+        cluster.RunSeconds(1);
+        var events = node.Stack?.Of<IEvents>().EventsOf(Topics.Nodes) ?? [];
+        Assert.Equal(["fails", "answers"], events.Select(each => each.Text.Split("state=")[1]));
     }
 
     [Fact]

@@ -9,9 +9,23 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
     private readonly Instant?[] _answered = new Instant?[configuration.Fencing.Count];
     private readonly string[,] _problems = new string[configuration.Fencing.Count, configuration.Nodes.Count];
 
+    // The members that doubted each device under an earlier configuration, and have not checked it since.
+    private readonly NodeSet[] _earlier = new NodeSet[configuration.Fencing.Count];
+
     public IReadOnlyList<DeviceHealth> Health =>
         [.. configuration.Fencing.Select(device => new DeviceHealth(
             device, _answered[device.Index], string.Join("; ", ProblemsOf(device))))];
+
+    /// <summary>A table without problems, in which the next check of a doubted device is news.</summary>
+    public DeviceTable Under(ClusterConfiguration next)
+    {
+        var table = new DeviceTable(next);
+        Invariant.That(_earlier.Length == configuration.Fencing.Count);
+        foreach (var device in next.Fencing)
+            if (configuration.Fencing.FirstOrDefault(each => each.Id == device.Id) is { } known)
+                table._earlier[device.Index] = (DoubtersOf(known) | _earlier[known.Index]) & next.AllNodes;
+        return table;
+    }
 
     /// <param name="problem">Empty if it works.</param>
     public void Note(Instant now, NodeId by, string id, string problem, Effects effects)
@@ -22,7 +36,9 @@ internal sealed class DeviceTable(ClusterConfiguration configuration)
             if (device.Id != id) continue;
             var before = DoubtersOf(device);
             _problems[device.Index, by.Index] = problem;
-            if (DoubtersOf(device) != before) effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device), by));
+            if (DoubtersOf(device) != before || _earlier[device.Index].Contains(by))
+                effects.Raise(new DeviceDoubted(device.Index, DoubtersOf(device), by));
+            _earlier[device.Index] -= by;
             if (problem == "") _answered[device.Index] = now;
         }
     }

@@ -62,7 +62,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 break;
             case Reconfigured { Next: var next }:
                 // A device may have been mended, so all are asked in the next view.
-                (configuration, _table, _hasAskedAll) = (next, new DeviceTable(next), false);
+                (configuration, _table, _hasAskedAll) = (next, _table.Under(next), false);
                 break;
             case TestDevices test:
                 OnTest(test, effects);
