@@ -127,7 +127,7 @@ public sealed class ClusterState
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         TextLimit.Check(prefix, StateLimits.Key, "a key");
-        var (last, mayBeWhole) = (after, resynchronise || after == 0);
+        var (last, hasBegun) = (after, after > 0);
         while (true)
         {
             using var connection = await _cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
@@ -136,12 +136,14 @@ public sealed class ClusterState
             var parts = new List<StateTold>();
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StateTold told })
             {
-                if (told.IsWhole && !mayBeWhole) throw new RevisionCompactedException(last);
+                // A node takes revision zero for a request for all entries, also when nothing has changed since.
+                if (hasBegun && last == 0 && told.Revision == 0) continue;
+                if (told.IsWhole && hasBegun && !resynchronise) throw new RevisionCompactedException(last);
                 parts.Add(told);
                 if (told.IsMore) continue;
                 var update = UpdateOf(parts);
                 parts.Clear();
-                (last, mayBeWhole) = (Math.Max(last, told.Revision), resynchronise);
+                (last, hasBegun) = (update.IsWhole ? told.Revision : Math.Max(last, told.Revision), true);
                 if (update.IsWhole || update.Entries.Count + update.Removed.Count > 0) yield return update;
             }
 

@@ -105,6 +105,39 @@ public sealed class ClusterStateTests : IDisposable
         Assert.StartsWith("3: changes are missing; all entries follow\n3: local/a = 1\n", resynced.Output);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_watch_at_revision_zero_goes_on_after_a_restart(bool resynchronise)
+    {
+        await using var watch = Cluster.State.WatchAsync("local/", 0, resynchronise).GetAsyncEnumerator();
+        Assert.True(await watch.MoveNextAsync());
+        _local.Crash();
+        _local.Start();
+        var next = watch.MoveNextAsync();
+        while (!next.IsCompleted
+               && await _local.Node.AskAsync(stack => stack.Of<Ocf.Groups.ReplicatedState>().Programs) == 0)
+            await Task.Delay(10);
+        await Cluster.State.SetAsync("local/a", "1");
+        Assert.True(await next);
+        Assert.Equal(["local/a"], watch.Current.Entries.Select(entry => entry.Key));
+    }
+
+    [Fact]
+    public async Task A_resynchronised_watch_goes_on_from_the_revision_of_the_node()
+    {
+        var state = Cluster.State;
+        var ahead = await state.SetAsync("local/a", "1") + 1;
+        await using var watch = state.WatchAsync("local/", ahead, resynchronise: true).GetAsyncEnumerator();
+        Assert.True(await watch.MoveNextAsync());
+        _local.Crash();
+        _local.Start();
+        await state.SetAsync("local/b", "2");
+        await state.SetAsync("local/c", "3");
+        Assert.True(await watch.MoveNextAsync());
+        Assert.Equal(["local/b"], watch.Current.Entries.Select(entry => entry.Key));
+    }
+
     /// <summary>X12: the node dies again and again while programs write, and every write is done once.</summary>
     [Fact]
     public async Task No_write_is_lost_or_done_twice_while_the_node_is_killed()
