@@ -44,7 +44,8 @@ public sealed class TransactionLedger
     public void Told(string transaction, TransactionOutcome outcome)
     {
         if (outcome is TransactionOutcome.Committed) Note(transaction, true, "its program was told so");
-        else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut)
+        else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
+                 or TransactionOutcome.NoGroupQuorum)
             Note(transaction, false, "its program was told so");
     }
 

@@ -30,7 +30,9 @@ internal sealed class AppendWorkload(World world, Workload workload) : SimWorklo
     {
         if (outcome == TransactionOutcome.Open) return;
         if (outcome == TransactionOutcome.Committed) _history.Committed(value);
-        else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut) _history.RolledBack(value);
+        else if (outcome is TransactionOutcome.RolledBack or TransactionOutcome.TimedOut
+                 or TransactionOutcome.NoGroupQuorum)
+            _history.RolledBack(value);
         if (++_ends % EndsBetweenLooks == 0) Judge();
     }
 
