@@ -41,6 +41,8 @@ internal static class BarrierCommand
                 terminal.Output.WriteLine(pass.IsSerial ? "first" : "passed");
                 foreach (var party in pass.Parties.Where(party => party.Text != ""))
                     terminal.Output.WriteLine($"{party.Node}: {party.Text}");
+                // The release may come before the withdrawal, but a script that was interrupted must not go on.
+                stop.ThrowIfCancellationRequested();
                 return ExitCode.Success;
             });
     }

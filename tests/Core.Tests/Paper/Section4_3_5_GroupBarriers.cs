@@ -65,12 +65,12 @@ public sealed class Section4_3_5_GroupBarriers
         Assert.Equal([NameOf(0)], parties[2].Last<BarrierTold>().Nodes);
     }
 
-    /// <summary>BA3: the outcome does not depend on whether the node was lost before the barrier was made.</summary>
+    /// <summary>BA3: a node that is down when the barrier is made may be booting, and is waited for.</summary>
     [Theory]
     [InlineData(PartyLoss.Break, false, PartyLost)]
-    [InlineData(PartyLoss.Break, true, PartyLost)]
+    [InlineData(PartyLoss.Break, true, Joined)]
     [InlineData(PartyLoss.Shrink, false, Released)]
-    [InlineData(PartyLoss.Shrink, true, Released)]
+    [InlineData(PartyLoss.Shrink, true, Joined)]
     [InlineData(PartyLoss.Wait, false, Joined)]
     [InlineData(PartyLoss.Wait, true, Joined)]
     public void A_named_node_is_lost_before_its_party_joins(PartyLoss onLoss, bool isDown, BarrierOutcome outcome)

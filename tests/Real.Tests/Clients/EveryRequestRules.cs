@@ -10,7 +10,7 @@ namespace Ocf.Tests;
 /// Rules for every request that a component declares (paper 4.1), on simulated and on real nodes. A new request is
 /// covered without a line here, unless it changes something and takes no key (<see cref="Repetitions"/>).
 /// </summary>
-public abstract class EveryRequestRules
+public abstract class EveryRequestRules : AskedWorld
 {
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(10);
 
@@ -253,35 +253,6 @@ public abstract class EveryRequestRules
 
         Assert.NotEqual(0, lost);
     }
-
-    /// <summary>The time of the world, since any moment.</summary>
-    protected abstract TimeSpan Now { get; }
-
-    /// <summary>How long an answer may take that waits for nothing.</summary>
-    protected abstract TimeSpan Promptly { get; }
-
-    protected abstract Task BecomeQuorateAsync();
-
-    /// <summary>As an administrator, to the only node that runs in a cluster of three.</summary>
-    protected abstract Task<IAskingProgram> ConnectAloneAsync();
-
-    protected abstract void StartOtherNodes();
-
-    /// <param name="access">What the user of the program may do.</param>
-    protected abstract Task<IAskingProgram> ConnectAsync(ClientAccess? access);
-
-    protected abstract void KillNode();
-
-    /// <summary>How much the node keeps for programs.</summary>
-    protected abstract Task<int> CountKeptAsync();
-
-    /// <summary>The node takes its requests while no program reads. A real node does that by itself.</summary>
-    protected virtual void LetNodeWork()
-    {
-    }
-
-    /// <summary>Lets a moment pass.</summary>
-    protected abstract Task PauseAsync();
 
     /// <summary>The frame of call 1, with a field in its request that this release does not know.</summary>
     private static byte[] LaterFrame(ClientRequest request, ulong tag)

@@ -101,8 +101,8 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
     }
 
     /// <summary>
-    /// Reports the watched nodes that the view lacks. A report counts only in its view, because a node may be back in
-    /// the next one.
+    /// Reports the watched nodes that have left the view. A node that the session has never seen may still be booting.
+    /// A report counts only in its view, because a node may be back in the next one.
     /// </summary>
     public void LookForLost(View view, Effects effects)
     {
@@ -111,7 +111,8 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         _lookedIn = view.Id;
         foreach (var call in _calls.Values)
         {
-            var lost = call.Watched - view.Nodes;
+            call.Seen |= call.Watched & view.Nodes;
+            var lost = call.Seen - view.Nodes;
             if (lost.IsEmpty || call.ReportedIn == view.Id) continue;
             call.ReportedIn = view.Id;
             var report = new SessionCall(SessionStep.NodesLost, call.Session, lost.Bits);
@@ -191,6 +192,8 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         public bool IsWithdrawn { get; set; }
 
         public NodeSet Watched { get; set; }
+
+        public NodeSet Seen { get; set; }
 
         public ViewId ReportedIn { get; set; }
     }

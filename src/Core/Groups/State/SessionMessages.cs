@@ -88,7 +88,7 @@ internal sealed record SessionAnswer(ProgramCall To, ClientAnswer Answer, bool I
 internal sealed record SessionTimer(ProgramCall To, ulong Revision, TimeSpan Delay, NodeSet UntilOff)
     : SessionNotice(To);
 
-/// <summary>The node of the session is to report each view that lacks some of these nodes.</summary>
+/// <summary>The node of the session is to report each view that has lost some of these nodes.</summary>
 internal sealed record SessionWatch(ProgramCall To, NodeSet Nodes) : SessionNotice(To);
 
 internal sealed record SessionDue(ulong Session, ulong Revision) : Alarm;
