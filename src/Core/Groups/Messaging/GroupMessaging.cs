@@ -84,8 +84,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         switch (input.Event)
         {
             case ItemsOrdered ordered when ordered.View == _view?.Id:
-                Invariant.That(input.From == _view.Coordinator);
-                OnOrdered(ordered, effects);
+                OnOrdered(input.From, ordered, effects);
                 break;
             case ItemsGiven given when given.View == _view?.Id && _sequencer is not null:
                 _sequencer.Take(input.From, given);
@@ -211,8 +210,9 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         SendSoon(effects);
     }
 
-    private void OnOrdered(ItemsOrdered ordered, Effects effects)
+    private void OnOrdered(NodeId from, ItemsOrdered ordered, Effects effects)
     {
+        Invariant.That(from == _view?.Coordinator);
         Invariant.That(ordered.View == _stream.Id.View);
         if (!_stream.TryTake(ordered.First, ordered.Items)) return;
         _stream.OnStable(ordered.Stable);

@@ -284,7 +284,7 @@ internal sealed class GroupPrograms
     /// <summary>The program is not, or no longer, in the group.</summary>
     private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
     {
-        Invariant.That(why != GroupOutcome.Done && seat.IsMember);
+        Invariant.That(_seats.Find(seat.Call) == seat);
         Speakers.Abandon(seat, null);
         seat.TellOut(why, effects);
         _seats.Remove(seat);

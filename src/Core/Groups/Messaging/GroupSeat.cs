@@ -106,6 +106,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
 
     public void TellView(View view, Effects effects)
     {
+        Invariant.That(view.Contains(id.Node));
         if (!join.WantsViews) return;
         string[] nodes = [.. view.Members.Select(member => node.Configuration.NameOf(member.Node))];
         Tell(new GroupViewBegins(view.Id.Packed, nodes), effects);
@@ -141,6 +142,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>Its last news.</summary>
     public void TellOut(GroupOutcome why, Effects effects)
     {
+        Invariant.That(why != GroupOutcome.Done && IsMember);
         TellHeard(effects);
         Answer(new SaidInGroup(why), effects);
     }
@@ -148,6 +150,7 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>Keeps its answers until <see cref="Release"/>. False if they are kept already.</summary>
     public bool TryHold()
     {
+        Invariant.That(_heard.Count == 0);
         if (_held is not null) return false;
         _held = [];
         return true;
@@ -166,11 +169,13 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
             held.Insert(message, Loss);
         }
 
+        Invariant.That(loss < 0 || message < 0 || held.IndexOf(Loss) <= message);
         foreach (var answer in held) Answer(answer, effects);
     }
 
     private void Answer(ClientAnswer answer, Effects effects)
     {
+        Invariant.That(_held is not [.., SaidInGroup]); // That answer ends the call.
         if (_held is null) effects.Answer(call, answer, isLast: answer is SaidInGroup);
         else _held.Add(answer);
     }

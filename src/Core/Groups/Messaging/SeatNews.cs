@@ -17,6 +17,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     /// <param name="only">The only program that hears the message; null for all of the group.</param>
     public void Hear(string group, in MessageTold message, ProgramCall? only)
     {
+        Invariant.That((only is null) == (message.About == 0));
         foreach (var seat in seats.Of(group))
             if ((only is null || seat.Id == only) && seat.Hear(message))
                 _hearing.Add(seat);
@@ -41,6 +42,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     /// <summary>Every decision that was on its way within this node has come.</summary>
     public void Release(Effects effects)
     {
+        Invariant.That(IsAllTold); // Else a message would pass the loss.
         foreach (var seat in _held) seat.Release(quorum.IsQuorate(seat.Group) == true, effects);
         _held.Clear();
     }
