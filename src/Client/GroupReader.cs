@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -7,11 +8,20 @@ namespace Ocf.Client;
 /// Makes events of what the node tells: keeps the members, puts long messages together, and keeps messages back until
 /// the program has the state that they change.
 /// </summary>
-internal sealed class GroupReader(bool skipsOwn)
+internal sealed class GroupReader(string group, bool skipsOwn)
 {
-    private readonly SortedDictionary<ProgramCall, GroupMember> _members = [];
+    private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
+        .WithComparer(Comparer<GroupMember>.Create((one, other) => one.Call.CompareTo(other.Call)));
+
+    private readonly Dictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
     private readonly List<byte> _state = [];
+
+    // The last members that were sent away. What they had said before may still come.
+    private readonly Queue<GroupMember> _expelled = [];
+
+    // Events share most of this list, because a copy for each change would cost the square of the members.
+    private ImmutableSortedSet<GroupMember> _listed = Nobody;
 
     // Null unless the state is on its way.
     private List<GroupMessage>? _early;
@@ -28,6 +38,7 @@ internal sealed class GroupReader(bool skipsOwn)
         GroupSaid said => Hear(said.Messages),
         MessageAbandoned abandoned => Forget(abandoned.From),
         GroupViewEnds ends => [End(ends)],
+        GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
         GroupStateTold told => TakeState(told),
         GroupQuorumTold told => [new GroupQuorumChanged(HasQuorum = told.IsQuorate)],
@@ -43,27 +54,34 @@ internal sealed class GroupReader(bool skipsOwn)
     private GroupTransition End(GroupViewEnds ends)
     {
         _endedView = ends.View;
-        return new(ends.View, [.. _members.Values.Where(member => ends.Together.Contains(member.Call.Node))]);
+        return new(ends.View, [.. _listed.Where(member => ends.Together.Contains(member.Call.Node))]);
     }
 
     private GroupMembers Change(GroupChanged changed)
     {
-        var gone = new List<GoneMember>();
+        var (listed, gone) = (_listed.ToBuilder(), new List<GoneMember>());
         foreach (var (id, reason) in changed.Gone)
-            if (_members.Remove(id, out var member))
+            if (_members.Remove(id, out var member) && listed.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
+        foreach (var (member, because) in gone)
+            if (because == GoneBecause.Expelled)
+                _expelled.Enqueue(member);
+        while (_expelled.Count > GroupChanged.MaxMembers) _expelled.Dequeue();
 
         var (joined, met) = (new List<GroupMember>(), new List<GroupMember>());
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
-            if (!_members.ContainsKey(each.Id)) joined.Add(member);
-            if (!_members.ContainsKey(each.Id) && each.WasThere) met.Add(member);
+            var isNew = !_members.ContainsKey(each.Id);
+            if (isNew) joined.Add(member);
+            else listed.Remove(member);
+            if (isNew && each.WasThere) met.Add(member);
+            listed.Add(member);
             _members[each.Id] = member;
             if (!each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers([.. _members.Values], joined, gone, changed.View) { Met = met };
+        return new GroupMembers(_listed = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
     }
 
     private IEnumerable<GroupEvent> TakeState(GroupStateTold told)
@@ -122,15 +140,24 @@ internal sealed class GroupReader(bool skipsOwn)
         return _early is null ? message : null;
     }
 
-    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content) =>
-        new(_members.GetValueOrDefault(told.From), content)
+    private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content)
+    {
+        var member = _members.GetValueOrDefault(told.From);
+        return new GroupMessage(member, content)
         {
+            Group = group,
+            Sender = member ?? StrangerOf(told.From, told.Outsider),
             Number = told.Number,
             View = told.View,
             IsSafe = told.IsSafe,
             IsTransitional = told.View == _endedView,
-            Sender = told.From,
+            Call = told.From,
         };
+    }
+
+    private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null
+        ? _expelled.FirstOrDefault(member => member.Call == id)
+        : MemberOf(new MemberJoined(id, outsider.Node, "", WasThere: false, outsider.Process));
 
     private static GroupMember MemberOf(MemberJoined told) =>
         new($"{told.Id.Node.Index}.{told.Id.Life}.{told.Id.Number}", told.Node, told.Text)

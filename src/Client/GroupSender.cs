@@ -10,7 +10,7 @@ namespace Ocf.Client;
 /// <summary>
 /// Sends messages to a group. While the node works on earlier ones, later ones gather and travel in one request.
 /// </summary>
-internal sealed class GroupSender(Connection connection, string group, ulong place) : IThreadPoolWorkItem
+internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolWorkItem
 {
     /// <summary>Requests without an answer yet.</summary>
     public const int MaxOpen = 32;
@@ -20,7 +20,6 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     private readonly SemaphoreSlim _turn = new(1);
     private readonly GatheredFrame _frame = new();
     private readonly int _overhead = GroupItem.Overhead + Encoding.UTF8.GetByteCount(group);
-    private ulong _requests;
     private int _unanswered;
     private bool _isDue;
     private bool _isWriting;
@@ -34,10 +33,10 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     /// <summary>Says something, or does something else that is about a member.</summary>
     public Task SendAsync(
         ReadOnlySequence<byte> content, GroupItemKind kind, ProgramCall to = default, GroupSend how = GroupSend.Agreed,
-        ulong about = 0)
+        ulong about = 0, MessageKey? key = null)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var whole = new Item(content, done, kind, to, how, about);
+        var whole = new Item(content, done, kind, to, how, about, key);
         // An asynchronous method would give the pool one more piece of work for each message.
         if (content.Length > GroupItem.MaxContent || !_turn.Wait(0)) return SendInTurnAsync(whole);
         var isTaken = _waiting.Writer.TryWrite(whole);
@@ -104,19 +103,17 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     public void End()
     {
         Interlocked.Exchange(ref _isOver, true);
-        var fault = new NodeUnavailableException("the place in the group is lost; the message may have been heard");
-        _waiting.Writer.TryComplete(fault);
-        foreach (var items in _open.Values)
-        foreach (var item in items)
-            item.Done.TrySetException(fault);
-        while (_waiting.Reader.TryRead(out var item)) item.Done.TrySetException(fault);
+        _waiting.Writer.TryComplete(Lost());
+        foreach (var items in _open.Values) Fail(items);
+        while (_waiting.Reader.TryRead(out var item)) Fail([item]);
     }
 
-    /// <summary>Ends, and waits for a request that is half written: another frame must not land within it.</summary>
-    public async Task EndAsync()
+    private static NodeUnavailableException Lost() =>
+        new("the place in the group is lost; the message may have been heard");
+
+    private static void Fail(Item[] items)
     {
-        End();
-        while (Volatile.Read(ref _isWriting)) await Task.Delay(1).ConfigureAwait(false);
+        foreach (var item in items) item.Done.TrySetException(Lost());
     }
 
     private void FlushSoon()
@@ -130,21 +127,11 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     {
         while (CanAsk && !Interlocked.Exchange(ref _isWriting, true))
         {
-            try
+            while (CanAsk && TakeRequest() is [_, ..] items)
             {
-                while (CanAsk && TakeRequest() is [_, ..] items)
-                {
-                    var call = place + ++_requests;
-                    _open[call] = items;
-                    Interlocked.Increment(ref _unanswered);
-                    // The end of the connection has not seen these items.
-                    if (Volatile.Read(ref _isOver)) End();
-                    else await AskAsync(items, call).ConfigureAwait(false);
-                }
-            }
-            catch (ObjectDisposedException)
-            {
-                End();
+                var asking = place.TryAskAsync((connection, call) => AskAsync(connection, call, items));
+                // The end of the place may not have seen these items.
+                if (!await asking.ConfigureAwait(false) || Volatile.Read(ref _isOver)) Fail(items);
             }
 
             Interlocked.Exchange(ref _isWriting, false);
@@ -164,20 +151,24 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         }
     }
 
-    private Task AskAsync(Item[] items, ulong call)
+    private Task AskAsync(Connection connection, ulong call, Item[] items)
     {
-        var (content, _, kind, to, how, about, isPart) = items[^1];
+        _open[call] = items;
+        Interlocked.Increment(ref _unanswered);
+        var (content, _, kind, to, how, about, key, isPart) = items[^1];
         if (kind != GroupItemKind.Said)
             return connection.AskAsync(
-                new ActInGroup(group, place, kind, to, new Payload(content.ToArray()), isPart, about), default, call);
+                new ActInGroup(group, place.Call, kind, to, new(content.ToArray()), isPart, about), default, call);
         var say = new SayInGroup(
-            group, place, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+            group, place.Call, [], how.HasFlag(GroupSend.Safe), isPart, how.HasFlag(GroupSend.WithQuorum));
+        if (key is not null) say = say with { Once = key.Text, Node = key.Node, Life = key.Life };
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome switch
     {
-        GroupOutcome.Unknown => new OutcomeUnknownException("the members have changed, and some may have heard it"),
+        GroupOutcome.Unknown => new OutcomeUnknownException(
+            "some may have heard it: the members have changed, or its key is repeated or of another life of a node"),
         GroupOutcome.Busy => new RequestRefusedException("the node has too much under way; try again"),
         GroupOutcome.TimedOut => new RequestRefusedException("the program has paused within a long message; try again"),
         GroupOutcome.NoQuorum => new RequestRefusedException("the group has no quorum here"),
@@ -185,7 +176,7 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         _ => new RequestRefusedException("the program is not a member yet, or not any more"),
     };
 
-    /// <summary>As much as fits one message between nodes; a part of a long message ends it.</summary>
+    /// <summary>As much as fits one message between nodes; a part ends it, and a key is for one message.</summary>
     private Item[] TakeRequest()
     {
         var items = new List<Item>();
@@ -193,10 +184,10 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
         while (items.Count < SayInGroup.MaxMessages && _waiting.Reader.TryPeek(out var next))
         {
             bytes += _overhead + (int)next.Content.Length;
-            if (items is [var first, ..] && (next.Kind, next.How) != (first.Kind, first.How)) break;
+            if (items is [var first, ..] && (next.Kind, next.How, next.Key) != (first.Kind, first.How, null)) break;
             if (bytes > ItemsOrdered.Length || !_waiting.Reader.TryRead(out var item)) break;
             items.Add(item);
-            if (item.IsPart || item.Kind != GroupItemKind.Said) break;
+            if (item.IsPart || item.Key is not null || item.Kind != GroupItemKind.Said) break;
         }
 
         return [.. items];
@@ -205,5 +196,5 @@ internal sealed class GroupSender(Connection connection, string group, ulong pla
     /// <summary>What is said, or a part of it. A message fails with any part, and is done with the last.</summary>
     private sealed record Item(
         ReadOnlySequence<byte> Content, TaskCompletionSource Done, GroupItemKind Kind, ProgramCall To, GroupSend How,
-        ulong About, bool IsPart = false);
+        ulong About, MessageKey? Key, bool IsPart = false);
 }

@@ -58,6 +58,21 @@ public sealed class CoordinationTests : IDisposable
         await Assert.ThrowsAsync<OutcomeUnknownException>(() => waiting);
     }
 
+    /// <summary>BA2, BA8: the only party is released as soon as it has entered, so the cancellation is late.</summary>
+    [Fact]
+    public async Task A_party_that_cancels_is_told_of_a_release_that_was_decided_before()
+    {
+        await using var barrier = await Cluster.JoinBarrierAsync("b", new() { Parties = 1 });
+        for (var generation = 1UL; generation <= 10; generation++)
+        {
+            using var patience = new CancellationTokenSource();
+            var entering = barrier.EnterAsync("", patience.Token);
+            await patience.CancelAsync();
+            var pass = await entering;
+            Assert.Equal((generation, true), (pass.Generation, pass.IsSerial));
+        }
+    }
+
     /// <summary>VO2, VO7.</summary>
     [Fact]
     public async Task A_script_proposes_and_a_program_votes_in_two_phases()
@@ -158,6 +173,17 @@ public sealed class CoordinationTests : IDisposable
         using var shell = new OcfProgram("event", "read", "a", "b", "--cursor", "c", "--socket", _local.Socket);
         await Patience.UntilAsync(() => shell.HasExited || shell.Output.Contains("last"), "the events are printed", 90);
         Assert.Equal("b 2: \na 3: last\n", shell.Output);
+    }
+
+    /// <summary>EV4: events are published while the reader opens one topic after the other.</summary>
+    [Fact]
+    public async Task A_reader_of_several_topics_has_no_gap_at_its_start()
+    {
+        string[] names = ["a", "b", "c", "d", "e", "f"];
+        var reading = Cluster.Topic("a").ReadAsync(new Subscription { OtherTopics = names }).Take(12).ToListAsync();
+        for (var i = 0; !reading.IsCompleted; i++) await Cluster.Topic(i % 2 == 0 ? "a" : "f").PublishAsync($"{i}");
+        var read = (await reading).ConvertAll(each => int.Parse(each.Text));
+        Assert.Equal(Enumerable.Range(read[0], 12), read);
     }
 
     /// <summary>EV7.</summary>

@@ -12,6 +12,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     where THead : class, IWirePart<THead>
     where TMember : class, IWirePart<TMember>
 {
+    /// <summary>Whether the members may act for the name. Only a voting group has a rule for that.</summary>
+    public virtual bool HasQuorum => false;
+
     protected StateEditor State => state;
 
     /// <summary>All its fields are zero for a new name.</summary>
@@ -80,6 +83,11 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
     {
     }
 
+    /// <summary>Nodes that a member watches (<see cref="SessionWatch"/>) are not in the view.</summary>
+    protected virtual void OnNodesLost(NodeSet nodes)
+    {
+    }
+
     /// <summary>The members are closed, and stay among <see cref="Members"/> until they are removed.</summary>
     protected virtual void OnGone(IReadOnlyList<Session<TMember>> gone, bool hasDied)
     {
@@ -142,6 +150,9 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
                 break;
             case SessionStep.Cancel:
                 OnCancel(member, call.About);
+                break;
+            case SessionStep.NodesLost:
+                OnNodesLost(new NodeSet(call.About));
                 break;
             case SessionStep.Leave or SessionStep.Die:
                 member.IsOpen = false;
