@@ -127,20 +127,13 @@ public sealed class Cluster(string? socket = null)
         GroupService.GetAsync(this, cancellation);
 
     /// <summary>The groups that there are, by name, with the number of their members.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(CancellationToken cancellation = default)
-    {
-        var groups = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        for (var after = ""; ;)
-        {
-            using var connection = await ConnectAsync(cancellation).ConfigureAwait(false);
-            await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
-            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold told })
-                throw new NodeUnavailableException("the node ended before it answered");
-            foreach (var (name, members) in told.Groups) groups[name] = members;
-            if (told.Groups.Count < GroupsTold.MaxGroups) return groups;
-            after = told.Groups[^1].Group;
-        }
-    }
+    public Task<IReadOnlyDictionary<string, int>> ListGroupsAsync(CancellationToken cancellation = default) =>
+        GroupListing.NamesAsync(this, cancellation);
+
+    /// <summary>The members of a group now; none if there is no such group. They do not see this program.</summary>
+    /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+    public Task<IReadOnlyList<GroupMember>> ListMembersAsync(string group, CancellationToken cancellation = default) =>
+        GroupListing.MembersAsync(this, group, cancellation);
 
     /// <summary>Which resources run where. A member that does not answer delays this by a token at most.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>

@@ -22,6 +22,9 @@ internal sealed class Connection : IDisposable
     /// <summary>A read waits on the thread that has begun it, and so needs no thread of the runtime.</summary>
     public bool ReadsInPlace { get; set; }
 
+    /// <summary>The bytes of the answer that was read last.</summary>
+    public int LastLength { get; private set; }
+
     /// <summary>A whole answer has come, so the next read needs no system call.</summary>
     public bool HasAnswer => _end - _begin >= ClientFrames.HeaderLength
         && ClientFrames.LengthOf(_bytes.AsSpan(_begin), _end - _begin - ClientFrames.HeaderLength) is not null;
@@ -115,6 +118,7 @@ internal sealed class Connection : IDisposable
             var header = await ReadAsync(ClientFrames.HeaderLength, cancellation).ConfigureAwait(false);
             if (ClientFrames.LengthOf(header.Span, ClientFrames.MaxTold) is not { } length) return null;
             var frame = await ReadAsync(length, cancellation).ConfigureAwait(false);
+            LastLength = length;
             return ClientFrames.TryDecode<ClientTold>(frame.Span, Composition.Codec, out var told) ? told : null;
         }
         catch (IOException)

@@ -61,10 +61,12 @@ internal sealed class GroupLine
     /// Writes the request with this number. Calls are numbered in the order of their frames, because the node refuses a
     /// number below that of a place which was left.
     /// </param>
+    /// <param name="cancellation">Ends the wait for the frames of other calls. Nothing is written then.</param>
     /// <returns>False if the line or the place has ended.</returns>
-    public async Task<bool> TryCallAsync(GroupPlace caller, Func<Connection, ulong, Task> write)
+    public async Task<bool> TryCallAsync(
+        GroupPlace caller, Func<Connection, ulong, Task> write, CancellationToken cancellation)
     {
-        await _turn.WaitAsync().ConfigureAwait(false);
+        await _turn.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
             var call = ++_lastCall;
@@ -91,7 +93,7 @@ internal sealed class GroupLine
     }
 
     /// <summary>Gives up a place, behind any request that is half written.</summary>
-    /// <param name="call">The call by which the place was taken.</param>
+    /// <param name="call">The call by which the place was taken. The node ignores zero, for none.</param>
     /// <param name="hasFailed">The others are told that the member has died.</param>
     public async Task LeaveAsync(ulong call, bool hasFailed)
     {
@@ -147,7 +149,7 @@ internal sealed class GroupLine
     {
         if (!_callers.TryGetValue(told.Call, out var caller)) return;
         if (told.Call != caller.Call) EndRequest(told.Call);
-        caller.Take(told);
+        caller.Take(told, Connection.LastLength);
     }
 
     private void EndRequest(ulong call)

@@ -20,7 +20,7 @@ internal sealed class GroupLines(Cluster cluster)
     public async Task<GroupPlace> JoinAsync(JoinGroup join, bool readsInPlace, CancellationToken cancellation)
     {
         var place = await TakePlaceAsync(readsInPlace, cancellation).ConfigureAwait(false);
-        await place.JoinAsync(join).ConfigureAwait(false);
+        await place.JoinAsync(join, cancellation).ConfigureAwait(false);
         return place;
     }
 

@@ -33,8 +33,9 @@ public sealed record GroupOptions
     public bool NeedsClusterQuorum { get; init; }
 
     /// <summary>
-    /// Every message is sent <see cref="GroupSend.WithQuorum"/>, so only the partition with quorum goes on. Without a
-    /// <see cref="Quorum"/> of its own the group has that of the cluster.
+    /// Messages and replies are sent <see cref="GroupSend.WithQuorum"/>, so only the partition with quorum goes on.
+    /// Without a <see cref="Quorum"/> of its own the group has that of the cluster. A member that names no rules is
+    /// bound by this one only from its first event on.
     /// </summary>
     public bool IsPrimaryOnly { get; init; }
 

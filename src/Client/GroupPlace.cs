@@ -7,14 +7,17 @@ namespace Ocf.Client;
 /// <summary>What one member asks and is told on a <see cref="GroupLine"/>, which may be shared.</summary>
 internal sealed class GroupPlace(GroupLine line)
 {
+    /// <summary>So many bytes of answers wait on a shared line: four of the longest messages.</summary>
+    public const int MaxBytes = 4 * SayInGroup.MaxLength;
+
     /// <summary>So many answers wait on a shared line: about as many as node and kernel keep otherwise.</summary>
     private const int MaxWaiting = 2 * ProgramCalls.MaxWaiting;
 
-    private readonly Channel<ClientTold>? _answers =
-        line.IsShared ? Channel.CreateBounded<ClientTold>(MaxWaiting) : null;
-
+    private readonly Channel<Answer>? _answers = line.IsShared ? Channel.CreateBounded<Answer>(MaxWaiting) : null;
     private readonly CancellationTokenSource _ending = new();
+    private long _bytes;
     private bool _hasLeft;
+    private volatile bool _isEvicted;
 
     /// <summary>The call by which the program is in the group.</summary>
     public ulong Call { get; private set; }
@@ -24,23 +27,43 @@ internal sealed class GroupPlace(GroupLine line)
     /// <summary>On a line that is not shared: the next read needs no system call.</summary>
     public bool HasAnswer => line.Connection.HasAnswer;
 
-    public Task JoinAsync(JoinGroup join) =>
-        line.TryCallAsync(this, (connection, call) => connection.AskAsync(join, default, Call = call));
+    /// <summary>The place is given up if the wait is cancelled.</summary>
+    public async Task JoinAsync(JoinGroup join, CancellationToken cancellation)
+    {
+        var joining = line.TryCallAsync(
+            this, (connection, call) => connection.AskAsync(join, default, Call = call), cancellation);
+        try
+        {
+            await joining.WaitAsync(cancellation).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            _ = LeaveAfterAsync(joining);
+            throw;
+        }
+    }
 
     /// <summary>Begins a call that has one answer. See <see cref="GroupLine.TryCallAsync"/>.</summary>
     /// <returns>False if the place is lost or left.</returns>
     public async Task<bool> TryAskAsync(Func<Connection, ulong, Task> write) =>
         await line.WaitForRoomAsync(_ending.Token).ConfigureAwait(false)
-        && await line.TryCallAsync(this, write).ConfigureAwait(false);
+        && await line.TryCallAsync(this, write, default).ConfigureAwait(false);
 
     /// <inheritdoc cref="Connection.ReadAsync(CancellationToken)"/>
     public Task<ClientTold?> ReadAsync(CancellationToken cancellation) =>
         _answers is null ? line.Connection.ReadAsync(cancellation) : NextAsync(_answers, cancellation);
 
     /// <summary>Keeps an answer from a shared line. A member that does not read loses its place.</summary>
-    public void Take(ClientTold told)
+    public void Take(ClientTold told, int length)
     {
-        if (_answers?.Writer.TryWrite(told) == false) _ = LeaveAsync(hasFailed: true);
+        if (_answers is null || IsOver) return;
+        if (Interlocked.Add(ref _bytes, length) <= MaxBytes && _answers.Writer.TryWrite(new(told, length))) return;
+        _isEvicted = true;
+        _ = LeaveAsync(hasFailed: true);
+        while (_answers.Reader.TryRead(out _))
+        {
+            // The program may keep the group for long, and never read.
+        }
     }
 
     /// <summary>No more answers will come.</summary>
@@ -60,8 +83,21 @@ internal sealed class GroupPlace(GroupLine line)
         return line.LeaveAsync(Call, hasFailed);
     }
 
-    private static async Task<ClientTold?> NextAsync(Channel<ClientTold> answers, CancellationToken cancellation) =>
-        await answers.Reader.WaitToReadAsync(cancellation).ConfigureAwait(false) && answers.Reader.TryRead(out var told)
-            ? Connection.Accept(told)
-            : null;
+    /// <summary>A frame that is half written must be finished, because other groups use the line.</summary>
+    private async Task LeaveAfterAsync(Task joining)
+    {
+        await joining.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await LeaveAsync(hasFailed: false).ConfigureAwait(false);
+    }
+
+    private async Task<ClientTold?> NextAsync(Channel<Answer> answers, CancellationToken cancellation)
+    {
+        if (!await answers.Reader.WaitToReadAsync(cancellation).ConfigureAwait(false)) return null;
+        // An eviction may have dropped the answer before this one.
+        if (!answers.Reader.TryRead(out var next) || _isEvicted) return null;
+        Interlocked.Add(ref _bytes, -next.Length);
+        return Connection.Accept(next.Told);
+    }
+
+    private readonly record struct Answer(ClientTold Told, int Length);
 }

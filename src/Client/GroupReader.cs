@@ -11,7 +11,7 @@ namespace Ocf.Client;
 internal sealed class GroupReader(string group, bool skipsOwn)
 {
     private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
-        .WithComparer(Comparer<GroupMember>.Create((one, other) => one.Call.CompareTo(other.Call)));
+        .WithComparer(Comparer<GroupMember?>.Create((one, other) => Nullable.Compare(one?.Call, other?.Call)));
 
     private readonly Dictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];

@@ -20,7 +20,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     /// <summary>
     /// A place in a group has room for <see cref="MaxWaiting"/> answers of its own, so that a busy group does not cost
-    /// the program its other groups. The rooms of a program together hold so many times as much.
+    /// the program its quiet groups. The rooms of a program together hold so many times as much. All answers leave in
+    /// one order, so a second busy group can overflow behind the first.
     /// </summary>
     public const int OwnRooms = 32;
 
@@ -28,6 +29,11 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
 
     /// <summary>So many more answers may wait for each further call: all of them may be answered at once.</summary>
     private const int WaitingPerCall = 8;
+
+    /// <summary>
+    /// The places of a user that may only read share <see cref="MaxWaiting"/> answers. Each has so many besides.
+    /// </summary>
+    private const int ReaderReserve = MaxWaiting / OwnRooms;
 
     private const int MaxLost = 100_000;
 
@@ -43,6 +49,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     private readonly Queue<ulong> _lost = new();
     private readonly SortedDictionary<ulong, Room> _ownRooms = [];
     private readonly Room _common = new();
+    private readonly Room _notices = new();
 
     // The highest number of a call that ended before its last answer. That answer may still come, and must not be taken
     // for one to another call.
@@ -92,7 +99,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (isRemote && !routes.Kinds[routes.OwnerOf(request.Tag)].RunsOnRemoteNodes)
             return Refuse(call, ClientStatus.Invalid, "a remote node only runs resources: ask on a member");
         _open.Add(call);
-        if (request.HasOwnRoom && access >= ClientAccess.Use) _ownRooms[call] = new Room();
+        if (request.HasOwnRoom) _ownRooms[call] = new Room();
         _hasUsed |= request.Needs >= ClientAccess.Use;
         return request with { Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer };
     }
@@ -112,12 +119,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     {
         _mostOpen = Math.Max(_open.Count, _waiting.Count == 0 ? 0 : _mostOpen);
         var room = _ownRooms.GetValueOrDefault(told.Call, _common);
-        var isFull = room == _common
-            ? room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen)
-            : room.Waiting >= MaxWaiting || _waiting.Count - _common.Waiting >= OwnRooms * MaxWaiting;
-        if (isFull) return told.Call == 0 ? null : EndAsLost(told.Call);
-        room.Waiting++;
-        _waiting.Enqueue((told, room));
+        if (IsFull(room)) return told.Call == 0 ? null : EndAsLost(told.Call);
+        Put(told, room);
         return null;
     }
 
@@ -126,12 +129,12 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public Event? Lose(ulong call) => _open.Contains(call) ? EndAsLost(call) : null;
 
     /// <summary>
-    /// What the program is told next: of its lost calls, when it has read everything else. Null for nothing.
+    /// What the program is told next; null for nothing. It is told of a lost place in a group in its turn, and of other
+    /// lost calls when it has read everything else.
     /// </summary>
     public ClientTold? Next()
     {
-        if (!_waiting.TryDequeue(out var next))
-            return _lost.TryDequeue(out var lost) ? new ClientTold(lost, ClientStatus.Lost, "", default, true) : null;
+        if (!_waiting.TryDequeue(out var next)) return _lost.TryDequeue(out var lost) ? NoticeOf(lost) : null;
         next.Room.Waiting--;
         return next.Told;
     }
@@ -148,10 +151,27 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     public Event? Refuse(ulong call, ClientStatus status, string why) =>
         Keep(new ClientTold(call, status, why, default, true));
 
+    private static ClientTold NoticeOf(ulong lost) => new(lost, ClientStatus.Lost, "", default, true);
+
+    private bool IsFull(Room room)
+    {
+        if (room == _common) return room.Waiting >= MaxWaiting + WaitingPerCall * Math.Max(0, _mostOpen - MaxOpen);
+        var rooms = access >= ClientAccess.Use ? OwnRooms : room.Waiting < ReaderReserve ? 2 : 1;
+        return room.Waiting >= MaxWaiting || _waiting.Count - _common.Waiting - _notices.Waiting >= rooms * MaxWaiting;
+    }
+
+    private void Put(ClientTold told, Room room)
+    {
+        room.Waiting++;
+        _waiting.Enqueue((told, room));
+    }
+
     private Event? EndAsLost(ulong call)
     {
         Losses++;
-        _lost.Enqueue(call);
+        // The other groups of the program may never let the queue become empty.
+        if (_ownRooms.ContainsKey(call) && _notices.Waiting < MaxOpen) Put(NoticeOf(call), _notices);
+        else _lost.Enqueue(call);
         return Drop(call, isLost: true);
     }
 

@@ -197,12 +197,21 @@ internal sealed class ClientSession(
                 // One turn of a busy node brings more than the usual buffer holds, so the program could never catch up.
                 if (_hasLongAnswers && !_isEnlarged) SocketBuffers.Enlarge(socket);
                 _isEnlarged = _hasLongAnswers;
-                var sent = socket.Send(CollectionsMarshal.AsSpan(_gathered), SocketFlags.None, out var error);
-                if (error is not (SocketError.Success or SocketError.WouldBlock)) throw new SocketException((int)error);
-                _gathered.RemoveRange(0, Math.Max(0, sent));
+                _gathered.RemoveRange(0, Send(CollectionsMarshal.AsSpan(_gathered)));
                 if (_gathered.Count > 0) return false;
                 if (_gathered.Capacity > MaxKeptRoom) _gathered.TrimExcess();
             }
         }
+    }
+
+    /// <returns>How many bytes the kernel has taken; all of them if the program has closed its end.</returns>
+    private int Send(ReadOnlySpan<byte> bytes)
+    {
+        var sent = socket.Send(bytes, SocketFlags.None, out var error);
+        if (error is SocketError.Success or SocketError.WouldBlock) return Math.Max(0, sent);
+        if (error is not (SocketError.Shutdown or SocketError.ConnectionReset)) throw new SocketException((int)error);
+        // The requests in the socket are still read, or a member that has left would seem to have died.
+        socket.Shutdown(SocketShutdown.Receive);
+        return bytes.Length;
     }
 }

@@ -138,6 +138,37 @@ public sealed class RequestBurstTests
         }
     }
 
+    /// <summary>X10: the neighbour never lets the queue become empty.</summary>
+    [Theory]
+    [InlineData(ClientAccess.Read)]
+    [InlineData(ClientAccess.Use)]
+    public void A_flooded_listener_is_told_of_its_loss_while_its_neighbour_goes_on(ClientAccess access)
+    {
+        var calls = new ProgramCalls(1, access, Composition.RoutesOf(_cluster.Configuration));
+        for (var call = 1UL; call <= 2; call++) calls.Take(new ClientAsk(call, new JoinGroup($"g{call}", "", false)));
+        var news = new ClientTold(1, ClientStatus.Answered, "", default, false);
+        for (var i = 0; i <= ProgramCalls.MaxWaiting; i++) calls.Keep(news);
+        Assert.Null(calls.Keep(news with { Call = 2 }));
+        for (var i = 0; i < ProgramCalls.MaxWaiting; i++) Assert.Equal(news, calls.Next());
+        Assert.Equal(news with { Status = ClientStatus.Lost, IsLast = true }, calls.Next());
+        Assert.Equal(news with { Call = 2 }, calls.Next());
+    }
+
+    /// <summary>X10: each lost place leaves its answers behind.</summary>
+    [Fact]
+    public void A_user_that_may_only_read_gains_little_room_by_listening_again_and_again()
+    {
+        var calls = new ProgramCalls(1, ClientAccess.Read, Composition.RoutesOf(_cluster.Configuration));
+        for (var call = 1UL; call <= 1000; call++)
+        {
+            calls.Take(new ClientAsk(call, new JoinGroup("g", "", false)));
+            var news = new ClientTold(call, ClientStatus.Answered, "", default, false);
+            while (calls.Losses < (int)call) calls.Keep(news);
+        }
+
+        Assert.Equal(2 * ProgramCalls.MaxWaiting + ProgramCalls.MaxOpen, calls.Waiting);
+    }
+
     /// <summary>S7: the writer may be in the middle of its work, so the value of its lock must become stale.</summary>
     [Fact]
     public void A_lost_call_is_no_clean_release()

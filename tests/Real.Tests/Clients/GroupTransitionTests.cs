@@ -71,7 +71,7 @@ public sealed class GroupTransitionTests
         var (place, rest) = (new GroupPlace(line), new TaskCompletionSource());
         var join = new JoinGroup("g", "", IsMember: true);
         var part = new SayInGroup("g", 1, [new Payload(new byte[GroupItem.MaxContent])], false, IsPart: true);
-        await place.JoinAsync(join);
+        await place.JoinAsync(join, default);
         var asking = place.TryAskAsync(async (connection, call) =>
         {
             var frame = ClientFrames.Encode(new ClientAsk(call, part));

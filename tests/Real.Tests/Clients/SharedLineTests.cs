@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Groups;
 using Ocf.Hosting;
 
 namespace Ocf.Tests;
@@ -42,7 +43,41 @@ public sealed class SharedLineTests : IAsyncLifetime
             Assert.True(heard.Content.Span.SequenceEqual(ContentOf(i)));
         }
 
-        static byte[] ContentOf(int sender) => [.. Enumerable.Repeat((byte)sender, 500_000)];
+        static byte[] ContentOf(int sender)
+        {
+            var content = new byte[500_000];
+            new Random(sender).NextBytes(content);
+            return content;
+        }
+    }
+
+    /// <summary>GM2: the node has answers to write when the line is closed, and has not read the last frame.</summary>
+    [Fact]
+    public async Task A_member_that_leaves_behind_many_requests_has_not_died()
+    {
+        await using var staying = await Cluster.JoinAsync("g");
+        var place = new GroupPlace(new GroupLine(await Cluster.ConnectAsync(default), isShared: true));
+        await place.JoinAsync(new JoinGroup("g", "", IsMember: true), default);
+        await place.ReadAsync(default).WaitAsync(Limit);
+        var asks = Enumerable.Range(100, 5000).Select(call => new ClientAsk((ulong)call, new AskGroupService()));
+        byte[] frames = [.. asks.SelectMany(ClientFrames.Encode)];
+        await place.TryAskAsync((connection, _) => connection.AskAsync([frames]));
+        await place.LeaveAsync(hasFailed: false);
+        var gone = staying.ReadAsync().OfType<GroupMembers>().SelectMany(told => told.Gone).FirstAsync().AsTask();
+        Assert.Equal(GoneBecause.Left, (await gone.WaitAsync(Limit)).Because);
+    }
+
+    /// <summary>GM1: all groups by name, and the members of each.</summary>
+    [Fact]
+    public async Task A_program_lists_the_members_of_one_group_or_of_all()
+    {
+        await using var second = await Cluster.JoinAsync("g1");
+        await second.ReadAsync().FirstAsync();
+        foreach (var (name, count) in await Cluster.ListGroupsAsync())
+            Assert.Equal(count, (await Cluster.ListMembersAsync(name)).Count);
+        Assert.Equal(_joined[0].Own, Assert.Single(await Cluster.ListMembersAsync("g0")));
+        Assert.Empty(await Cluster.ListMembersAsync("none"));
+        Assert.Equal(-1, ((IList<GroupMember?>)await Cluster.ListMembersAsync("g0")).IndexOf(null));
     }
 
     /// <summary>X10.</summary>

@@ -71,17 +71,19 @@ internal sealed class GroupPrograms
             return;
         }
 
+        var needsQuorum = act.Kind == GroupItemKind.Replied && _table.RulesOf(act.Group) is { IsPrimaryOnly: true };
+        var lacksQuorum = needsQuorum && Quorum.IsQuorate(act.Group) != true;
         // A new member would wait for ever for a state of which a part was refused.
-        if (_own.IsFull && act.Kind != GroupItemKind.StateGiven)
+        if (lacksQuorum || (_own.IsFull && act.Kind != GroupItemKind.StateGiven))
         {
-            effects.Answer(act.Call, new SaidInGroup(GroupOutcome.Busy));
+            effects.Answer(act.Call, new SaidInGroup(lacksQuorum ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
             return;
         }
 
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
         _own.Add(
             new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
-            new Speech(act.Call, 1));
+            new Speech(act.Call, 1, needsQuorum));
     }
 
     /// <summary>A program wants no more answers, or has died.</summary>

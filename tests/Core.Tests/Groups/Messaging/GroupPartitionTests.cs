@@ -51,6 +51,22 @@ public sealed class GroupPartitionTests
         Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[2], c));
     }
 
+    /// <summary>GS10, GS11.</summary>
+    [Fact]
+    public void A_reply_in_a_primary_only_group_needs_quorum()
+    {
+        var cluster = Formed(3);
+        var join = new JoinGroup("g", "", true, new GroupRules(false, false, IsPrimaryOnly: true));
+        var reply = new ActInGroup("g", 1, GroupItemKind.Replied, default, default, false, About: 1);
+        var program = new TestProgram(cluster, 2).Ask(join).Ask(reply);
+        cluster.Isolate(2);
+        program.Ask(reply);
+        cluster.RunSeconds(3);
+        Assert.Equal(
+            [GroupOutcome.Done, GroupOutcome.Unknown, GroupOutcome.NoQuorum],
+            program.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
+    }
+
     /// <summary>GS2: a safe message that a lost node lacks comes only after the transitional view.</summary>
     [Fact]
     public void A_transitional_view_comes_before_the_messages_that_lost_nodes_may_lack()

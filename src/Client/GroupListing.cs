@@ -1,0 +1,41 @@
+using Ocf.Groups;
+
+namespace Ocf.Client;
+
+/// <summary>Which groups there are, and which members they have (paper 4.3.1).</summary>
+internal static class GroupListing
+{
+    public static async Task<IReadOnlyDictionary<string, int>> NamesAsync(
+        Cluster cluster, CancellationToken cancellation)
+    {
+        var groups = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        for (var after = ""; ;)
+        {
+            using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+            await connection.AskAsync(new ListGroups(after), cancellation).ConfigureAwait(false);
+            if (await connection.ReadAsync(cancellation).ConfigureAwait(false) is not { Answer: GroupsTold told })
+                throw new NodeUnavailableException("the node ended before it answered");
+            foreach (var (name, members) in told.Groups) groups[name] = members;
+            if (told.Groups.Count < GroupsTold.MaxGroups) return groups;
+            after = told.Groups[^1].Group;
+        }
+    }
+
+    public static async Task<IReadOnlyList<GroupMember>> MembersAsync(
+        Cluster cluster, string group, CancellationToken cancellation)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(group);
+        TextLimit.Check(group, GroupName.MaxText, "the name of a group");
+        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        // A long list comes in parts, and the view marks its end.
+        var listen = new JoinGroup(group, "", IsMember: false, WantsViews: true);
+        await connection.AskAsync(listen, cancellation).ConfigureAwait(false);
+        var reader = new GroupReader(group, skipsOwn: false);
+        IReadOnlyList<GroupMember> members = [];
+        while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } told)
+            foreach (var happened in reader.Read(told.Answer))
+                if (happened is GroupMembers part) members = part.Members;
+                else return members;
+        throw new NodeUnavailableException("the node ended before it answered");
+    }
+}
