@@ -44,6 +44,7 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
             .FirstAsync(told => told.Members.Count == Members).AsTask())).WaitAsync(Limit);
         output.WriteLine($"all know each other after {time.Elapsed}");
         Assert.Equal(members.Select(member => member.Own?.Id).Order(), lists[0].Members.Select(one => one.Id).Order());
+        Assert.Equal(lists[0].Members, await cluster.ListMembersAsync("g").WaitAsync(Limit));
         await using var speaker = await Other.ListenAsync("g");
         await speaker.SendAsync("hello");
         await Task.WhenAll(members.Select(member => member.ReadAsync().OfType<GroupMessage>().FirstAsync().AsTask()))
