@@ -69,6 +69,8 @@ internal sealed class GroupLine
         await _turn.WaitAsync(cancellation).ConfigureAwait(false);
         try
         {
+            // A semaphore may still give the turn to a waiter that was cancelled a moment ago.
+            cancellation.ThrowIfCancellationRequested();
             var call = ++_lastCall;
             if (IsShared) _callers[call] = caller;
             // The end of the line may have missed this caller.

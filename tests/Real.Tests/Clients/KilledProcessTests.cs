@@ -116,7 +116,7 @@ public sealed class KilledProcessTests : IDisposable
                 name: alone
                 key-file: key
                 nodes:
-                  only: {address: 127.46.{{id / 250 % 250}}.{{id % 250 + 1}}}
+                  only: {address: 127.44.{{id / 250 % 250}}.{{id % 250 + 1}}}
                 properties: {fencing-enabled: false}
                 """);
             using var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"));

@@ -10,7 +10,8 @@ public sealed class StragglerTests : ChangingCluster
     [Fact]
     public async Task The_others_pass_when_a_straggler_is_off_and_not_if_its_fencing_is_refused()
     {
-        await StartAsync("a b c", Text("a b c", "web").Replace("fence_test}", "fence_test, targets: [a, b]}"));
+        var text = Text("a b c", "web", network: 150);
+        await StartAsync("a b c", text.Replace("fence_test}", "fence_test, targets: [a, b]}"));
         var agent = Folder.Script("fence/next", $"""
             case $(cat) in
                 *action=off*) kill -9 {Nodes["b"].Id} && touch {Folder.At("fenced")} ;;

@@ -4,7 +4,7 @@ namespace Ocf.Tests;
 public sealed class RemoteNodeTests : ChangingCluster
 {
     /// <summary>Another one than that of the tests that run at the same time.</summary>
-    private const int Network = 170;
+    private const int Network = 160;
 
     [Fact]
     public async Task A_remote_node_takes_up_a_new_configuration_and_runs_the_instances_of_a_clone()
