@@ -9,7 +9,10 @@ public sealed class OutcomeUnknownException(string message) : TimeoutException(m
 /// <summary>The cluster does not do what it was asked, or its release cannot. Nothing was done.</summary>
 public sealed class RequestRefusedException(string message) : InvalidOperationException(message)
 {
-    /// <summary>Why a barrier or voting group has refused it, or that a member was expelled; else null.</summary>
+    /// <summary>
+    /// Why a group, barrier or queue has refused it; else null. A message gets <c>TryAgain</c> from flow control,
+    /// <c>TooFewVoters</c> without quorum, and <c>NotAdmitted</c> where only members speak.
+    /// </summary>
     public Groups.RefusalReason? Reason { get; init; }
 
     /// <summary>The user of this program lacks the right that the request needs.</summary>

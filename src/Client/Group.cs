@@ -32,7 +32,7 @@ public sealed class Group : IAsyncDisposable
     private Group(GroupPlace place, string name, GroupOptions? options)
     {
         (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
-        _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false);
+        _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false, isMember: options is not null);
         _sender = new GroupSender(place, name);
         if (_handler is null)
         {
@@ -248,7 +248,7 @@ public sealed class Group : IAsyncDisposable
 
     private RequestRefusedException Refusal(GroupOutcome outcome) => new($"'{_name}': {WhyOut(outcome)}")
     {
-        Reason = outcome == GroupOutcome.Expelled ? RefusalReason.Expelled : null,
+        Reason = GroupSender.ReasonOf(outcome),
     };
 
     private static string WhyOut(GroupOutcome outcome) => outcome switch

@@ -5,10 +5,10 @@ using Ocf.Kernel;
 namespace Ocf.Client;
 
 /// <summary>
-/// Makes events of what the node tells: keeps the members, puts long messages together, and keeps messages back until
+/// Makes events of what the node tells: keeps the members, puts long messages together, and keeps events back until
 /// the program has the state that they change.
 /// </summary>
-internal sealed class GroupReader(string group, bool skipsOwn)
+internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
     private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
         .WithComparer(Comparer<GroupMember?>.Create((one, other) => Nullable.Compare(one?.Call, other?.Call)));
@@ -24,7 +24,7 @@ internal sealed class GroupReader(string group, bool skipsOwn)
     private ImmutableSortedSet<GroupMember> _listed = Nobody;
 
     // Null unless the state is on its way.
-    private List<GroupMessage>? _early;
+    private List<GroupEvent>? _early;
     private ulong _endedView;
 
     /// <summary>The program itself, once it is in the group: the first one that was not there before.</summary>
@@ -32,7 +32,17 @@ internal sealed class GroupReader(string group, bool skipsOwn)
 
     public bool HasQuorum { get; private set; }
 
-    public IEnumerable<GroupEvent> Read(Message? answer) => answer switch
+    public IEnumerable<GroupEvent> Read(Message? answer)
+    {
+        if (answer is GroupStateTold told) return TakeState(told);
+        var events = EventsOf(answer);
+        if (_early is null) return events;
+        // A reply is for this program alone, and changes no state of the group.
+        _early.AddRange(events.Where(happened => happened is not GroupReply));
+        return events.OfType<GroupReply>();
+    }
+
+    private IReadOnlyList<GroupEvent> EventsOf(Message? answer) => answer switch
     {
         GroupChanged changed => [Change(changed)],
         GroupSaid said => Hear(said.Messages),
@@ -40,7 +50,6 @@ internal sealed class GroupReader(string group, bool skipsOwn)
         GroupViewEnds ends => [End(ends)],
         GroupViewBegins begins => [new GroupView(begins.View, begins.Nodes)],
         GroupAsked asked => [new GroupApplication(MemberOf(asked.Program))],
-        GroupStateTold told => TakeState(told),
         GroupQuorumTold told => [new GroupQuorumChanged(HasQuorum = told.IsQuorate)],
         _ => [],
     };
@@ -78,7 +87,7 @@ internal sealed class GroupReader(string group, bool skipsOwn)
             if (isNew && each.WasThere) met.Add(member);
             listed.Add(member);
             _members[each.Id] = member;
-            if (!each.WasThere) Own ??= member;
+            if (isMember && !each.WasThere) Own ??= member;
         }
 
         return new GroupMembers(_listed = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
@@ -91,9 +100,11 @@ internal sealed class GroupReader(string group, bool skipsOwn)
             case GroupStateStep.Wanted:
                 return [new StateAsked(told.Member, told.Request)];
             case GroupStateStep.Coming or GroupStateStep.Begins:
+                // The state will hold what has happened until now.
+                var before = TakeEarly().Where(happened => happened is not GroupMessage);
                 _early = [];
                 _state.Clear();
-                return [];
+                return before;
             case GroupStateStep.Lost:
                 return TakeEarly();
             default:
@@ -102,7 +113,7 @@ internal sealed class GroupReader(string group, bool skipsOwn)
         }
     }
 
-    private List<GroupMessage> TakeEarly()
+    private List<GroupEvent> TakeEarly()
     {
         var early = _early ?? [];
         _early = null;
@@ -118,7 +129,7 @@ internal sealed class GroupReader(string group, bool skipsOwn)
         return heard;
     }
 
-    /// <summary>Null if more of the message is to come, its beginning is not known, or it has to wait.</summary>
+    /// <summary>Null if more of the message is to come, or its beginning is not known.</summary>
     private GroupEvent? Hear(MessageTold told)
     {
         var content = told.Content.Bytes;
@@ -135,9 +146,7 @@ internal sealed class GroupReader(string group, bool skipsOwn)
             _parts.Remove(told.From);
         }
 
-        var message = MessageOf(told, content);
-        _early?.Add(message);
-        return _early is null ? message : null;
+        return MessageOf(told, content);
     }
 
     private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content)

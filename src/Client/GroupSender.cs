@@ -151,6 +151,17 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         }
     }
 
+    public static RefusalReason ReasonOf(GroupOutcome outcome) => outcome switch
+    {
+        GroupOutcome.Busy or GroupOutcome.TimedOut => RefusalReason.TryAgain,
+        GroupOutcome.NoQuorum => RefusalReason.TooFewVoters,
+        GroupOutcome.NoMember or GroupOutcome.Refused => RefusalReason.NotAdmitted,
+        GroupOutcome.OtherRules => RefusalReason.OtherRules,
+        GroupOutcome.Expelled => RefusalReason.Expelled,
+        GroupOutcome.Full => RefusalReason.Full,
+        _ => RefusalReason.Invalid,
+    };
+
     private Task AskAsync(Connection connection, ulong call, Item[] items)
     {
         _open[call] = items;
@@ -165,15 +176,18 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         return connection.AskAsync(_frame.Of(call, say, Array.ConvertAll(items, item => item.Content)));
     }
 
-    private static Exception FaultOf(GroupOutcome outcome) => outcome switch
+    private static Exception FaultOf(GroupOutcome outcome) => outcome == GroupOutcome.Unknown
+        ? new OutcomeUnknownException(
+            "some may have heard it: the members have changed, or its key is repeated or of another life of a node")
+        : new RequestRefusedException(WhyNot(outcome)) { Reason = ReasonOf(outcome) };
+
+    private static string WhyNot(GroupOutcome outcome) => outcome switch
     {
-        GroupOutcome.Unknown => new OutcomeUnknownException(
-            "some may have heard it: the members have changed, or its key is repeated or of another life of a node"),
-        GroupOutcome.Busy => new RequestRefusedException("the node has too much under way; try again"),
-        GroupOutcome.TimedOut => new RequestRefusedException("the program has paused within a long message; try again"),
-        GroupOutcome.NoQuorum => new RequestRefusedException("the group has no quorum here"),
-        GroupOutcome.NoMember => new RequestRefusedException("only members may do that in this group"),
-        _ => new RequestRefusedException("the program is not a member yet, or not any more"),
+        GroupOutcome.Busy => "the node has too much under way; try again",
+        GroupOutcome.TimedOut => "the program has paused within a long message; try again",
+        GroupOutcome.NoQuorum => "the group has no quorum here",
+        GroupOutcome.NoMember => "only members may do that in this group",
+        _ => "the program is not a member yet, or not any more",
     };
 
     /// <summary>As much as fits one message between nodes; a part ends it, and a key is for one message.</summary>

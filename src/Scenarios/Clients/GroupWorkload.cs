@@ -45,7 +45,9 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
         {
             _group = group;
             _link = workload.Stage.Connect(node, this);
-            var rules = new GroupRules(false, false, group == "g1" ? GroupQuorumRule.LastView : GroupQuorumRule.None);
+            // Some programs name no rules, so partitions may make one group with different rules.
+            var hasRules = group == "g1" && _link.Session % 4 != 0;
+            var rules = new GroupRules(false, false, hasRules ? GroupQuorumRule.LastView : GroupQuorumRule.None);
             _link.Ask(Place, new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true));
             workload.Work(this, dice);
         }
@@ -109,7 +111,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
             {
                 Act(GroupItemKind.StateGiven, joiner, _replica.Content, wanted.Request);
             }
-            else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled })
+            else if (answer is SaidInGroup { Outcome: GroupOutcome.Expelled or GroupOutcome.OtherRules })
             {
                 Ended();
             }

@@ -22,9 +22,10 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
 
     public static IReadOnlyList<GroupRule> AllRules { get; } =
     [
-        ViewRules.SelfInclusion, ViewRules.LocalMonotonicity, ViewRules.InitialView, ViewRules.TransitionalSet,
-        ViewRules.VirtualSynchrony, DeliveryRules.Integrity, DeliveryRules.NoDuplication, DeliveryRules.SameView,
-        DeliveryRules.SendingView, OrderRules.Fifo, OrderRules.Causal, OrderRules.TotalOrder, DeliveryRules.Safe,
+        ViewRules.SelfInclusion, ViewRules.SameMembers, ViewRules.LocalMonotonicity, ViewRules.InitialView,
+        ViewRules.TransitionalSet, ViewRules.VirtualSynchrony, DeliveryRules.Integrity, DeliveryRules.NoDuplication,
+        DeliveryRules.SameView, DeliveryRules.SendingView, OrderRules.Fifo, OrderRules.Causal, OrderRules.TotalOrder,
+        DeliveryRules.Safe,
     ];
 
     /// <summary>The rules that the history must keep.</summary>
@@ -70,7 +71,7 @@ public sealed class GroupJudge(params IReadOnlyList<GroupRule> except)
     {
         if (!_views.TryGetValue(told.View, out var view))
             _views.Add(told.View, view = new SeenView(told.View, told.Members));
-        Blame(told.Line, rule => rule.OnView(process, view, told.Together));
+        Blame(told.Line, rule => rule.OnView(process, view, told));
         foreach (var last in _views.Values)
         {
             if (last == view || last.Number > view.Number || last.Passed.Contains(process)) continue;

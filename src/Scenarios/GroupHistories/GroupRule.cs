@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// <param name="Id">As reports and commands name it.</param>
 public sealed record GroupRule(string Id, string Sentence)
 {
-    internal Func<SeenProcess, SeenView, IReadOnlyList<string>?, string?> OnView { get; init; } = (_, _, _) => null;
+    internal Func<SeenProcess, SeenView, GroupViewEntry, string?> OnView { get; init; } = (_, _, _) => null;
 
     internal Func<SeenProcess, string?> OnSent { get; init; } = _ => null;
 

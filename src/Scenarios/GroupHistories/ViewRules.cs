@@ -5,9 +5,17 @@ internal static class ViewRules
 {
     public static GroupRule SelfInclusion { get; } = new("self-inclusion", "a process is a member of its views")
     {
-        OnView = (process, view, _) => view.Members.Contains($"{process}")
+        OnView = (process, view, told) => told.Members.Contains(told.Process)
             ? null
             : $"{process} is told of {view}, and is not in it",
+    };
+
+    public static GroupRule SameMembers { get; } = new("same-members", "a view has the same members for all processes")
+    {
+        OnView = (process, view, told) =>
+            told.Members.All(view.Members.Contains) && view.Members.All(told.Members.Contains)
+                ? null
+                : $"{process} is told other members of {view} than {view.Arrivals[0].Process} is",
     };
 
     public static GroupRule LocalMonotonicity { get; } = new("local-monotonicity", "the views of a process only grow")
@@ -26,8 +34,9 @@ internal static class ViewRules
     public static GroupRule TransitionalSet { get; } = new(
         "transitional-set", "a process knows which members come from its own view")
     {
-        OnView = (process, view, together) =>
+        OnView = (process, view, told) =>
         {
+            var together = told.Together;
             var stranger = together?.FirstOrDefault(name =>
                 !view.Members.Contains(name) || (name != $"{process}" && process.View?.Members.Contains(name) != true));
             if (stranger is not null)

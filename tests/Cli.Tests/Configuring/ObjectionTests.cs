@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Cli;
 using Ocf.Real;
 using Ocf.Scenarios;
@@ -22,6 +23,21 @@ public sealed class ObjectionTests
             .Select(each => $"{(each.CanBeForced ? "with --force" : "never")}: {each.Why}");
         if (says is null) Assert.Empty(objections);
         else Assert.StartsWith(says, Assert.Single(objections));
+    }
+
+    [Theory]
+    [InlineData("nodes:", "properties: {fencing-enabled: false}\nnodes:", 3, "without fencing a resource", true)]
+    [InlineData("10.0.0.3, votes: 1", "10.0.0.3, votes: 2", 2, "the members would have no quorum", true)]
+    [InlineData("10.0.0.3,", "10.0.0.3, number: 7,", 3, "'n2' would get another number", false)]
+    public void An_edit_is_refused(string old, string text, int members, string says, bool canBeForced)
+    {
+        var view = new ViewStatus(
+            1, "n0", [.. Enumerable.Range(0, members).Select(i => new MemberStatus($"n{i}", 1, 1))], []);
+        var status = StatusMapperTests.Coordinator with { View = view, KnowsAll = true };
+        var next = Encoding.UTF8.GetBytes(Encoding.UTF8.GetString(BytesOf("1 1 1", "all")).Replace(old, text));
+        Assert.Contains(
+            ChangeRules.Judge(FileOf("1 1 1", "all"), ConfigurationApplier.Read(next, "next"), status),
+            each => each.Why.StartsWith(says) && each.CanBeForced == canBeForced);
     }
 
     /// <summary>The node that is asked still runs "1 1 1 1", by which both files are harmless.</summary>
@@ -60,6 +76,6 @@ public sealed class ObjectionTests
         var nodes = votes.Split(' ').Select((each, i) => $"  n{i}: {{address: 10.0.0.{i + 1}, votes: {each}}}\n");
         var text = $"name: c\nkey-file: key\nfencing: [{{id: pdu, agent: fence_test, targets: {targets}}}]\n"
             + $"nodes:\n{string.Concat(nodes)}";
-        return System.Text.Encoding.UTF8.GetBytes(text);
+        return Encoding.UTF8.GetBytes(text);
     }
 }

@@ -98,6 +98,23 @@ public sealed class Section4_3_1_GroupMembership
         Assert.Equal(["+a", "+c"], Heard(cluster.Nodes[0], member));
     }
 
+    /// <summary>GM5, GM6: the message would have its place right behind a join that does not succeed.</summary>
+    [Theory]
+    [InlineData(true, false, GroupOutcome.NoMember)]
+    [InlineData(false, true, GroupOutcome.NoMember)]
+    [InlineData(false, false, GroupOutcome.Done)]
+    public void A_program_speaks_at_once_in_a_closed_group_only_if_its_join_is_certain(
+        bool asksMembers, bool namesOtherRules, GroupOutcome outcome)
+    {
+        var cluster = Formed(3);
+        Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: true, asksMembers));
+        var (node, rules) = (cluster.Nodes[1], new GroupRules(false, AsksMembers: namesOtherRules));
+        var member = StatePrograms.Ask(node, call => new JoinGroup("g", "", IsMember: true, rules) { Call = call });
+        var said = member with { Number = member.Number + 1 };
+        node.Raise(new SayInGroup("g", member.Number, [default], false, false) { Call = said });
+        Assert.Equal(outcome, Outcome(node, said, cluster));
+    }
+
     /// <summary>GM6: a program joins when a member lets it in, and a member can be sent away.</summary>
     [Fact]
     public void Members_decide_which_programs_may_join_and_stay()

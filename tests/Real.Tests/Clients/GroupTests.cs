@@ -163,7 +163,8 @@ public sealed class GroupTests : IDisposable
         while (await news.MoveNextAsync())
         {
             if (news.Current is not GroupApplication { Program: var program }) continue;
-            await Assert.ThrowsAsync<RequestRefusedException>(() => outsider.SendAsync("hello"));
+            var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => outsider.SendAsync("hello"));
+            Assert.Equal(Groups.RefusalReason.NotAdmitted, refused.Reason);
             await group.AdmitAsync(program);
             await group.SetTextAsync("boss");
             break;
@@ -178,12 +179,8 @@ public sealed class GroupTests : IDisposable
             {
             }
         });
-        await Assert.ThrowsAsync<RequestRefusedException>(async () =>
-        {
-            await foreach (var _ in other.ReadAsync())
-            {
-            }
-        });
+        var kept = await Assert.ThrowsAsync<RequestRefusedException>(async () => await other.ReadAsync().CountAsync());
+        Assert.Equal(Groups.RefusalReason.OtherRules, kept.Reason);
     }
 
     /// <summary>GM8, GS4, GS8, GS11.</summary>

@@ -37,9 +37,12 @@ public sealed class GroupTransitionTests
         GroupSaid SaidIn(ulong view) => new([new MessageTold(own, default, false, false, 1, view, true, 0)]);
     }
 
-    /// <summary>GQ5, GS5: the view changes between two parts, and nobody hears the message.</summary>
-    [Fact]
-    public async Task A_long_message_is_not_done_if_a_part_of_it_was_dropped()
+    /// <summary>GQ5, GS5, GS6: the first part fails, and the program can tell why.</summary>
+    [Theory]
+    [InlineData(GroupOutcome.Unknown, null)]
+    [InlineData(GroupOutcome.Busy, RefusalReason.TryAgain)]
+    [InlineData(GroupOutcome.NoQuorum, RefusalReason.TooFewVoters)]
+    public async Task A_long_message_is_not_done_if_a_part_of_it_was_dropped(GroupOutcome first, RefusalReason? reason)
     {
         using var folder = new TemporaryFolder();
         using var listener = Listen(folder);
@@ -52,12 +55,32 @@ public sealed class GroupTransitionTests
             await node.ReadExactlyAsync(header);
             await node.ReadExactlyAsync(new byte[ClientFrames.LengthOf(header, ClientFrames.MaxTold) ?? 0]);
             if (call == 1) continue;
-            var said = new SaidInGroup(call == 2 ? GroupOutcome.Unknown : GroupOutcome.Done);
+            var said = new SaidInGroup(call == 2 ? first : GroupOutcome.Done);
             await node.WriteAsync(
                 ClientFrames.Encode(new ClientTold(call, ClientStatus.Answered, "", default, IsLast: true, said)));
         }
 
-        await Assert.ThrowsAsync<OutcomeUnknownException>(() => sending);
+        if (reason is null) await Assert.ThrowsAsync<OutcomeUnknownException>(() => sending);
+        else Assert.Equal(reason, (await Assert.ThrowsAsync<RequestRefusedException>(() => sending)).Reason);
+    }
+
+    /// <summary>GM9: a member speaks and leaves while the state is on its way.</summary>
+    [Fact]
+    public void What_happens_after_the_place_of_the_state_follows_the_state_in_its_order()
+    {
+        var (reader, other) = (new GroupReader("g", skipsOwn: false), new ProgramCall(new NodeId(1), 1, 1));
+        var said = new GroupSaid([new MessageTold(other, default, false, false, 1, 7, false, 0)]);
+        ClientAnswer[] answers =
+        [
+            StateStep(GroupStateStep.Coming), new GroupChanged(7, [new(other, "b", "", WasThere: true)], []), said,
+            StateStep(GroupStateStep.Begins), said, new GroupChanged(7, [], [new(other, GoneReason.Left)]),
+            StateStep(GroupStateStep.Ends),
+        ];
+        Assert.True(
+            answers.SelectMany(reader.Read).ToArray()
+                is [GroupMembers { Joined.Count: 1 }, GroupState, GroupMessage, GroupMembers { Gone.Count: 1 }]);
+
+        static GroupStateTold StateStep(GroupStateStep step) => new(step, default, default);
     }
 
     /// <summary>GM1, GS5: a frame that the kernel has taken only in part is finished before the next begins.</summary>

@@ -15,6 +15,8 @@ public sealed class GroupJudgeTests
 
     [Theory]
     [InlineData("self-inclusion", "a view 1 b")]
+    [InlineData("self-inclusion same-members", "a view 1 ab, b view 1 a")]
+    [InlineData("same-members", "a view 1 ab, b view 1 abc")]
     [InlineData("local-monotonicity", "a view 2 a, a view 1 a")]
     [InlineData("initial-view", "a send m")]
     [InlineData("transitional-set", Both + "c view 1.c c, a view 2 abc a, b view 2 abc ab")]

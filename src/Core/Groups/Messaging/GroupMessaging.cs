@@ -110,7 +110,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 if (_own.HasNew) SendSoon(effects);
                 break;
             case ActInGroup act:
-                _programs.Act(act, effects);
+                _programs.Speakers.Act(act, effects);
                 SendSoon(effects);
                 break;
             case ListGroups list:

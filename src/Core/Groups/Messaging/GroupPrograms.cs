@@ -60,32 +60,6 @@ internal sealed class GroupPrograms
         else if (view is not null) seat.TellAll(view, _table.MembersOf(join.Group), effects);
     }
 
-    /// <summary>A member does something else than speak.</summary>
-    public void Act(ActInGroup act, Effects effects)
-    {
-        var seat = _seats.Find(act.Group, act.Member, act.Call);
-        if (seat is not { IsIn: true, IsMember: true } || !GroupRequestRules.IsValid(act))
-        {
-            var refusal = GroupRequestRules.IsValid(act) ? GroupOutcome.NoMember : GroupOutcome.Invalid;
-            effects.Answer(act.Call, new SaidInGroup(refusal));
-            return;
-        }
-
-        var needsQuorum = act.Kind == GroupItemKind.Replied && _table.RulesOf(act.Group) is { IsPrimaryOnly: true };
-        var lacksQuorum = needsQuorum && Quorum.IsQuorate(act.Group) != true;
-        // A new member would wait for ever for a state of which a part was refused.
-        if (lacksQuorum || (_own.IsFull && act.Kind != GroupItemKind.StateGiven))
-        {
-            effects.Answer(act.Call, new SaidInGroup(lacksQuorum ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
-            return;
-        }
-
-        if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
-        _own.Add(
-            new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
-            new Speech(act.Call, 1, needsQuorum));
-    }
-
     /// <summary>A program wants no more answers, or has died.</summary>
     public void End(CallEnded ended)
     {
@@ -114,6 +88,7 @@ internal sealed class GroupPrograms
                 _states.Ask(group);
         foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
+        if (_introductions.HaveEnded()) Unite(null, effects);
         Quorum.Begin(_view, effects);
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
@@ -127,12 +102,34 @@ internal sealed class GroupPrograms
     {
         Invariant.That(place > 0 && _begun is not null && _begun.Nodes.Contains(item.From.Node));
         _own.Settle(item, effects);
-        if (!_introductions.Take(item)) return false;
+        var isTaken = _introductions.Take(item);
+        if (_introductions.HaveEnded()) Unite(place, effects);
+        if (!isTaken) return false;
         TellEnds(item.Group, effects);
         Take(item, effects);
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
             Quorum.Look(item.Group, _view, place, effects);
         return true;
+    }
+
+    /// <summary>Partitions have met, and all nodes know the same members. Each group keeps one set of rules.</summary>
+    /// <param name="place">Null at the beginning of a view, when the quorum of all groups is decided anew.</param>
+    private void Unite(ulong? place, Effects effects)
+    {
+        foreach (var (group, gone) in _table.Unite())
+        {
+            Invariant.That(_table.MembersOf(group).Count > 0);
+            TellEnds(group, effects);
+            foreach (var member in gone)
+            {
+                _long.Abandon(group, member, effects);
+                if (_seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
+            }
+
+            MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
+            if (expelled.Length > 0) TellGone(group, expelled, effects);
+            if (place is { } at) Quorum.Look(group, _view, at, effects);
+        }
     }
 
     private void TellEnds(string group, Effects effects)

@@ -46,6 +46,32 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         effects.After(Patience, new RestDue(seat.Group, seat.Id, null));
     }
 
+    /// <summary>A member does something else than speak.</summary>
+    public void Act(ActInGroup act, Effects effects)
+    {
+        var seat = seats.Find(act.Group, act.Member, act.Call);
+        if (seat is not { IsIn: true, IsMember: true } || !GroupRequestRules.IsValid(act))
+        {
+            var refusal = GroupRequestRules.IsValid(act) ? GroupOutcome.NoMember : GroupOutcome.Invalid;
+            effects.Answer(act.Call, new SaidInGroup(refusal));
+            return;
+        }
+
+        var needsQuorum = act.Kind == GroupItemKind.Replied && table.RulesOf(act.Group) is { IsPrimaryOnly: true };
+        var lacksQuorum = needsQuorum && quorum.IsQuorate(act.Group) != true;
+        // A new member would wait for ever for a state of which a part was refused.
+        if (lacksQuorum || (own.IsFull && act.Kind != GroupItemKind.StateGiven))
+        {
+            effects.Answer(act.Call, new SaidInGroup(lacksQuorum ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
+            return;
+        }
+
+        if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
+        own.Add(
+            new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
+            new Speech(act.Call, 1, needsQuorum));
+    }
+
     public void OnRestDue(RestDue due, Effects effects)
     {
         if (seats.Find(due.Group, due.Seat) is not { } seat) return;
@@ -75,8 +101,11 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         if (seat?.Unfinished?.Bytes is { } said)
             return said + say.Messages[0].Bytes.Length > SayInGroup.MaxLength ? GroupOutcome.Invalid : null;
         if (own.IsFull) return GroupOutcome.Busy;
-        var isMember = seat is { IsMember: true, IsWaiting: false };
-        return table.RulesOf(say.Group) is { IsClosed: true } && !isMember ? GroupOutcome.NoMember : null;
+        if (table.RulesOf(say.Group) is not { IsClosed: true } rules) return null;
+        // A message may follow its join at once, unless that join can fail.
+        var isMember = seat is { IsMember: true }
+            && (seat.IsIn || (!rules.AsksMembers && (seat.Rules == default || seat.Rules == rules)));
+        return isMember ? null : GroupOutcome.NoMember;
     }
 }
 

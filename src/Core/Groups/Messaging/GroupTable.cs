@@ -22,6 +22,8 @@ internal sealed class GroupTable
     private readonly SortedDictionary<string, SortedDictionary<ProgramCall, MemberEntry>> _groups =
         new(StringComparer.Ordinal);
 
+    private readonly SortedDictionary<string, GroupRules> _rules = new(StringComparer.Ordinal);
+
     /// <summary>How many members there are in all groups.</summary>
     public int Count { get; private set; }
 
@@ -30,9 +32,8 @@ internal sealed class GroupTable
     public IReadOnlyDictionary<ProgramCall, MemberEntry> MembersOf(string group) =>
         _groups.TryGetValue(group, out var members) ? members : Nobody;
 
-    /// <summary>Those of its first member; when partitions meet, each may have had its own.</summary>
-    public GroupRules? RulesOf(string group) =>
-        _groups.TryGetValue(group, out var members) ? members.First().Value.Rules : null;
+    /// <summary>Those of its first member. While partitions meet, each still has its own.</summary>
+    public GroupRules? RulesOf(string group) => _rules.TryGetValue(group, out var rules) ? rules : null;
 
     /// <summary>A member that can give the state of the group to others; null if there is none.</summary>
     public ProgramCall? KeeperOf(string group)
@@ -61,6 +62,7 @@ internal sealed class GroupTable
         Invariant.That(id.Life > 0);
         if (!_groups.TryGetValue(group, out var members)) _groups.Add(group, members = []);
         if (!members.TryAdd(id, member)) return false;
+        _rules.TryAdd(group, member.Rules);
         Count++;
         return true;
     }
@@ -80,8 +82,30 @@ internal sealed class GroupTable
         if (!_groups.TryGetValue(group, out var members) || !members.Remove(member)) return false;
         Count--;
         Invariant.That(Count >= 0);
-        if (members.Count == 0) _groups.Remove(group);
+        if (members.Count == 0 && _groups.Remove(group)) _rules.Remove(group);
         return true;
+    }
+
+    /// <summary>
+    /// Partitions may have made a group of one name with different rules. Rules with a quorum win, then any rules that
+    /// were named, then those of the first member. The members with other rules are removed.
+    /// </summary>
+    /// <returns>The members that are gone, by the groups that have lost members or changed their rules here.</returns>
+    public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Unite()
+    {
+        var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
+        foreach (var (group, members) in _groups)
+        {
+            var rules = members.Values.Select(member => member.Rules)
+                .MaxBy(each => (each.Quorum != GroupQuorumRule.None, each != default));
+            ProgramCall[] gone = [.. members.Keys.Where(member => members[member].Rules != rules)];
+            foreach (var member in gone) Remove(group, member);
+            if (gone.Length > 0 || _rules[group] != rules) changes.Add((group, gone));
+            _rules[group] = rules;
+        }
+
+        Invariant.That(_rules.Count == _groups.Count);
+        return changes;
     }
 
     /// <summary>Removes the members on other nodes than these.</summary>

@@ -16,6 +16,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
     private NodeSet _side;
     private NodeSet _unflushed;
     private NodeSet _unannounced;
+    private bool _haveBegun;
 
     /// <summary>A new view begins. The table has only members on nodes that come to it together.</summary>
     public void Begin(NodeSet nodes, NodeSet together, Effects effects)
@@ -30,7 +31,7 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
 
         // A flush that is interrupted stays with the side that has begun it.
         _side = _unflushed.IsEmpty ? together : _side & together;
-        (_unflushed, _unannounced) = (nodes, nodes);
+        (_unflushed, _unannounced, _haveBegun) = (nodes, nodes, true);
         own.HoldBack();
         own.AddAhead(Mark(GroupItemKind.Flushed));
     }
@@ -54,6 +55,15 @@ internal sealed class Introductions(GroupTable table, OwnItems own, LongMessages
                 Invariant.That(isIntroduction == (_unflushed.IsEmpty && !_unannounced.IsEmpty));
                 return _unflushed.IsEmpty || _side.Contains(from);
         }
+    }
+
+    /// <summary>True once for each meeting, when its last round is over.</summary>
+    public bool HaveEnded()
+    {
+        Invariant.That(_haveBegun || _unannounced.IsEmpty);
+        if (!_haveBegun || !_unannounced.IsEmpty) return false;
+        _haveBegun = false;
+        return true;
     }
 
     private void GoOn(NodeSet unflushed, NodeSet unannounced)

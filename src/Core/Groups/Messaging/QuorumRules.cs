@@ -38,10 +38,13 @@ internal sealed class QuorumRules(GroupTable table)
     public void Look(string group, ulong view, ulong place, Effects effects)
     {
         var rules = table.RulesOf(group);
-        if (rules is { Quorum: GroupQuorumRule.None }) return;
+        if (rules is { Quorum: GroupQuorumRule.None } && !_quorate.ContainsKey(group)) return;
         var nodes = NodeSet.Empty;
-        foreach (var member in table.MembersOf(group).Keys) nodes += member.Node;
-        Invariant.That((rules is null) == nodes.IsEmpty);
+        // While partitions meet, members with the rules of another partition do not count.
+        foreach (var (id, member) in table.MembersOf(group))
+            if (member.Rules == rules && member.Rules.Quorum != GroupQuorumRule.None)
+                nodes += id.Node;
+        Invariant.That(rules is not null || nodes.IsEmpty);
         if (_nodes.TryGetValue(group, out var before) ? before == nodes : nodes.IsEmpty && place > 0) return;
         if (nodes.IsEmpty) _quorate.Remove(group);
         if (nodes.IsEmpty) _nodes.Remove(group);

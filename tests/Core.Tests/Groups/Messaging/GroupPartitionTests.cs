@@ -67,6 +67,47 @@ public sealed class GroupPartitionTests
             program.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
     }
 
+    /// <summary>GM7, GQ2: the first node makes a group of the same name without rules, while it is cut off.</summary>
+    [Theory]
+    [InlineData(GroupQuorumRule.Majority)]
+    [InlineData(GroupQuorumRule.LastView)]
+    public void Members_with_other_rules_are_put_out_when_partitions_meet(GroupQuorumRule rule)
+    {
+        var cluster = Formed(3);
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        var a = Join(cluster.Nodes[0], "a", cluster);
+        var b = Join(cluster.Nodes[1], "b", cluster, new GroupRules(false, false, rule));
+        Join(cluster.Nodes[2], "c", cluster);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.Equal(GroupOutcome.OtherRules, Outcome(cluster.Nodes[0], a, cluster));
+        Assert.Equal(["+b", "+c", "+a", "-Expelled"], Heard(cluster.Nodes[1], b));
+        var again = Join(cluster.Nodes[0], "a", cluster);
+        Assert.True(HasQuorum(0, again) && HasQuorum(1, b));
+        cluster.Isolate(1);
+        cluster.RunSeconds(3);
+        Assert.True(HasQuorum(0, again) && !HasQuorum(1, b));
+
+        bool HasQuorum(int node, ClientCall member) =>
+            cluster.Nodes[node].Told<ClientAnswer>(member).OfType<GroupQuorumTold>().Last().IsQuorate;
+    }
+
+    /// <summary>GM7: both partitions have named a quorum, so the rules of the first member stay.</summary>
+    [Fact]
+    public void No_member_goes_on_under_the_quorum_of_another_partition()
+    {
+        var cluster = Formed(3);
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Majority));
+        var b = Join(cluster.Nodes[1], "b", cluster, new GroupRules(false, false, GroupQuorumRule.Cluster));
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.Equal(GroupOutcome.OtherRules, Outcome(cluster.Nodes[1], b, cluster));
+        Assert.DoesNotContain(new GroupQuorumTold(IsQuorate: true), cluster.Nodes[0].Told<ClientAnswer>(a));
+    }
+
     /// <summary>GS2: a safe message that a lost node lacks comes only after the transitional view.</summary>
     [Fact]
     public void A_transitional_view_comes_before_the_messages_that_lost_nodes_may_lack()
