@@ -40,6 +40,21 @@ public sealed class Section4_3_2_GroupQuorum
                 is [.., GroupChanged { Gone.Count: 1 }, GroupQuorumTold { IsQuorate: false }, GroupSaid]);
     }
 
+    /// <summary>GQ1, GQ2: each side learns of the other's members at another place of the order.</summary>
+    [Theory]
+    [InlineData(GroupQuorumRule.Majority)]
+    [InlineData(GroupQuorumRule.LastView)]
+    public void A_member_that_was_cut_off_has_quorum_again_when_the_partitions_meet(GroupQuorumRule rule)
+    {
+        var cluster = Formed(3);
+        var members = cluster.Nodes.Select(node => Join(node, cluster, rule)).ToArray();
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        cluster.Heal();
+        cluster.RunSeconds(5);
+        Assert.EndsWith("yes no yes", Told(cluster.Nodes[0], members[0]));
+    }
+
     /// <summary>GQ1: the votes of the nodes are weights.</summary>
     [Fact]
     public void One_node_with_most_votes_outweighs_two()

@@ -89,7 +89,7 @@ internal sealed class GroupPrograms
         foreach (var (group, gone) in lost)
             TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
         if (_introductions.HaveEnded()) Unite(null, effects);
-        Quorum.Begin(_view, effects);
+        Quorum.Renew(_view, 0, effects);
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
             // Members that were not asked may let a program in.
@@ -124,12 +124,21 @@ internal sealed class GroupPrograms
             {
                 _long.Abandon(group, member, effects);
                 if (_seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
+                if (_own.IsOwn(member)) _own.Drop(member, effects);
+            }
+
+            // The members that were asked, or have let the program in, may be gone.
+            foreach (var seat in _seats.Of(group).Where(seat => seat.IsWaiting))
+            {
+                _own.Drop(seat.Id, effects);
+                _own.Add(seat.Joins(GroupItemKind.Joined));
             }
 
             MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
             if (expelled.Length > 0) TellGone(group, expelled, effects);
-            if (place is { } at) Quorum.Look(group, _view, at, effects);
         }
+
+        if (place is { } at) Quorum.Renew(_view, at, effects);
     }
 
     private void TellEnds(string group, Effects effects)

@@ -105,6 +105,16 @@ internal sealed class OwnItems(NodeId self)
         while (_held.TryDequeue(out var own)) _new.Enqueue(own);
     }
 
+    /// <summary>Takes back what a program did while partitions met. Earlier parts of it may have been heard.</summary>
+    public void Drop(ProgramCall program, Effects effects)
+    {
+        Invariant.That(IsOwn(program) && _held.Count == 0);
+        foreach (var own in _new)
+            if (own.Content.From == program && own.Speech is { } speech && --speech.Left == 0)
+                speech.End(GroupOutcome.Unknown, effects);
+        Sort([_new], own => own.Content.From == program ? null : _new);
+    }
+
     /// <summary>An item is in the common order.</summary>
     public void Settle(GroupItem item, Effects effects)
     {

@@ -25,27 +25,28 @@ internal sealed class QuorumRules(GroupTable table)
 
     public void Decide(GroupQuorumDecided decided) => _quorate[decided.Group] = decided.IsQuorate;
 
-    /// <summary>A new view: everything is told again.</summary>
-    public void Begin(ulong view, Effects effects)
+    /// <summary>
+    /// Everything is told again: in a new view, and when partitions have met. Each side has learnt of the other one at
+    /// another place of the order, and dynamic voting needs all nodes to name the same place.
+    /// </summary>
+    public void Renew(ulong view, ulong place, Effects effects)
     {
         Invariant.That(view > 0);
-        string[] known = [.. _nodes.Keys.Union(table.Names)];
-        _nodes.Clear();
-        foreach (var group in known) Look(group, view, 0, effects);
+        foreach (var group in _nodes.Keys.Union(table.Names).ToArray()) Look(group, view, place, effects, isAnew: true);
     }
 
     /// <summary>Something has changed in the group.</summary>
-    public void Look(string group, ulong view, ulong place, Effects effects)
+    public void Look(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
     {
         var rules = table.RulesOf(group);
-        if (rules is { Quorum: GroupQuorumRule.None } && !_quorate.ContainsKey(group)) return;
+        if (rules is { Quorum: GroupQuorumRule.None } && !_nodes.ContainsKey(group)) return;
         var nodes = NodeSet.Empty;
         // While partitions meet, members with the rules of another partition do not count.
         foreach (var (id, member) in table.MembersOf(group))
             if (member.Rules == rules && member.Rules.Quorum != GroupQuorumRule.None)
                 nodes += id.Node;
         Invariant.That(rules is not null || nodes.IsEmpty);
-        if (_nodes.TryGetValue(group, out var before) ? before == nodes : nodes.IsEmpty && place > 0) return;
+        if (!isAnew && _nodes.GetValueOrDefault(group) == nodes) return;
         if (nodes.IsEmpty) _quorate.Remove(group);
         if (nodes.IsEmpty) _nodes.Remove(group);
         else _nodes[group] = nodes;

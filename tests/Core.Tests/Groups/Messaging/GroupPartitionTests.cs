@@ -93,6 +93,28 @@ public sealed class GroupPartitionTests
             cluster.Nodes[node].Told<ClientAnswer>(member).OfType<GroupQuorumTold>().Last().IsQuorate;
     }
 
+    /// <summary>GM5, GM7: the member speaks again and again while the partitions meet.</summary>
+    [Fact]
+    public void A_member_that_is_put_out_is_not_heard_in_a_closed_group()
+    {
+        var cluster = Formed(3);
+        cluster.Isolate(0);
+        cluster.RunSeconds(3);
+        var a = Join(cluster.Nodes[0], "a", cluster);
+        var b = Join(cluster.Nodes[1], "b", cluster, new GroupRules(IsClosed: true, false));
+        cluster.Heal();
+        for (var call = 1UL; !cluster.Nodes[0].Told<ClientAnswer>(a).OfType<SaidInGroup>().Any(); call++)
+        {
+            Assert.InRange(call, 1UL, 20_000UL);
+            var said = a with { Number = a.Number + call };
+            cluster.Nodes[0].Raise(new SayInGroup("g", a.Number, [default], false, false) { Call = said });
+            cluster.Run(TimeSpan.FromMicroseconds(500));
+        }
+
+        cluster.RunSeconds(1);
+        Assert.Equal(["+b", "+a", "-Expelled"], Heard(cluster.Nodes[1], b));
+    }
+
     /// <summary>GM7: both partitions have named a quorum, so the rules of the first member stay.</summary>
     [Fact]
     public void No_member_goes_on_under_the_quorum_of_another_partition()
