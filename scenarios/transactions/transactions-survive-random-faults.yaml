@@ -3,7 +3,7 @@ ocf: 1
 name: transactions-survive-random-faults
 summary: Programs on five nodes run transactions over three stores and die at any point, while the seed chooses the faults of one minute.
 tags: [chaos, workload]
-seeds: 1..100
+seeds: 51..150
 limit: 15m
 
 cluster:

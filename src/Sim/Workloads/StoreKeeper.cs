@@ -33,7 +33,8 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
     public void GoOn()
     {
         if (_isOver) return;
-        if (_steps-- == 0 || !node.IsRunning)
+        // Keepers that all die within 30 steps would never get through a longer list of orders.
+        if ((_steps-- == 0 && !workload.IsSettling) || !node.IsRunning)
         {
             Ended();
             return;

@@ -23,6 +23,9 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
 
     public override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
 
+    /// <summary>No more transactions begin, and what is left in the stores has to be settled.</summary>
+    public bool IsSettling => !base.HasMore;
+
     /// <summary>A transaction has ended, and its client begins another one.</summary>
     public void End(Dice dice)
     {
