@@ -8,18 +8,20 @@ namespace Ocf.Tests.Paper;
 /// <summary>Paper 4.3.2: whether the members of a group may act for it.</summary>
 public sealed class Section4_3_2_GroupQuorum
 {
-    /// <summary>GQ1 and GQ2: as the cluster, or by the votes of the nodes that have members.</summary>
+    /// <summary>GQ1 and GQ2: the member is cut off from the others, and meets them again.</summary>
     [Theory]
     [InlineData(GroupQuorumRule.None, "")]
-    [InlineData(GroupQuorumRule.Cluster, "yes no")]
-    [InlineData(GroupQuorumRule.Majority, "no yes no")]
-    [InlineData(GroupQuorumRule.LastView, "no yes no")]
+    [InlineData(GroupQuorumRule.Cluster, "yes no yes")]
+    [InlineData(GroupQuorumRule.Majority, "no yes no yes")]
+    [InlineData(GroupQuorumRule.LastView, "no yes no yes")]
     public void Members_are_told_whether_they_may_act(GroupQuorumRule rule, string told)
     {
         var cluster = Formed(3);
         var members = cluster.Nodes.Select(node => Join(node, cluster, rule)).ToArray();
         cluster.Isolate(0);
         cluster.RunSeconds(3);
+        cluster.Heal();
+        cluster.RunSeconds(5);
         Assert.Equal(told, Told(cluster.Nodes[0], members[0]));
     }
 
@@ -38,21 +40,6 @@ public sealed class Section4_3_2_GroupQuorum
         Assert.True(
             staying.Told<ClientAnswer>(member).ToArray()
                 is [.., GroupChanged { Gone.Count: 1 }, GroupQuorumTold { IsQuorate: false }, GroupSaid]);
-    }
-
-    /// <summary>GQ1, GQ2: each side learns of the other's members at another place of the order.</summary>
-    [Theory]
-    [InlineData(GroupQuorumRule.Majority)]
-    [InlineData(GroupQuorumRule.LastView)]
-    public void A_member_that_was_cut_off_has_quorum_again_when_the_partitions_meet(GroupQuorumRule rule)
-    {
-        var cluster = Formed(3);
-        var members = cluster.Nodes.Select(node => Join(node, cluster, rule)).ToArray();
-        cluster.Isolate(0);
-        cluster.RunSeconds(3);
-        cluster.Heal();
-        cluster.RunSeconds(5);
-        Assert.EndsWith("yes no yes", Told(cluster.Nodes[0], members[0]));
     }
 
     /// <summary>GQ1: the votes of the nodes are weights.</summary>
