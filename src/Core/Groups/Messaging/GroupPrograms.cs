@@ -124,16 +124,15 @@ internal sealed class GroupPrograms
             {
                 _long.Abandon(group, member, effects);
                 if (_seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
-                if (_own.IsOwn(member)) _own.Drop(member, effects);
             }
 
-            // The members that were asked, or have let the program in, may be gone.
-            foreach (var seat in _seats.Of(group).Where(seat => seat.IsWaiting))
-            {
-                _own.Drop(seat.Id, effects);
-                _own.Add(seat.Joins(GroupItemKind.Joined));
-            }
-
+            // Programs that wait ask again, because the members that were asked, or have let them in, may be gone.
+            var putOut = new SortedSet<ProgramCall>(gone);
+            _own.Drop(
+                item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
+                effects);
+            foreach (var seat in _seats.Of(group))
+                if (seat.IsWaiting) _own.Add(seat.Joins(GroupItemKind.Joined));
             MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
             if (expelled.Length > 0) TellGone(group, expelled, effects);
         }

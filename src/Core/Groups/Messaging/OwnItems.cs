@@ -105,14 +105,14 @@ internal sealed class OwnItems(NodeId self)
         while (_held.TryDequeue(out var own)) _new.Enqueue(own);
     }
 
-    /// <summary>Takes back what a program did while partitions met. Earlier parts of it may have been heard.</summary>
-    public void Drop(ProgramCall program, Effects effects)
+    /// <summary>Takes back what programs did while partitions met. A request is dropped with all its items.</summary>
+    public void Drop(Func<GroupItem, bool> isVoid, Effects effects)
     {
-        Invariant.That(IsOwn(program) && _held.Count == 0);
+        Invariant.That(_held.Count == 0);
         foreach (var own in _new)
-            if (own.Content.From == program && own.Speech is { } speech && --speech.Left == 0)
-                speech.End(GroupOutcome.Unknown, effects);
-        Sort([_new], own => own.Content.From == program ? null : _new);
+            if (isVoid(own.Content) && own.Speech is { Outcome: null } speech)
+                speech.End(speech.IsPartlyOrdered ? GroupOutcome.Unknown : GroupOutcome.NoMember, effects);
+        Sort([_new], own => isVoid(own.Content) ? null : _new);
     }
 
     /// <summary>An item is in the common order.</summary>
@@ -171,6 +171,8 @@ internal sealed class OwnItems(NodeId self)
 /// <summary>A request to say something.</summary>
 internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = false)
 {
+    private readonly int _messages = messages;
+
     public ClientCall Call { get; set; } = call;
 
     /// <summary>Null until it is answered.</summary>
@@ -180,6 +182,8 @@ internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = f
 
     /// <summary>How many of its messages are not in the common order yet.</summary>
     public int Left { get; set; } = messages;
+
+    public bool IsPartlyOrdered => Left < _messages;
 
     public void End(GroupOutcome outcome, Effects effects)
     {

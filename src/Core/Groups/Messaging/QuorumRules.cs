@@ -39,7 +39,8 @@ internal sealed class QuorumRules(GroupTable table)
     public void Look(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
     {
         var rules = table.RulesOf(group);
-        if (rules is { Quorum: GroupQuorumRule.None } && !_nodes.ContainsKey(group)) return;
+        var isKnown = _nodes.ContainsKey(group) || _quorate.ContainsKey(group);
+        if (rules is { Quorum: GroupQuorumRule.None } && !isKnown) return;
         var nodes = NodeSet.Empty;
         // While partitions meet, members with the rules of another partition do not count.
         foreach (var (id, member) in table.MembersOf(group))

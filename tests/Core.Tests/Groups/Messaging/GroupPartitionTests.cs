@@ -113,6 +113,8 @@ public sealed class GroupPartitionTests
 
         cluster.RunSeconds(1);
         Assert.Equal(["+b", "+a", "-Expelled"], Heard(cluster.Nodes[1], b));
+        var outcomes = cluster.Nodes[0].Answers.Select(each => each.Answer).OfType<SaidInGroup>();
+        Assert.Contains(new SaidInGroup(GroupOutcome.NoMember), outcomes);
     }
 
     /// <summary>GM7: both partitions have named a quorum, so the rules of the first member stay.</summary>
