@@ -183,7 +183,7 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
 
     private static string WhyNot(GroupOutcome outcome) => outcome switch
     {
-        GroupOutcome.Busy => "the node has too much under way; try again",
+        GroupOutcome.Busy => "the node has too much under way, or the members have changed; try again",
         GroupOutcome.TimedOut => "the program has paused within a long message; try again",
         GroupOutcome.NoQuorum => "the group has no quorum here",
         GroupOutcome.NoMember => "only members may do that in this group",

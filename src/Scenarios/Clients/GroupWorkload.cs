@@ -13,6 +13,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
 {
     // The state of all replicas after each message.
     private readonly Dictionary<HeardInGroup, ulong> _states = [];
+    private readonly MessageOrderJudge _order = new(stage.Blame);
     private ulong _replicas;
 
     protected override void BeginOn(NodeId node, Dice dice) =>
@@ -39,6 +40,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
         private int _parts;
         private ProgramCall? _self;
         private GroupViewEnds? _ends;
+        private MessageTold? _last;
         private bool _isOver;
 
         public void Join(string group)
@@ -117,13 +119,18 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
             }
             else if (answer is GroupSaid said)
             {
-                for (var i = 0; i < said.Messages.Count; i++)
-                    if (said.Messages[i] is { IsRest: false } message && message.From == _self
-                        && BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
-                        stage.Blame("a program does not hear what it has said itself, once and in order");
+                for (var i = 0; i < said.Messages.Count; i++) Hear(said.Messages[i]);
             }
 
             if (!_replica.Hear(answer)) stage.Blame("a program has another state of its group than others have");
+        }
+
+        private void Hear(in MessageTold message)
+        {
+            workload._order.Hear(message, ref _last);
+            if (message.IsRest || message.From != _self) return;
+            if (BitConverter.ToInt32(message.Content.Bytes.Span) != ++_heard)
+                workload.Stage.Blame("a program does not hear what it has said itself, once and in order");
         }
 
         private void Act(GroupItemKind kind, ProgramCall to, Payload content, ulong about = 0) =>

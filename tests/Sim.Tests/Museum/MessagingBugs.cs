@@ -10,16 +10,15 @@ internal static class MessagingBugs
     [
         Bug("a-view-ends-where-each-member-is", "A member that lacks something says that it is ready.",
             Planting.Does<ItemsWanted>("messaging", wanted => new OrderEnded(wanted.View))),
-        Bug("what-is-sent-counts-as-safe", "The sequencer does not wait until all members have an item.",
+        Bug("what-is-sent-counts-as-safe", "A sender says that all members have its items.",
             Planting.Does<ItemsOrdered>("messaging", ordered => ordered with
             {
                 Stable = ordered.First + (ulong)ordered.Items.Count - 1,
             })),
-        Bug("what-was-not-ordered-is-forgotten", "What a view has not put in order is not given to the next one.",
-            Planting.Does<ItemsGiven>("messaging", given =>
-                given.Received == 0 && given.Items.Count > 1 ? given with { Items = [] } : given)),
-        Bug("what-is-sent-again-is-told-to-all", "A partition hears again what the other one has only now in order.",
-            Planting.Does<ItemDelivered>("messaging", delivered => delivered with { IsTold = true })),
+        Bug("last-messages-count-for-the-next-view", "Messages behind a transitional view name a later view.",
+            Planting.In("messaging", site => Renaming(site.Sound))),
+        Bug("a-batch-is-sent-backwards", "The other members get the items of a batch in the opposite order.",
+            Planting.Does<ItemsOrdered>("messaging", batch => batch with { Items = [.. batch.Items.Reverse()] })),
         Bug("all-nodes-seem-to-go-on-together", "A transitional view names the nodes that are lost too.",
             Planting.Does<Answered>("messaging", told => told.Answer is GroupViewEnds ends
                 ? told with { Answer = ends with { Together = NodeSet.FirstNodes(5) } }
@@ -33,6 +32,18 @@ internal static class MessagingBugs
             Planting.Does<PrimaryRecord>("group-quorum", record => record with { Last = default, Tried = [] }),
             MuseumSwarm.Messaging),
     ];
+
+    private static IComponent Renaming(IComponent sound)
+    {
+        var ended = 0UL;
+        return Planting.Lame<Answered>(sound, told =>
+        {
+            if (told.Answer is GroupViewEnds ends) ended = ends.View;
+            return told.Answer is GroupSaid { Messages: var messages } && messages[0].View == ended
+                ? told with { Answer = new GroupSaid([.. messages.Select(each => each with { View = ended + 1 })]) }
+                : told;
+        });
+    }
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>
         new(id, "messaging", story, options, MuseumSwarm.Messaging);

@@ -51,9 +51,6 @@ public enum GroupItemKind
     /// <summary>A member answers a message. Only the sender of that message hears it.</summary>
     Replied,
 
-    /// <summary>Partitions meet, and a node has sent again all that an earlier view may have put in order.</summary>
-    Flushed,
-
     /// <summary>A long message will never be whole. No program hears its other parts.</summary>
     Abandoned,
 
@@ -97,6 +94,10 @@ public sealed partial record GroupItem(
 
     /// <summary>What numbers and framing take at most, in bytes.</summary>
     public const int Overhead = 128;
+
+    /// <summary>It belongs to the meeting of partitions.</summary>
+    internal bool IsIntroduction =>
+        Kind is GroupItemKind.Present or GroupItemKind.Unfinished or GroupItemKind.Announced;
 
     /// <summary>How many bytes it takes in a message at most.</summary>
     public int CountBytes() =>

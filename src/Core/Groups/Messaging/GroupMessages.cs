@@ -1,23 +1,40 @@
 using Ocf.Kernel;
 using Ocf.Nodes;
 
+[assembly: Retired(11, 0)]
+
 namespace Ocf.Groups;
 
-/// <summary>A member gives the sequencer what its programs do, and says how much of the order it has.</summary>
-/// <param name="Turn">Counts these messages of one member in one view: after a gap the sequencer takes no more.</param>
-[Wire(11, 0), Since(2)]
-public sealed partial record ItemsGiven(
-    ViewId View, ulong Turn, ulong Received, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items) : Message
+/// <summary>A member tells the sequencer how much of the order it has, and whether it has items to send.</summary>
+[Wire(11, 9), Since(2)]
+public sealed partial record OrderConfirmed(ViewId View, ulong Received, bool WantsTurn) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
 
-/// <summary>The sequencer has put items in order. Those of the receiver may lack their contents.</summary>
+/// <summary>A member may send its items as soon as it has all earlier turns. Turns count from one in a view.</summary>
+/// <param name="Stable">Every member has the items up to that place.</param>
+[Wire(11, 10), Since(2)]
+public sealed partial record TurnGiven(ViewId View, ulong Turn, ulong Stable) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>Every member has the items up to that place, so safe ones can be heard.</summary>
+[Wire(11, 11), Since(2)]
+public sealed partial record OrderStable(ViewId View, ulong Stable) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>A batch of items that a member puts in order in its turn.</summary>
 /// <param name="First">The place of the first of them. Places count from one in each view.</param>
 /// <param name="Stable">Every member has the items up to that place.</param>
+/// <param name="Items">None if they were all dropped while the member waited for its turn.</param>
 [Wire(11, 1), Since(2)]
 public sealed partial record ItemsOrdered(
-    ViewId View, ulong First, ulong Stable, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items) : Message
+    ViewId View, ulong First, ulong Stable, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items, ulong Turn,
+    bool EndsTurn) : Message
 {
     public const int MaxItems = 512;
 
@@ -25,6 +42,11 @@ public sealed partial record ItemsOrdered(
     public const int Length = 52_000;
 
     public override Channel Channel => Channel.Reliable;
+
+    /// <summary>The place at which the order ends with this batch.</summary>
+    internal ulong Last => First + (ulong)Items.Count - 1;
+
+    internal bool HasSafeItem() => Items.Any(item => item.IsSafe);
 
     /// <summary>Whether a message of items takes another one.</summary>
     /// <param name="bytes">Those of its items. The new one is counted.</param>

@@ -10,15 +10,12 @@ namespace Ocf.Groups;
 /// with quorum or without, and writes nothing.
 /// </summary>
 /// <remarks>
-/// One member, the sequencer, puts everything in order. This order is also causal and that of each sender, so weaker
-/// guarantees need nothing of their own. What must not be heard before all nodes have it is sent as safe.
+/// The nodes put their items in order in <see cref="Turns"/>. This order is also causal and that of each sender, so
+/// weaker guarantees need nothing of their own. What must not be heard before all nodes have it is sent as safe.
 /// </remarks>
 public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
 {
     private const int Level = 2;
-
-    /// <summary>After so many messages a member confirms what it has, also if it has nothing to give.</summary>
-    private const int Unconfirmed = 16;
 
     private const int MaxEffects = 4096;
 
@@ -29,11 +26,10 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private readonly GroupPrograms _programs;
     private readonly SpeechKeys _keys;
     private ItemStream _stream = new(default);
+
+    // The first is present between two views, and the second within a view.
     private OrderChange? _change;
-    private View? _view;
-    private Sequencer? _sequencer;
-    private ulong _turn;
-    private int _unconfirmed;
+    private Turns? _turns;
     private bool _isDue;
 
     public GroupMessaging(ComponentContext node)
@@ -49,11 +45,11 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
         Create = node => new GroupMessaging(node),
         Messages =
         [
-            ItemsGiven.Wire, ItemsOrdered.Wire, OrderEnds.Wire, EndsWanted.Wire, EndsPlanned.Wire, ItemsWanted.Wire,
-            ItemsAgain.Wire, OrderEnded.Wire, OrderBegins.Wire, JoinGroup.Wire, GroupChanged.Wire, GroupSaid.Wire,
-            SayInGroup.Wire, SaidInGroup.Wire, ListGroups.Wire, GroupsTold.Wire, ActInGroup.Wire, GroupAsked.Wire,
-            GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire, AskGroupService.Wire, GroupServiceTold.Wire,
-            MessageAbandoned.Wire, GroupViewBegins.Wire,
+            OrderConfirmed.Wire, TurnGiven.Wire, OrderStable.Wire, ItemsOrdered.Wire, OrderEnds.Wire, EndsWanted.Wire,
+            EndsPlanned.Wire, ItemsWanted.Wire, ItemsAgain.Wire, OrderEnded.Wire, OrderBegins.Wire, JoinGroup.Wire,
+            GroupChanged.Wire, GroupSaid.Wire, SayInGroup.Wire, SaidInGroup.Wire, ListGroups.Wire, GroupsTold.Wire,
+            ActInGroup.Wire, GroupAsked.Wire, GroupStateTold.Wire, GroupQuorumTold.Wire, GroupViewEnds.Wire,
+            AskGroupService.Wire, GroupServiceTold.Wire, MessageAbandoned.Wire, GroupViewBegins.Wire,
         ],
         Hears = [typeof(ViewInstalled), typeof(GroupQuorumDecided), typeof(CallEnded)],
         Raises = [typeof(GroupNodesChanged), typeof(GroupSizeChanged)],
@@ -83,22 +79,15 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     {
         switch (input.Event)
         {
-            case ItemsOrdered ordered when ordered.View == _view?.Id:
-                OnOrdered(input.From, ordered, effects);
-                break;
-            case ItemsGiven given when given.View == _view?.Id && _sequencer is not null:
-                _sequencer.Take(input.From, given);
-                if (_sequencer.CanGoOn) SendSoon(effects);
-                break;
             case ItemsDue:
                 Invariant.That(_isDue);
                 _isDue = _programs.Quorum.HasAsked = false;
                 _programs.News.Release(effects);
-                if (_view is not null && _stream.Delivered < _stream.Received) Deliver(isEnding: false, effects);
-                Send(effects);
+                _turns?.Send(effects);
+                if (_turns is not null) Deliver(isEnding: false, effects);
                 break;
             case JoinGroup join:
-                _programs.Join(join, _view, effects);
+                _programs.Join(join, _turns?.View, effects);
                 SendSoon(effects);
                 break;
             case SayInGroup say:
@@ -133,16 +122,17 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 OnViewInstalled(view, effects);
                 break;
             default:
-                OnChange(input, effects);
+                if (_change is not null) OnChange(_change, input, effects);
+                if (_turns is not null) OnOrder(_turns, input, effects);
                 break;
         }
 
-        Invariant.That(_view is null || _change is null);
+        Invariant.That(_turns is null || _change is null);
     }
 
     public void Describe(StateText state)
     {
-        state.Add("order of", _view?.Id.ToString() ?? "none");
+        state.Add("order of", _turns?.View.Id.ToString() ?? "none");
         state.Add("items", $"{_stream.Received} received, {_stream.Delivered} told, {_stream.Stable} at all members");
         state.Add("members of groups", _table.Count);
         state.Add("programs in groups", Programs);
@@ -151,87 +141,100 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void OnViewInstalled(View view, Effects effects)
     {
         Invariant.That(view.Contains(_self) && view.Id.CompareTo(_stream.Id.View) > 0);
-        (_view, _sequencer) = (null, null);
+        _turns = null;
         _change = new OrderChange(_self, _node.Configuration, view, _stream);
         if (_table.Count > 0 || HasWork) _change.Begin(effects);
     }
 
     /// <summary>Between two views.</summary>
-    private void OnChange(in Input input, Effects effects)
+    private void OnChange(OrderChange change, in Input input, Effects effects)
     {
-        if (_change is null) return;
-        Invariant.That(_view is null && _sequencer is null);
-        var view = _change.View.Id;
+        Invariant.That(_turns is null);
+        var view = change.View.Id;
         switch (input.Event)
         {
             case EndsDue due when due.View == view:
-                _change.OnDue(due, effects);
+                change.OnDue(due, effects);
                 break;
             case EndsWanted wanted when wanted.View == view:
-                _change.OnEndsWanted(effects);
+                change.OnEndsWanted(effects);
                 break;
             case OrderEnds ends when ends.View == view:
-                _change.OnEnds(input.From, ends, effects);
+                change.OnEnds(input.From, ends, effects);
                 break;
             case EndsPlanned planned when planned.View == view:
-                Invariant.That(input.From == _change.View.Coordinator);
-                _change.OnPlanned(planned, effects);
+                Invariant.That(input.From == change.View.Coordinator);
+                change.OnPlanned(planned, effects);
                 break;
             case ItemsWanted wanted when wanted.View == view:
-                _change.OnWanted(input.From, wanted, effects);
+                change.OnWanted(input.From, wanted, effects);
                 break;
             case ItemsAgain again when again.View == view:
-                _change.OnAgain(again, effects);
+                change.OnAgain(again, effects);
                 break;
             case OrderEnded ended when ended.View == view:
-                if (_change.OnEnded(input.From)) effects.Send(_change.View.Nodes, new OrderBegins(view));
+                if (change.OnEnded(input.From)) effects.Send(change.View.Nodes, new OrderBegins(view));
                 break;
             case OrderBegins begins when begins.View == view:
-                Invariant.That(input.From == _change.View.Coordinator);
-                Begin(_change, effects);
+            // The first batch of another member can pass that word of the coordinator.
+            case ItemsOrdered batch when batch.View == view:
+                Begin(change, effects);
                 break;
         }
     }
 
     private void Begin(OrderChange change, Effects effects)
     {
-        Invariant.That(_view is null);
-        Invariant.That(change.View.Id.CompareTo(_stream.Id.View) > 0);
-        _programs.EndView(change.Together);
+        var (view, last, together) = (change.View, _stream, change.Together);
+        Invariant.That(view.Id.CompareTo(last.Id.View) > 0 && together.Contains(_self));
+        Invariant.That(change.HasEnded);
+        _programs.EndView(together);
         if (_stream.Delivered < _stream.Received) _programs.News.Hold();
         Deliver(isEnding: true, effects);
-        var (last, together) = (_stream, change.Together);
-        Invariant.That(together.Contains(_self));
-        (_view, _change, _stream) = (change.View, null, new ItemStream(OrderId.Of(change.View)));
-        (_turn, _unconfirmed) = (0, 0);
-        if (_view.Coordinator == _self) _sequencer = new Sequencer(_view);
-        effects.Raise(new OrderBegun(_view, last.Id, last.Delivered, together));
-        _programs.Begin(_view, together, effects);
+        (_change, _stream) = (null, new ItemStream(OrderId.Of(view)));
+        _turns = new Turns(_self, view, _stream, _own);
+        effects.Raise(new OrderBegun(view, last.Id, last.Delivered, together));
+        _programs.Begin(view, together, effects);
         SendSoon(effects);
     }
 
-    private void OnOrdered(NodeId from, ItemsOrdered ordered, Effects effects)
+    /// <summary>Within a view.</summary>
+    private void OnOrder(Turns turns, in Input input, Effects effects)
     {
-        Invariant.That(from == _view?.Coordinator);
-        Invariant.That(ordered.View == _stream.Id.View);
-        if (!_stream.TryTake(ordered.First, ordered.Items)) return;
-        _stream.OnStable(ordered.Stable);
+        var view = turns.View.Id;
+        Invariant.That(view == _stream.Id.View);
+        switch (input.Event)
+        {
+            case ItemsOrdered batch when batch.View == view:
+                turns.OnOrdered(batch);
+                break;
+            case OrderConfirmed confirmed when confirmed.View == view:
+                turns.OnConfirmed(input.From, confirmed);
+                break;
+            case TurnGiven given when given.View == view:
+                turns.OnTurn(given);
+                break;
+            case OrderStable stable when stable.View == view:
+                _stream.OnStable(stable.Stable);
+                break;
+            default:
+                return;
+        }
+
         Deliver(isEnding: false, effects);
-        _unconfirmed++;
-        if (_unconfirmed >= Unconfirmed || ordered.Items.Any(item => item.IsSafe)) SendSoon(effects);
     }
 
     private void Deliver(bool isEnding, Effects effects)
     {
         while ((isEnding || !MustPause(effects)) && _stream.Next(isEnding) is { } item)
         {
-            var isTold = _programs.Deliver(item, _stream.Delivered, effects);
-            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding, isTold));
+            _programs.Deliver(item, _stream.Delivered, effects);
+            effects.Raise(new ItemDelivered(_stream.Id, _stream.Delivered, item, isEnding));
         }
 
         Invariant.That(!isEnding || _stream.Delivered == _stream.Received);
         _programs.News.TellHeard(effects);
-        if (_own.HasNew || MustPause(effects)) SendSoon(effects);
+        if (_turns is { IsDue: true } || MustPause(effects)) SendSoon(effects);
     }
 
     /// <summary>
@@ -244,39 +247,8 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
     private void SendSoon(Effects effects)
     {
         if (HasWork) _change?.Begin(effects);
-        if (_isDue || _view is null) return;
+        if (_isDue || _turns is null) return;
         _isDue = true;
         effects.After(TimeSpan.Zero, ItemsDue.Instance);
-    }
-
-    private void Send(Effects effects)
-    {
-        if (_view is null) return;
-        Invariant.That((_sequencer is not null) == (_view.Coordinator == _self));
-        foreach (var items in _own.HasNew ? Messages(_own.Give()) : [])
-        {
-            effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, items));
-            _stream.Echoes.Expect(items);
-            effects.Raise(new ItemsSent(_stream.Id, items));
-            _unconfirmed = 0;
-        }
-
-        if (_unconfirmed > 0) effects.Send(_view.Coordinator, new ItemsGiven(_view.Id, ++_turn, _stream.Received, []));
-        _unconfirmed = 0;
-        while (_sequencer is { CanGoOn: true }) Echoes.Send(_sequencer.Next(), _view.Nodes, _self, effects);
-    }
-
-    private static IEnumerable<IReadOnlyList<GroupItem>> Messages(IEnumerable<GroupItem> items)
-    {
-        var message = new List<GroupItem>();
-        var bytes = 0;
-        foreach (var item in items)
-            while (!ItemsOrdered.TryAdd(message, ref bytes, item))
-            {
-                yield return message;
-                (message, bytes) = ([], 0);
-            }
-
-        if (message.Count > 0) yield return message;
     }
 }

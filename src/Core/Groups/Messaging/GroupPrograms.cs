@@ -82,7 +82,8 @@ internal sealed class GroupPrograms
         foreach (var (group, _) in lost) TellEnds(group, effects);
         (_view, _begun, _ends) = (view.Id.Packed, view, null);
         foreach (var seat in _seats.All) seat.TellView(view, effects);
-        _introductions.Begin(view.Nodes, together, effects);
+        _own.EndView(effects);
+        _introductions.Begin(view.Nodes, together);
         foreach (var (group, from) in _long.Unfinished.ToArray())
             if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
                 _states.Ask(group);
@@ -97,19 +98,17 @@ internal sealed class GroupPrograms
     }
 
     /// <summary>An item is in the common order.</summary>
-    /// <returns>False if it is not for the programs on this node.</returns>
-    public bool Deliver(GroupItem item, ulong place, Effects effects)
+    public void Deliver(GroupItem item, ulong place, Effects effects)
     {
         Invariant.That(place > 0 && _begun is not null && _begun.Nodes.Contains(item.From.Node));
         _own.Settle(item, effects);
-        var isTaken = _introductions.Take(item);
+        _introductions.Take(item);
         if (_introductions.HaveEnded()) Unite(place, effects);
-        if (!isTaken) return false;
+        if (item.Kind == GroupItemKind.Announced) return;
         TellEnds(item.Group, effects);
         Take(item, effects);
         if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
             Quorum.Look(item.Group, _view, place, effects);
-        return true;
     }
 
     /// <summary>Partitions have met, and all nodes know the same members. Each group keeps one set of rules.</summary>

@@ -214,7 +214,10 @@ public enum GroupOutcome
     /// <summary>All members hear it, each where it stands in the order.</summary>
     Done,
 
-    /// <summary>Nothing was said: too much is under way. The program can try again.</summary>
+    /// <summary>
+    /// Nothing was said: too much is under way, or the view has changed before a message that needs quorum was sent.
+    /// The program can try again.
+    /// </summary>
     Busy,
 
     /// <summary>Nothing was done: a name is empty or unknown, a text or message too long, or nothing to say.</summary>
@@ -227,7 +230,7 @@ public enum GroupOutcome
     NoQuorum,
 
     /// <summary>
-    /// The view has changed before the message had its place. Members that this node has lost may have heard it.
+    /// Only the first messages of the request were said before the view changed.
     /// Or its key belongs to another life of a node, or a repetition has taken over its answer.
     /// </summary>
     Unknown,

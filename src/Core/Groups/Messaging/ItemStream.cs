@@ -15,9 +15,6 @@ internal sealed class ItemStream(OrderId id)
 
     public OrderId Id => id;
 
-    /// <summary>What this node has given to the sequencer of that view.</summary>
-    public Echoes Echoes { get; } = new();
-
     /// <summary>The last place that this node has.</summary>
     public ulong Received => _before + (ulong)_items.Count;
 
@@ -27,17 +24,11 @@ internal sealed class ItemStream(OrderId id)
     /// <summary>All members of the view have everything up to there.</summary>
     public ulong Stable { get; private set; }
 
-    /// <summary>
-    /// Takes the items that it does not have yet. After a gap it takes nothing: contact was lost for a moment, and a
-    /// new view is on its way.
-    /// </summary>
-    /// <returns>False if there is a gap.</returns>
-    public bool TryTake(ulong first, IReadOnlyList<GroupItem> items)
+    /// <param name="first">The place of the first of the items.</param>
+    public void Append(ulong first, IReadOnlyList<GroupItem> items)
     {
-        Invariant.That(first > 0);
-        if (first > Received + 1) return false;
-        for (var i = (int)(Received + 1 - first); i < items.Count; i++) _items.Add(Echoes.Restore(items[i]));
-        return true;
+        Invariant.That(first == Received + 1);
+        _items.AddRange(items);
     }
 
     public void OnStable(ulong stable)

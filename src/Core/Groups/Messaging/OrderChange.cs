@@ -22,6 +22,9 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     /// <summary>The members that come from the same view as this node, and hear the same of it.</summary>
     public NodeSet Together => _plan?.Members ?? NodeSet.Of(self);
 
+    /// <summary>This node has all that was planned.</summary>
+    public bool HasEnded => _plan?.Received == last.Received;
+
     /// <summary>Programs on this node are in groups, or want to be.</summary>
     public void Begin(Effects effects)
     {
@@ -89,7 +92,8 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
     public void OnAgain(ItemsAgain again, Effects effects)
     {
         Invariant.That(_plan is not null);
-        if (last.TryTake(again.First, again.Items)) GoOn(effects);
+        last.Append(again.First, again.Items);
+        GoOn(effects);
     }
 
     /// <returns>True if all members have ended: the order of the new view can begin.</returns>
@@ -121,7 +125,7 @@ internal sealed class OrderChange(NodeId self, ClusterConfiguration configuratio
         Invariant.That(_plan is not null);
         var plan = _plan.Value;
         Invariant.That(last.Received <= plan.Received); // Else this node would tell what the others never hear.
-        if (last.Received == plan.Received) effects.Send(view.Coordinator, new OrderEnded(view.Id));
+        if (HasEnded) effects.Send(view.Coordinator, new OrderEnded(view.Id));
         else effects.Send(plan.Source, new ItemsWanted(view.Id, last.Id, last.Received + 1));
     }
 }

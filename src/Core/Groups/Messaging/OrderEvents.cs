@@ -9,10 +9,9 @@ namespace Ocf.Groups;
 /// <param name="Together">The members that had that order too.</param>
 public sealed record OrderBegun(View View, OrderId Last, ulong Delivered, NodeSet Together) : Event;
 
-/// <summary>Items were given to the sequencer of that order. Told to checkers.</summary>
-public sealed record ItemsSent(OrderId Order, IReadOnlyList<GroupItem> Items) : Event;
+/// <summary>This node has put items in the order of its view. Told to checkers.</summary>
+public sealed record ItemsSent(IReadOnlyList<GroupItem> Items) : Event;
 
 /// <summary>An item has its place. Told to checkers.</summary>
 /// <param name="IsEnding">The members of the view that are gone may lack it.</param>
-/// <param name="IsTold">False: the item belongs to another partition, and no program of this node hears of it.</param>
-public sealed record ItemDelivered(OrderId Order, ulong Place, GroupItem Item, bool IsEnding, bool IsTold) : Event;
+public sealed record ItemDelivered(OrderId Order, ulong Place, GroupItem Item, bool IsEnding) : Event;

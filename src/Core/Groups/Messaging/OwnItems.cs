@@ -1,11 +1,10 @@
 using Ocf.Kernel;
-using static Ocf.Groups.GroupItemKind;
 
 namespace Ocf.Groups;
 
 /// <summary>
-/// What the programs on this node do in groups, until it is in the common order. A new view gets again what the last
-/// one has not put in order.
+/// What the programs on this node do in groups, until it is delivered here. An item is sent once, and is delivered in
+/// the view in which it was sent.
 /// </summary>
 internal sealed class OwnItems(NodeId self)
 {
@@ -15,10 +14,7 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The most bytes of their contents.</summary>
     private const int MaxBytes = 16 << 20;
 
-    /// <summary>The sequencer is given so many bytes at a time. A link that overflows ends the view.</summary>
-    private const int Window = 4 << 20;
-
-    private readonly Queue<Item> _given = new();
+    private readonly Queue<Item> _sent = new();
     private readonly Queue<Item> _new = new();
 
     // What waits behind the introductions of partitions that meet.
@@ -26,15 +22,14 @@ internal sealed class OwnItems(NodeId self)
     private bool _isHolding;
     private ulong _last;
     private long _bytes;
-    private int _givenBytes;
 
     /// <summary>Which life of this node it is.</summary>
     public ulong Life { get; set; }
 
     public bool IsEmpty => Count == 0;
 
-    /// <summary>The sequencer has not got everything, and can be given more.</summary>
-    public bool HasNew => _new.Count > 0 && _givenBytes < Window;
+    /// <summary>Items wait for a turn of this node.</summary>
+    public bool HasNew => _new.Count > 0;
 
     public bool IsFull => Count >= Max || _bytes >= MaxBytes;
 
@@ -43,7 +38,7 @@ internal sealed class OwnItems(NodeId self)
 
     public GroupServiceTold Service => new(GroupItem.MaxContent, MaxBytes, (ulong)_bytes, IsFull);
 
-    private int Count => _given.Count + _new.Count + _held.Count;
+    private int Count => _sent.Count + _new.Count + _held.Count;
 
     public bool IsOwn(ProgramCall program) => program.Node == self && program.Life == Life;
 
@@ -60,41 +55,35 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>Adds an item that passes those that are held back.</summary>
     public void AddAhead(GroupItem item) => Add(_new, item, null);
 
-    /// <summary>What the sequencer has not got yet. After that it has it.</summary>
-    public IEnumerable<GroupItem> Give()
+    /// <summary>The next items to send, as many as fit a message.</summary>
+    public IReadOnlyList<GroupItem> NextBatch()
     {
-        while (HasNew)
-        {
-            var own = _new.Dequeue();
-            _givenBytes += own.Content.CountBytes();
-            _given.Enqueue(own with { WasGiven = true });
-            yield return own.Content;
-        }
+        var (items, bytes) = (new List<GroupItem>(), 0);
+        while (_new.TryPeek(out var own) && ItemsOrdered.TryAdd(items, ref bytes, own.Content))
+            _sent.Enqueue(_new.Dequeue());
+        Invariant.That(items.Count > 0 || !HasNew);
+        return items;
     }
 
-    /// <summary>
-    /// There is a new sequencer, which has nothing yet. What needs quorum may not wait for another view: the program is
-    /// told, and decides itself.
-    /// </summary>
-    public void TakeBack(Effects effects)
+    /// <summary>What needs quorum may not wait for another view: the program is told, and decides itself.</summary>
+    public void EndView(Effects effects)
     {
-        foreach (var own in _given.Concat(_new).Concat(_held))
-            if (own.Speech is { NeedsQuorum: true } speech && --speech.Left == 0)
-                speech.End(GroupOutcome.Unknown, effects);
-        foreach (var queue in new[] { _given, _new, _held }) AbandonParts(queue);
-        Sort([_given, _new], own => own.Speech is { NeedsQuorum: true } ? null : _new);
-        Sort([_held], own => own.Speech is { NeedsQuorum: true } ? null : _held);
-        _givenBytes = 0;
-        Invariant.That(_given.Count == 0);
+        Invariant.That(_sent.Count == 0);
+        foreach (var own in _new.Concat(_held))
+            if (own.Speech is { NeedsQuorum: true, Outcome: null } speech)
+                speech.Refuse(GroupOutcome.Busy, effects);
+        Rewrite(_new, WithoutQuorum);
+        Rewrite(_held, WithoutQuorum);
     }
 
-    /// <summary>Partitions meet: only what was given before goes on. An earlier introduction is void.</summary>
+    /// <summary>Partitions meet: all items wait behind the introductions. An earlier introduction is void.</summary>
     public void HoldBack()
     {
-        Invariant.That(_given.Count == 0);
+        Invariant.That(_sent.Count == 0);
+        Rewrite(_new, own => own.Content.IsIntroduction ? null : own);
+        Invariant.That(_new.Count == 0 || _held.Count == 0); // Else older items would wait behind newer ones.
         _isHolding = true;
-        Sort([_new, _held], own => own.Content.Kind is Flushed or Unfinished or Present or Announced ? null
-            : own.WasGiven ? _new : _held);
+        while (_new.TryDequeue(out var own)) _held.Enqueue(own);
     }
 
     /// <summary>The partitions know each other.</summary>
@@ -111,61 +100,54 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_held.Count == 0);
         foreach (var own in _new)
             if (isVoid(own.Content) && own.Speech is { Outcome: null } speech)
-                speech.End(speech.IsPartlyOrdered ? GroupOutcome.Unknown : GroupOutcome.NoMember, effects);
-        Sort([_new], own => isVoid(own.Content) ? null : _new);
+                speech.Refuse(GroupOutcome.NoMember, effects);
+        Rewrite(_new, own => isVoid(own.Content) ? null : own);
     }
 
     /// <summary>An item is in the common order.</summary>
     public void Settle(GroupItem item, Effects effects)
     {
         if (!IsOwn(item.From)) return;
-        // In its own view an item has its place once, and the items of a node keep their order.
-        Invariant.That(_given.Count > 0 && _given.Peek().Content.Number == item.Number);
-        var own = _given.Dequeue();
+        Invariant.That(_sent.Count > 0 && _sent.Peek().Content.Number == item.Number);
+        var own = _sent.Dequeue();
         _bytes -= item.Content.Bytes.Length;
-        _givenBytes -= own.Content.CountBytes();
         if (own.Speech is { } speech && --speech.Left == 0) speech.End(GroupOutcome.Done, effects);
-        Invariant.That(_bytes >= 0 && _givenBytes >= 0);
-        Invariant.That(_given.Count > 0 || _givenBytes == 0); // Else the window would close by and by.
+        Invariant.That(_bytes >= 0);
     }
 
     private void Add(Queue<Item> queue, GroupItem item, Speech? speech)
     {
-        Invariant.That(queue != _given && item.Number == 0);
+        Invariant.That(queue != _sent && item.Number == 0);
         Invariant.That(IsOwn(item.From));
         _bytes += item.Content.Bytes.Length;
         queue.Enqueue(new Item(item with { Number = ++_last }, speech));
     }
 
     /// <summary>A part that needs quorum leaves a mark, or programs would join the parts around the gap.</summary>
-    private void AbandonParts(Queue<Item> queue)
+    private static Item? WithoutQuorum(Item own) => own switch
+    {
+        { Speech: not { NeedsQuorum: true } } => own,
+        { Content: ({ IsPart: true } or { IsRest: true }) and var part } =>
+            new Item(new(GroupItemKind.Abandoned, part.Group, part.From, part.Number, default), null),
+        _ => null,
+    };
+
+    /// <summary>Keeps the order of a queue, and replaces each item by another one or by none.</summary>
+    private void Rewrite(Queue<Item> queue, Func<Item, Item?> change)
     {
         for (var left = queue.Count; left > 0; left--)
         {
             var own = queue.Dequeue();
-            if (own is { Speech.NeedsQuorum: true, Content: ({ IsPart: true } or { IsRest: true }) and var part })
-            {
-                _bytes -= part.Content.Bytes.Length;
-                own = new Item(new(Abandoned, part.Group, part.From, part.Number, default), null, own.WasGiven);
-            }
-
-            queue.Enqueue(own);
+            _bytes -= own.Content.Content.Bytes.Length;
+            if (change(own) is not { } changed) continue;
+            _bytes += changed.Content.Content.Bytes.Length;
+            queue.Enqueue(changed);
         }
-    }
 
-    /// <summary>Moves the items of some queues, in their order, each to the queue that is chosen or to none.</summary>
-    private void Sort(Queue<Item>[] queues, Func<Item, Queue<Item>?> choose)
-    {
-        Item[] items = [.. queues.SelectMany(queue => queue)];
-        foreach (var queue in queues) queue.Clear();
-        foreach (var own in items)
-            if (choose(own) is { } queue) queue.Enqueue(own);
-            else _bytes -= own.Content.Content.Bytes.Length;
         Invariant.That(_bytes >= 0 && (Count > 0 || _bytes == 0));
     }
 
-    /// <param name="WasGiven">Some sequencer may have put it in order.</param>
-    private readonly record struct Item(GroupItem Content, Speech? Speech, bool WasGiven = false);
+    private readonly record struct Item(GroupItem Content, Speech? Speech);
 }
 
 /// <summary>A request to say something.</summary>
@@ -183,7 +165,9 @@ internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = f
     /// <summary>How many of its messages are not in the common order yet.</summary>
     public int Left { get; set; } = messages;
 
-    public bool IsPartlyOrdered => Left < _messages;
+    /// <summary>The rest of its messages is not sent. A turn may have ended after the first ones.</summary>
+    public void Refuse(GroupOutcome why, Effects effects) =>
+        End(Left < _messages ? GroupOutcome.Unknown : why, effects);
 
     public void End(GroupOutcome outcome, Effects effects)
     {

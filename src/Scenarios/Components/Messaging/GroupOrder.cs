@@ -5,9 +5,8 @@ using Ocf.Nodes;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// S5: gives the judge of group histories the order of each view. An item that its sender has not seen in the order is
-/// sent again in the next view, and has a place in both. Across all views, programs must still hear each message once
-/// at most, and in the order of its sender.
+/// S5: gives the judge of group histories the order of each view. The judge forgets views that are over, so this
+/// checker sees to it that no message is heard again in a later view, or after a later one of its sender.
 /// </summary>
 internal sealed class GroupOrder(IExactTruth truth) : IChecker
 {
@@ -19,8 +18,8 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
 
     // The last items that were put into words, each in the place that its sender and number give it. Most runs
     // have no groups, and a short run allocates little else.
-    private (GroupItem? Item, OrderId Order, string Name, string Content)[] Recent =>
-        field ??= new (GroupItem?, OrderId, string, string)[1024];
+    private (GroupItem? Item, string Name, string Content)[] Recent =>
+        field ??= new (GroupItem?, string, string)[1024];
 
     public Aspect Judges => Aspect.Raised;
 
@@ -38,15 +37,15 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
                     foreach (var item in sent.Items)
                     {
                         var level = item.IsSafe ? GroupLevel.Safe : GroupLevel.Agreed;
-                        var (name, content) = WordsFor(item, sent.Order);
+                        var (name, content) = WordsFor(item);
                         _judge.Add(new GroupSentEntry(_names[node.Index], name, level, content));
                     }
 
                     break;
                 case ItemDelivered told:
-                    if (told.IsTold && Hear(_names[node.Index], told.Item) is { } again) return again;
+                    if (Hear(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
-                    var words = WordsFor(told.Item, told.Order);
+                    var words = WordsFor(told.Item);
                     _judge.Add(new GroupDeliveredEntry(_names[node.Index], words.Name, words.Content));
                     break;
             }
@@ -88,11 +87,11 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
     private string NameOf(NodeId node, ulong life) => $"{truth.Cluster.NameOf(node)}/{life}";
 
     /// <summary>Each node tells of the same item, and to write it costs more than to judge it.</summary>
-    private (string Name, string Content) WordsFor(GroupItem item, OrderId order)
+    private (string Name, string Content) WordsFor(GroupItem item)
     {
         ref var known = ref Recent[(item.Number * 8 + item.From.Node.Index) % (ulong)Recent.Length];
-        if (known.Order != order || known.Item != item)
-            known = (item, order, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}@{order}",
+        if (known.Item != item)
+            known = (item, $"{NameOf(item.From.Node, item.From.Life)}/{item.Number}",
                 $"{item.Kind} {item.Group} {item.From.Number} {Convert.ToHexString(item.Content.Bytes.Span)}");
         return (known.Name, known.Content);
     }

@@ -37,9 +37,6 @@ public static class MessagingTestbed
         [
             Probe.Of<ItemDelivered>("messaging: told within its view", item => !item.IsEnding),
             Probe.Of<ItemDelivered>("messaging: told when its view was over", item => item.IsEnding),
-            Probe.Of<ItemDelivered>(
-                "messaging: sent again, and kept from another partition",
-                told => told is { IsTold: false, Item.Kind: GroupItemKind.Said }),
             Probe.Of<OrderBegun>("messaging: partitions meet", begun => begun.Together != begun.View.Nodes),
             Probe.Of<GroupPrimaryFormed>("group quorum: a primary is formed", _ => true),
             Probe.Of<GroupPrimaryFormed>(

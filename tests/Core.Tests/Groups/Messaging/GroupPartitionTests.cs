@@ -7,33 +7,6 @@ namespace Ocf.Tests.Groups;
 /// <summary>Paper 4.3.3: messages that are under way when the network is cut.</summary>
 public sealed class GroupPartitionTests
 {
-    /// <summary>
-    /// GS2, GS4: the sender is cut off before its message comes back, and meets the others before its own partition has
-    /// put the message in order.
-    /// </summary>
-    [Fact]
-    public void A_message_that_is_sent_again_after_a_partition_is_heard_once()
-    {
-        var isDeaf = false;
-        var cluster = new MiniCluster(3, replace: (_, sound) => sound is GroupMessaging
-            ? new Deaf(sound, input => isDeaf && input.Event is ItemsOrdered)
-            : sound).BootAll();
-        cluster.RunSeconds(5);
-        var (a, c) = (Join(cluster.Nodes[0], "a", cluster), Join(cluster.Nodes[2], "c", cluster));
-        cluster.AfterStep = node => isDeaf = node.Id.Index == 2;
-        var said = Say(cluster.Nodes[2], "once");
-        cluster.RunSeconds(1);
-        cluster.Isolate(2);
-        cluster.RunSeconds(3);
-        (cluster.AfterStep, isDeaf) = (null, false);
-        cluster.Heal();
-        cluster.RunSeconds(5);
-        Say(cluster.Nodes[2], "next");
-        Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[2], said, cluster));
-        Assert.Equal(["+a", "+c", "once", "-NodeGone", "+c", "next"], Heard(cluster.Nodes[0], a));
-        Assert.Equal(["+a", "+c", "-NodeGone", "once", "+a", "next"], Heard(cluster.Nodes[2], c));
-    }
-
     /// <summary>GS10: no sender has asked for quorum. GS2: no message is heard in a later view.</summary>
     [Fact]
     public void In_a_primary_only_group_the_minority_hears_nothing()
@@ -44,7 +17,7 @@ public sealed class GroupPartitionTests
         cluster.Isolate(2);
         var early = Say(cluster.Nodes[2], "early");
         cluster.RunSeconds(3);
-        Assert.Equal(GroupOutcome.Unknown, Outcome(cluster.Nodes[2], early, cluster));
+        Assert.Equal(GroupOutcome.Busy, Outcome(cluster.Nodes[2], early, cluster));
         Assert.Equal(GroupOutcome.NoQuorum, Outcome(cluster.Nodes[2], Say(cluster.Nodes[2], "late"), cluster));
         Assert.Equal(GroupOutcome.Done, Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "primary"), cluster));
         Assert.Equal(["+a", "+c", "-NodeGone", "primary"], Heard(cluster.Nodes[0], a));
@@ -63,7 +36,7 @@ public sealed class GroupPartitionTests
         program.Ask(reply);
         cluster.RunSeconds(3);
         Assert.Equal(
-            [GroupOutcome.Done, GroupOutcome.Unknown, GroupOutcome.NoQuorum],
+            [GroupOutcome.Done, GroupOutcome.Busy, GroupOutcome.NoQuorum],
             program.Ask(reply).Told.OfType<SaidInGroup>().Select(said => said.Outcome));
     }
 
@@ -169,13 +142,5 @@ public sealed class GroupPartitionTests
 
         static SayInGroup Part(ReadOnlySpan<byte> text, bool isPart) =>
             new("g", 1, [new Payload(text.ToArray())], IsSafe: false, isPart);
-    }
-
-    private sealed class Deaf(IComponent sound, Predicate<Input> isLost) : IComponent
-    {
-        public void Step(in Input input, Effects effects)
-        {
-            if (!isLost(input)) sound.Step(input, effects);
-        }
     }
 }

@@ -132,12 +132,12 @@ public sealed class LongMessageTests
 
     private void Expel() => Act(Node, _hearer, GroupItemKind.Expelled, _sender.Last<GroupSaid>().Messages[0].From);
 
-    /// <summary>The part is given to a sequencer that is cut off.</summary>
+    /// <summary>The part waits for a turn from a sequencer that is cut off.</summary>
     private void DropInChange(SayInGroup part)
     {
         _cluster.Isolate(0);
         _sender.Ask(part);
         _cluster.RunSeconds(3);
-        Assert.Equal(GroupOutcome.Unknown, _sender.Last<SaidInGroup>().Outcome);
+        Assert.Equal(GroupOutcome.Busy, _sender.Last<SaidInGroup>().Outcome);
     }
 }

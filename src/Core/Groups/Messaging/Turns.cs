@@ -1,0 +1,125 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// How the order of one view grows on a member (paper 4.3.3). The member asks the sequencer for a turn, waits until it
+/// has all earlier turns, and then sends its items to the others, each with its place.
+/// </summary>
+/// <remarks>
+/// So a node has the whole order up to its own last item, and each partition hears its own items in the view and at
+/// the places where any other partition hears them. A sequencer that placed the items itself could be cut off with
+/// places that their senders never learn (<c>groups-registers-and-events-survive-dense-faults</c>).
+/// </remarks>
+internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems own)
+{
+    /// <summary>The most batches of one turn: as many messages as a link has under way.</summary>
+    private const int MaxBatches = 32;
+
+    /// <summary>After so many batches a member confirms what it has, also if it wants no turn.</summary>
+    private const int MaxUnconfirmed = 16;
+
+    private readonly Sequencer? _sequencer = view.Coordinator == self ? new Sequencer(view) : null;
+
+    // Batches that have passed those of an earlier turn. The sequencer gives few more turns until the gap is closed.
+    private readonly SortedDictionary<(ulong Turn, ulong First), ItemsOrdered> _early = [];
+    private ulong _present = 1;
+    private ulong _mine;
+    private bool _hasAsked;
+    private int _unconfirmed;
+
+    public View View => view;
+
+    /// <summary>There is something for <see cref="Send"/>.</summary>
+    public bool IsDue => MustConfirm || _mine == _present || _sequencer is { HasNews: true } or { HasTurn: true };
+
+    private bool WantsTurn => own.HasNew && !_hasAsked;
+
+    private bool MustConfirm => WantsTurn || _unconfirmed >= MaxUnconfirmed;
+
+    public void OnConfirmed(NodeId from, OrderConfirmed confirmed)
+    {
+        Invariant.That(_sequencer is not null);
+        _sequencer.Take(from, confirmed);
+    }
+
+    public void OnTurn(TurnGiven given)
+    {
+        Invariant.That(_hasAsked && _mine < _present && given.Turn >= _present);
+        _mine = given.Turn;
+        stream.OnStable(given.Stable);
+    }
+
+    /// <summary>A gap that a loss of contact has left stays open, and a new view is on its way then.</summary>
+    public void OnOrdered(ItemsOrdered batch)
+    {
+        Invariant.That(batch.Turn >= _present && batch.Turn != _mine && batch.First > stream.Received);
+        if ((batch.Turn, batch.First) != (_present, stream.Received + 1))
+        {
+            _early.Add((batch.Turn, batch.First), batch);
+            return;
+        }
+
+        Take(batch);
+        while (_early.Remove((_present, stream.Received + 1), out var next)) Take(next);
+    }
+
+    public void Send(Effects effects)
+    {
+        if (MustConfirm) Confirm(effects);
+        if (_sequencer is not null) Coordinate(_sequencer, effects);
+        if (_mine == _present) Speak(effects);
+    }
+
+    private void Confirm(Effects effects)
+    {
+        Invariant.That(MustConfirm);
+        var confirmed = new OrderConfirmed(view.Id, stream.Received, WantsTurn);
+        (_hasAsked, _unconfirmed) = (_hasAsked || WantsTurn, 0);
+        if (_sequencer is null) effects.Send(view.Coordinator, confirmed);
+        else _sequencer.Take(self, confirmed);
+    }
+
+    private void Coordinate(Sequencer sequencer, Effects effects)
+    {
+        Invariant.That(view.Coordinator == self);
+        while (sequencer.HasTurn)
+        {
+            var (to, turn) = sequencer.NextTurn();
+            if (to == self) OnTurn(turn);
+            else effects.Send(to, turn);
+        }
+
+        if (!sequencer.HasNews) return;
+        var news = sequencer.News();
+        effects.Send(view.Nodes - self, news);
+        stream.OnStable(news.Stable);
+    }
+
+    /// <summary>The node takes its batches in the step that sends them: the view may end before any later step.</summary>
+    private void Speak(Effects effects)
+    {
+        Invariant.That(_hasAsked && _mine == _present);
+        _hasAsked = false;
+        for (var count = 1; _mine == _present; count++)
+        {
+            var items = own.NextBatch();
+            var isLast = count == MaxBatches || !own.HasNew;
+            var batch = new ItemsOrdered(view.Id, stream.Received + 1, stream.Stable, items, _mine, isLast);
+            effects.Send(view.Nodes - self, batch);
+            effects.Raise(new ItemsSent(items));
+            Take(batch);
+        }
+    }
+
+    private void Take(ItemsOrdered batch)
+    {
+        Invariant.That(batch.Turn == _present);
+        stream.Append(batch.First, batch.Items);
+        stream.OnStable(batch.Stable);
+        if (batch.EndsTurn) _present++;
+        if (_sequencer is not null) _sequencer.Follow(batch);
+        else _unconfirmed += batch.HasSafeItem() ? MaxUnconfirmed : 1;
+    }
+}
