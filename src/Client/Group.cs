@@ -20,6 +20,7 @@ public sealed class Group : IAsyncDisposable
     private readonly string _name;
     private readonly GroupSender _sender;
     private readonly GroupReader _reader;
+    private readonly StateWait? _stateWait;
     private readonly Channel<GroupEvent> _events =
         System.Threading.Channels.Channel.CreateBounded<GroupEvent>(MaxWaiting);
 
@@ -34,6 +35,7 @@ public sealed class Group : IAsyncDisposable
         (_place, _name, _state, _handler) = (place, name, options?.State, options?.Handler);
         _reader = new GroupReader(name, options?.SkipsOwnMessages ?? false, isMember: options is not null);
         _sender = new GroupSender(place, name);
+        _stateWait = options?.State is null ? null : new StateWait(_reader, options, GiveUp);
         if (_handler is null)
         {
             _working = HearAsync();
@@ -117,7 +119,9 @@ public sealed class Group : IAsyncDisposable
     /// <exception cref="NodeUnavailableException">
     /// The node has ended, or this program did not read for so long that something was lost.
     /// </exception>
-    /// <exception cref="RequestRefusedException">The program cannot join, or was sent away.</exception>
+    /// <exception cref="RequestRefusedException">
+    /// The program cannot join, has waited for the state in vain, or was sent away.
+    /// </exception>
     public async IAsyncEnumerable<GroupEvent> ReadAsync(
         [EnumeratorCancellation] CancellationToken cancellation = default)
     {
@@ -145,10 +149,9 @@ public sealed class Group : IAsyncDisposable
     internal static async Task<Group> OpenAsync(
         Cluster cluster, string name, GroupOptions? options, CancellationToken cancellation)
     {
-        if (name == "") throw new ArgumentException("a group needs a name", nameof(name));
+        CheckName(name);
         if (options?.Admission is not null)
             throw new ArgumentException("only a voting group has an Admission; here use AsksMembers", nameof(options));
-        TextLimit.Check(name, GroupName.MaxText, "the name of a group");
         TextLimit.Check(options?.Text, GroupItem.MaxName, "the text of a member");
         var sets = options?.TextOfQuorumSets() ?? "";
         // A program that only listens has no options, and accepts all rules.
@@ -166,6 +169,12 @@ public sealed class Group : IAsyncDisposable
         var hasHandler = options?.Handler is not null;
         var place = await cluster.GroupLines.JoinAsync(join, hasHandler, cancellation).ConfigureAwait(false);
         return new Group(place, name, options);
+    }
+
+    internal static void CheckName(string name)
+    {
+        if (string.IsNullOrEmpty(name)) throw new ArgumentException("a group needs a name", nameof(name));
+        TextLimit.Check(name, GroupName.MaxText, "the name of a group");
     }
 
     private Task SayAsync(ReadOnlySequence<byte> content, GroupSend how)
@@ -227,9 +236,11 @@ public sealed class Group : IAsyncDisposable
                     else _refusal = Refusal(outcome);
                 }
 
+                if (told.Answer is GroupStateTold) _stateWait?.Pause();
                 foreach (var happened in _reader.Read(told.Answer))
                     if (_handler is not null) Handle(_handler, happened);
                     else await _events.Writer.WriteAsync(happened, _ending.Token).ConfigureAwait(false);
+                _stateWait?.Look();
                 if (_handler is not null && !_place.HasAnswer) _sender.Flush();
             }
         }
@@ -242,8 +253,17 @@ public sealed class Group : IAsyncDisposable
             _refusal = refused;
         }
 
+        _stateWait?.Dispose();
+        _reader.DropBacklog();
         _sender.End();
         _events.Writer.TryComplete();
+    }
+
+    /// <summary>The state does not come. To leave also ends a read that waits for the node.</summary>
+    private void GiveUp(string why)
+    {
+        _refusal ??= new RequestRefusedException($"'{_name}': {why}") { Reason = RefusalReason.TryAgain };
+        _ = _place.LeaveAsync(hasFailed: false);
     }
 
     private RequestRefusedException Refusal(GroupOutcome outcome) => new($"'{_name}': {WhyOut(outcome)}")

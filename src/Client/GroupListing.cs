@@ -24,8 +24,7 @@ internal static class GroupListing
     public static async Task<IReadOnlyList<GroupMember>> MembersAsync(
         Cluster cluster, string group, CancellationToken cancellation)
     {
-        ArgumentException.ThrowIfNullOrEmpty(group);
-        TextLimit.Check(group, GroupName.MaxText, "the name of a group");
+        Group.CheckName(group);
         using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         // A long list comes in parts, and the view marks its end.
         var listen = new JoinGroup(group, "", IsMember: false, WantsViews: true);

@@ -53,6 +53,27 @@ public sealed record GroupOptions
     public Func<ReadOnlyMemory<byte>>? State { get; init; }
 
     /// <summary>
+    /// How long a new member waits for the <see cref="State"/>, or for its next part. The member then leaves, and
+    /// <see cref="Group.ReadAsync"/> throws.
+    /// </summary>
+    public TimeSpan StateTimeout
+    {
+        get;
+        init => field = value == Timeout.InfiniteTimeSpan || (value.TotalMilliseconds >= 1 && value.TotalDays <= 1)
+            ? value
+            : throw new ArgumentOutOfRangeException(nameof(StateTimeout), "must be from 1 ms to a day, or infinite");
+    } = TimeSpan.FromMinutes(1);
+
+    /// <summary>How many bytes of events a new member keeps while it waits. With more it gives up too.</summary>
+    public long StateBacklog
+    {
+        get;
+        init => field = value > 0
+            ? value
+            : throw new ArgumentOutOfRangeException(nameof(StateBacklog), "must be above zero");
+    } = 256 << 20;
+
+    /// <summary>
     /// Is called with each event, on a thread that only reads this group. That saves several changes of thread for each
     /// message. The handler may send, but must not wait for the group: its messages leave together, once it has had the
     /// events that came together. <see cref="Group.ReadAsync"/> then gives no events: it ends with the place in the

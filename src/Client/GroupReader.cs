@@ -10,10 +10,12 @@ namespace Ocf.Client;
 /// </summary>
 internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = true)
 {
+    /// <summary>About what an event, or a member that it names, takes in memory besides its content.</summary>
+    private const int Overhead = 256;
+
     private static readonly ImmutableSortedSet<GroupMember> Nobody = ImmutableSortedSet<GroupMember>.Empty
         .WithComparer(Comparer<GroupMember?>.Create((one, other) => Nullable.Compare(one?.Call, other?.Call)));
 
-    private readonly Dictionary<ProgramCall, GroupMember> _members = [];
     private readonly Dictionary<ProgramCall, List<byte>> _parts = [];
     private readonly List<byte> _state = [];
 
@@ -21,7 +23,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private readonly Queue<GroupMember> _expelled = [];
 
     // Events share most of this list, because a copy for each change would cost the square of the members.
-    private ImmutableSortedSet<GroupMember> _listed = Nobody;
+    private ImmutableSortedSet<GroupMember> _members = Nobody;
 
     // Null unless the state is on its way.
     private List<GroupEvent>? _early;
@@ -32,15 +34,40 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     public bool HasQuorum { get; private set; }
 
+    /// <summary>The state is on its way.</summary>
+    public bool IsWaiting => _early is not null;
+
+    /// <summary>The member that was last asked for the state; null before that.</summary>
+    public GroupMember? Donor { get; private set; }
+
+    /// <summary>About how many bytes the events take that wait for the state.</summary>
+    public long Backlog { get; private set; }
+
     public IEnumerable<GroupEvent> Read(Message? answer)
     {
         if (answer is GroupStateTold told) return TakeState(told);
         var events = EventsOf(answer);
         if (_early is null) return events;
         // A reply is for this program alone, and changes no state of the group.
-        _early.AddRange(events.Where(happened => happened is not GroupReply));
+        foreach (var happened in events.Where(happened => happened is not GroupReply))
+        {
+            _early.Add(happened);
+            Backlog += SizeOf(happened);
+        }
+
         return events.OfType<GroupReply>();
     }
+
+    /// <summary>The state will never come, and the program may keep the group for long.</summary>
+    public void DropBacklog() => TakeEarly();
+
+    private static long SizeOf(GroupEvent happened) => Overhead + happened switch
+    {
+        GroupMessage message => message.Content.Length,
+        GroupMembers members => Overhead * (members.Joined.Count + members.Gone.Count),
+        GroupTransition transition => IntPtr.Size * transition.Together.Count,
+        _ => 0,
+    };
 
     private IReadOnlyList<GroupEvent> EventsOf(Message? answer) => answer switch
     {
@@ -63,14 +90,14 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private GroupTransition End(GroupViewEnds ends)
     {
         _endedView = ends.View;
-        return new(ends.View, [.. _listed.Where(member => ends.Together.Contains(member.Call.Node))]);
+        return new(ends.View, [.. _members.Where(member => ends.Together.Contains(member.Call.Node))]);
     }
 
     private GroupMembers Change(GroupChanged changed)
     {
-        var (listed, gone) = (_listed.ToBuilder(), new List<GoneMember>());
+        var (listed, gone) = (_members.ToBuilder(), new List<GoneMember>());
         foreach (var (id, reason) in changed.Gone)
-            if (_members.Remove(id, out var member) && listed.Remove(member))
+            if (Find(id) is { } member && listed.Remove(member))
                 gone.Add(new GoneMember(member, (GoneBecause)reason));
         foreach (var (member, because) in gone)
             if (because == GoneBecause.Expelled)
@@ -81,16 +108,14 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
         foreach (var each in changed.Joined)
         {
             var member = MemberOf(each);
-            var isNew = !_members.ContainsKey(each.Id);
+            var isNew = !listed.Remove(member);
             if (isNew) joined.Add(member);
-            else listed.Remove(member);
             if (isNew && each.WasThere) met.Add(member);
             listed.Add(member);
-            _members[each.Id] = member;
             if (isMember && !each.WasThere) Own ??= member;
         }
 
-        return new GroupMembers(_listed = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
+        return new GroupMembers(_members = listed.ToImmutable(), joined, gone, changed.View) { Met = met };
     }
 
     private IEnumerable<GroupEvent> TakeState(GroupStateTold told)
@@ -102,7 +127,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             case GroupStateStep.Coming or GroupStateStep.Begins:
                 // The state will hold what has happened until now.
                 var before = TakeEarly().Where(happened => happened is not GroupMessage);
-                _early = [];
+                (_early, Donor) = ([], Find(told.Member));
                 _state.Clear();
                 return before;
             case GroupStateStep.Lost:
@@ -116,7 +141,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     private List<GroupEvent> TakeEarly()
     {
         var early = _early ?? [];
-        _early = null;
+        (_early, Backlog) = (null, 0);
         return early;
     }
 
@@ -151,7 +176,7 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
 
     private GroupMessage MessageOf(MessageTold told, ReadOnlyMemory<byte> content)
     {
-        var member = _members.GetValueOrDefault(told.From);
+        var member = Find(told.From);
         return new GroupMessage(member, content)
         {
             Group = group,
@@ -162,6 +187,21 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
             IsTransitional = told.View == _endedView,
             Call = told.From,
         };
+    }
+
+    /// <summary>The search of the set needs a member, which would have to be made for each message.</summary>
+    private GroupMember? Find(ProgramCall id)
+    {
+        for (var (low, high) = (0, _members.Count); low < high;)
+        {
+            var middle = (low + high) / 2;
+            var member = _members[middle];
+            var order = member.Call.CompareTo(id);
+            if (order == 0) return member;
+            (low, high) = order < 0 ? (middle + 1, high) : (low, middle);
+        }
+
+        return null;
     }
 
     private GroupMember? StrangerOf(ProgramCall id, Outsider? outsider) => outsider is null

@@ -53,7 +53,7 @@ internal sealed class StateTransfers(GroupTable table, SeatList seats, OwnItems 
         }
 
         table.Change(item.Group, item.From, member => member with { Donor = item.To, Request = item.Number });
-        joiner?.Tell(new GroupStateTold(GroupStateStep.Begins, default, default), effects);
+        joiner?.Tell(new GroupStateTold(GroupStateStep.Begins, item.To, default), effects);
         var donor = seats.Find(item.Group, item.To);
         Invariant.That(donor is null or { IsIn: true }); // Else it would not hear that it is asked.
         donor?.Tell(new GroupStateTold(GroupStateStep.Wanted, item.From, default, item.Number), effects);
