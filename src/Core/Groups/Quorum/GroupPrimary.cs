@@ -16,5 +16,8 @@ public readonly partial record struct GroupPrimary(ulong Number, NodeSet Nodes)
     }
 }
 
+/// <summary>This node tries to form a primary. Told to checkers.</summary>
+public sealed record GroupPrimaryTried(string Group, GroupPrimary Primary) : Event;
+
 /// <summary>This node knows that a primary is formed. Told to checkers.</summary>
 public sealed record GroupPrimaryFormed(string Group, GroupPrimary Primary) : Event;

@@ -44,7 +44,7 @@ public sealed class GroupQuorum : IComponent
         Records = [PrimaryRecord.Wire, UnheardRecord.Wire, VotersRecord.Wire],
         Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
-        Tells = [typeof(GroupPrimaryFormed)],
+        Tells = [typeof(GroupPrimaryTried), typeof(GroupPrimaryFormed)],
     };
 
     public void Step(in Input input, Effects effects)

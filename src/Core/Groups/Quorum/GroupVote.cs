@@ -87,13 +87,15 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         if (_attempt is null && _now.Nodes.Contains(self)) Try(effects);
         if (_attempt is not { } attempt || known.Last.Number >= attempt.Number) return null;
         foreach (var node in _now.Nodes)
-            if (_tried.GetValueOrDefault(node) != _now)
+            if (!HasTried(node))
                 return null;
         Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
         // Members act before that is written. After a crash it counts as an attempt that cannot be refuted.
         known = known with { Last = attempt, Tried = [] };
         return attempt;
     }
+
+    private bool HasTried(NodeId node) => _tried.GetValueOrDefault(node) == _now;
 
     private void Try(Effects effects)
     {
@@ -103,6 +105,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         foreach (var node in nodes)
             if (_known.TryGetValue(node, out var each) && each.Nodes == _now) said.Add(each);
             else return;
+        // Nodes that could not refute the attempt write it first. Else it could stay open for ever without them.
+        if (WouldKnow(_known[self]) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
+        Invariant.That(!HasTried(self) && said.Count == nodes.Count);
         var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
         Invariant.That(last.Number >= known.Last.Number); // This node is among those that have spoken.
         GroupPrimary[] open =
@@ -119,21 +124,32 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         _attempt = new GroupPrimary(newest + 1, nodes);
         known = known with { Last = last, Tried = [.. open, _attempt.Value] };
         Invariant.That(newest >= known.Last.Number && known.Tried.Count <= MaxTried);
+        effects.Raise(new GroupPrimaryTried(known.Group, _attempt.Value));
         effects.Write(known);
         effects.Send(nodes, new PrimaryTried(known.Group, _now));
     }
 
     /// <summary>
-    /// Was it never formed? All its nodes are here, remember it, and would know if it had succeeded.
+    /// Was it never formed? One of its nodes has gone on without writing it down. Or all its nodes are here, remember
+    /// it, and would know if it had succeeded.
     /// </summary>
-    private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> said) =>
-        Knowing(tried, said).Contains(tried.Nodes)
-        && !said.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number);
+    private static bool IsRefuted(GroupPrimary tried, List<PrimaryKnown> said)
+    {
+        Invariant.That(tried.Number > 0);
+        var unknowing = tried.Nodes - Knowing(tried, said);
+        return unknowing.IsEmpty
+            ? !said.Exists(each => tried.Nodes.Contains(each.From) && each.Doubted >= tried.Number)
+            : said.Exists(each => unknowing.Contains(each.From) && WouldKnow(each));
+    }
+
+    /// <summary>The first attempt on a new disk has a greater number than all primaries with the old disk.</summary>
+    private static bool WouldKnow(PrimaryKnown said) =>
+        !said.MayHaveForgotten || said.Last.Number > 0 || said.Tried.Count > 0;
 
     /// <summary>
-    /// The nodes that count. Every node of a primary has written it down, so one that does not know it has lost its
-    /// disk, and may have forgotten others too. Before the first primary there is nothing to know, so such a node says
-    /// so itself. It counts only if no voter is missing that could know more.
+    /// The nodes that count. Every node of a primary has written it down, so a node that does not know a formed one
+    /// has lost its disk, and may have forgotten others too. Before the first primary there is nothing to know, so such
+    /// a node says so itself. It counts only if no voter is missing that could know more.
     /// </summary>
     private static NodeSet Knowing(GroupPrimary primary, List<PrimaryKnown> said)
     {
