@@ -13,6 +13,11 @@ public abstract record TopicNews : Event
     internal abstract Announcement? Announce(ComponentContext node);
 }
 
+/// <summary>
+/// <see cref="Topics.Nodes"/> was opened or removed. A component with much news raises none while the topic is closed.
+/// </summary>
+public sealed record NodeNewsWanted(bool IsWanted) : Event;
+
 /// <summary>A line for a topic of the cluster.</summary>
 internal sealed record Announcement(string Topic, string Subject, string Text)
 {

@@ -15,11 +15,13 @@ public sealed record ClusterTopic(
 
     public static IReadOnlyList<ClusterTopic> All { get; } =
     [
-        new(Topics.Membership, "each view with quorum", @"view=(?<view>\S+) members=(?<members>\S+)"),
+        new(
+            Topics.Membership, "each view with quorum",
+            @"view=(?<view>\S+) members=(?<members>\S+)( remotes=(?<remotes>\S+))?"),
         new(Topics.Liveness, "each new judgement of a node", @"node=(?<node>\S+) condition=(?<condition>\S+)"),
         new(Topics.Quorum, "each node that has quorum again", @"node=(?<node>\S+) lost=(?<lost>\d+)"),
         new(
-            Topics.Nodes, "what a node finds of its lease, storage, fence devices, peers and groups",
+            Topics.Nodes, "what a node finds of its daemon, resources, lease, storage, fence devices, peers and groups",
             """node=(?<node>\S+) part=(?<part>\S+) name="(?<name>[^"]*)" state=(?<state>\S+)"""),
         new(
             Topics.Configuration, "each change of the cluster file", @"change=(?<change>\d+)",

@@ -125,7 +125,10 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     {
         Invariant.That(_views is not [.., var last] || last.Id.CompareTo(view.Id) < 0);
         var members = string.Join(',', view.Members.Select(member => node.Configuration.NameOf(member.Node)));
-        _views.Add((view.Id, new Announcement(Topics.Membership, "view", $"view={view.Id} members={members}")));
+        var remotes = "";
+        foreach (var remote in view.Remotes)
+            remotes += (remotes == "" ? " remotes=" : ",") + node.Configuration.NameOf(remote);
+        _views.Add((view.Id, new(Topics.Membership, "view", $"view={view.Id} members={members}{remotes}")));
         if (_views.Count > MaxViews) _views.RemoveAt(0);
         Doubt();
     }

@@ -51,7 +51,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             typeof(GroupSizeChanged), typeof(GroupQuorumDecided), typeof(TopicNews), typeof(LastingEvent),
             typeof(ComponentCommandDone), typeof(PeerJudged), typeof(ConfigurationDiffers),
         ],
-        Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept)],
+        Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept), typeof(NodeNewsWanted)],
         Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
     };
 
@@ -97,6 +97,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnRetentionDue(effects);
                 break;
             case LeaveBegun:
+                if (!_isLeaving) Publish(input.Event, effects);
                 _isLeaving = true;
                 break;
             case CallEnded ended:
@@ -106,7 +107,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnRequest(request, effects);
                 break;
             default:
-                if (NewsOf(input.Event) is { } news) effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+                Publish(input.Event, effects);
                 break;
         }
 
@@ -149,7 +150,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     private void OnChanged(MirroredEntriesChanged changed, Effects effects)
     {
         Invariant.That(_common is null || _readers is not null);
+        var wasOpen = IsOpen(Topics.Nodes);
         Readers.OnChanged(changed, effects);
+        if (wasOpen != IsOpen(Topics.Nodes)) effects.Raise(new NodeNewsWanted(!wasOpen));
         if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
         if (_common is null) return;
         foreach (var entry in changed.Written) _common.OnWritten(entry);
@@ -194,10 +197,18 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
             effects.Raise(new ProgramCommand(back.ToCommand(_now)));
     }
 
+    private void Publish(Event happened, Effects effects)
+    {
+        if (NewsOf(happened) is not { } news) return;
+        Invariant.That(IsOpen(news.Topic)); // Else the event would open the topic.
+        effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+    }
+
     /// <summary>What this node says of itself. Null if the topic for that is not open.</summary>
     private Announcement? NewsOf(Event happened) => happened switch
     {
         TopicNews news when IsOpen(news.TopicName) => news.Announce(node),
+        LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", "", "leaving"),
         GroupQuorumDecided(var group, var isQuorate) when IsOpen(Topics.Nodes) =>
             Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
         ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.OfPart(

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Events;
 using Ocf.Groups;
 using Ocf.Kernel;
@@ -5,6 +6,7 @@ using Ocf.Locks;
 using Ocf.Nodes;
 using Ocf.Resources;
 using Ocf.Tests.Groups;
+using Ocf.Tests.Resources;
 
 namespace Ocf.Tests;
 
@@ -105,6 +107,42 @@ public sealed class ClusterTopicTests
                 "peer name=\"n0\" state=kept-out", "lease name=\"\" state=none", "storage name=\"\" state=open",
             ],
             LinesOf(Topics.Nodes).Where(line => line.StartsWith("node=n1")).Select(line => line.Split("part=")[1]));
+    }
+
+    /// <summary>EV10: the node that runs the resource leaves, and another node takes the resource over.</summary>
+    [Fact]
+    public void Each_node_publishes_the_states_of_its_resources_and_that_it_leaves()
+    {
+        var resources = ResourceCluster.Up(TestResources.Cluster(3, 1));
+        _cluster = resources.World;
+        Assert.Empty(_cluster.Nodes.SelectMany(node => node.Raised).OfType<StateEntered>());
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        resources.Command(1, OperatorAction.Leave, 0);
+        _cluster.RunSeconds(10);
+        var told = Ask(new ReadEvents(Topics.Nodes, 0, []), node: 1).Last<EventsTold>();
+        Assert.Equal(
+            [
+                "node=n0 part=daemon name=\"\" state=leaving", Line(0, "stopping"), Line(0, "stopped"),
+                Line(1, "starting"), Line(1, "started"),
+            ],
+            told.Events.Select(each => each.Text));
+
+        static string Line(int node, string state) => $"node=n{node} part=resource name=\"r0\" state={state}";
+    }
+
+    /// <summary>EV10.</summary>
+    [Fact]
+    public void A_view_names_its_remote_nodes()
+    {
+        var usual = TestConfiguration.Of(4, new QuorumOptions());
+        NodeConfiguration[] nodes = [.. usual.Nodes.Take(3), usual.Nodes[3] with { IsRemote = true, Votes = 0 }];
+        _cluster = new MiniCluster(new ClusterConfiguration(
+            usual.Name, nodes, usual.Quorum, usual.Timing, usual.Properties, usual.Fencing, [])).BootAll();
+        _cluster.RunSeconds(10);
+        Ask(new UseTopic(Topics.Membership, TopicAct.Open, "", null, "", Patience));
+        _cluster.Nodes[3].Crash();
+        _cluster.RunSeconds(10);
+        Assert.Equal([true, false], LinesOf(Topics.Membership).Select(line => line.EndsWith(" remotes=n3")));
     }
 
     /// <summary>CF9: a repetition and a refused change leave no trace, and no user can erase one.</summary>

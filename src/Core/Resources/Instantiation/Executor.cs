@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Events;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -32,9 +33,9 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
-            typeof(CallEnded), typeof(Reconfigured),
+            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted),
         ],
-        Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged)],
+        Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered)],
         Tells = [typeof(FailureNoticed)],
         Commands =
         [
@@ -135,6 +136,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
+                break;
+            case NodeNewsWanted news:
+                _resources.IsPublished = news.IsWanted;
                 break;
             case Message:
                 StepOrders(input, effects);

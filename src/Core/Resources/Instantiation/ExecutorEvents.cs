@@ -64,3 +64,12 @@ public sealed record LeaseChanged(bool IsHeld) : TopicNews
     internal override Announcement Announce(ComponentContext node) =>
         Announcement.OfPart(node, "lease", "", IsHeld ? "held" : "none");
 }
+
+/// <summary>Told by the executor after <see cref="NodeNewsWanted"/>: a resource here has another state.</summary>
+public sealed record StateEntered(string Resource, ResourceState State) : TopicNews
+{
+    internal override string TopicName => Topics.Nodes;
+
+    internal override Announcement Announce(ComponentContext node) => Announcement.OfPart(
+        node, "resource", Resource, State == ResourceState.StopFailed ? "stop-failed" : $"{State}");
+}

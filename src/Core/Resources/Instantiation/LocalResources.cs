@@ -37,6 +37,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>The node is to leave: nothing is started here any more in this life.</summary>
     public bool IsLeaving { get; set; }
 
+    /// <summary>A topic of the cluster is open for the states of the resources.</summary>
+    public bool IsPublished { get; set; }
+
     /// <summary>What operators want to be left alone.</summary>
     public CareChanged Care { get; set; } =
         new([.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
@@ -195,6 +198,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         resource.Become(state, effects);
         if (isNews) effects.Write(Expected());
         Report(resource, effects);
+        if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));
         Invariant.That(Stopping >= 0);
     }
 
