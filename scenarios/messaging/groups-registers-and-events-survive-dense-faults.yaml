@@ -19,6 +19,7 @@ network:
 
 workload:
   - {id: members, kind: group-member, clients: 8, keys: 2, think: exp(300ms), from: 1s, until: 18s}
+  - {id: silent, kind: quorum-members, clients: 8, keys: 2, think: exp(1s), from: 1s, until: 18s}
   - {id: registers, kind: state-register, clients: 5, keys: 3, rate: 10/s, from: 1s, until: 18s}
   - {id: events, kind: events, clients: 4, keys: 2, think: exp(300ms), from: 1s, until: 18s}
 

@@ -50,7 +50,9 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
             // Some programs name no rules, so partitions may make one group with different rules.
             var hasRules = group == "g1" && _link.Session % 4 != 0;
             var rules = new GroupRules(false, false, hasRules ? GroupQuorumRule.LastView : GroupQuorumRule.None);
-            _link.Ask(Place, new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true));
+            var join = new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true);
+            workload.Stage.Note(node, new ProgramTalked(this, join));
+            _link.Ask(Place, join);
             workload.Work(this, dice);
         }
 
@@ -91,6 +93,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
         public void Told(ClientAnswer answer, bool isLast)
         {
             var stage = workload.Stage;
+            if (answer is GroupChanged or GroupQuorumTold) stage.Note(node, new ProgramTalked(this, answer));
             answer = _long.Hear(answer);
             if (answer is GroupChanged changed)
             {
@@ -140,6 +143,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
         {
             if (_isOver) return;
             _isOver = true;
+            workload.Stage.Note(node, new ProgramTalked(this, null));
             _link?.Close();
             workload.BeginAnother(dice);
         }

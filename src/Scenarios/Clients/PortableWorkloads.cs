@@ -8,11 +8,13 @@ internal static class PortableWorkloads
         [WorkloadKind.StateRegister] = (stage, workload, isTimed) => new StateWorkload(stage, workload, isTimed),
         [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
         [WorkloadKind.GroupMember] = (stage, workload, _) => new GroupWorkload(stage, workload),
+        [GroupQuorumTestbed.Members] = (stage, workload, _) => new QuorumWorkload(stage, workload),
         [VotingTestbed.Voters] = (stage, workload, _) => new VoterWorkload(stage, workload),
         [VotingTestbed.Leases] = (stage, workload, _) => new LeaseWorkload(stage, workload),
         [BarriersTestbed.Parties] = (stage, workload, _) => new BarrierWorkload(stage, workload),
         [QueuesTestbed.Users] = (stage, workload, _) => new QueueWorkload(stage, workload),
         [EventsTestbed.Users] = (stage, workload, _) => new EventWorkload(stage, workload),
+        [EventsTestbed.ClusterReaders] = (stage, workload, _) => new ClusterTopicWorkload(stage, workload),
     };
 
     public static bool Has(WorkloadKind kind) => All.ContainsKey(kind);

@@ -12,6 +12,7 @@ public static class StandardTestbed
         MembershipTestbed.Slice,
         QuorumTestbed.Slice,
         MessagingTestbed.Slice,
+        GroupQuorumTestbed.Slice,
         StateTestbed.Slice,
         TransactionsTestbed.Slice,
         AttributesTestbed.Slice,

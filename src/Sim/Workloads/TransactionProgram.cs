@@ -10,7 +10,8 @@ namespace Ocf.Sim;
 /// and asks for no more. Some transactions are only prepared, for a <see cref="SimSuperior"/>.
 /// </summary>
 internal sealed class TransactionProgram(
-    TransactionWorkload workload, SimNode node, Dice dice, IReadOnlyList<SimStore> stores) : IWorkingProgram
+    TransactionWorkload workload, SimNode node, Dice dice, IReadOnlyList<SimStore> stores, string group)
+    : IWorkingProgram
 {
     private readonly Queue<BranchOrder> _orders = [];
     private readonly List<BranchReport> _reports = [];
@@ -28,7 +29,7 @@ internal sealed class TransactionProgram(
         _call = node.Programs.Connect(this);
         _lastCall = _call.Number;
         var patience = TimeSpan.FromMilliseconds(dice.Between(1, 20_000));
-        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "") { Call = _call });
+        node.Schedule(0, NodeInput.Command, 0, new BeginTransaction(patience, "", QuorumOf: group) { Call = _call });
     }
 
     public void Told(ClientAnswer answer, bool isLast)
@@ -45,6 +46,10 @@ internal sealed class TransactionProgram(
         }
 
         if (told.Outcome == TransactionOutcome.Prepared) workload.Superior.Decide(_id, isCommit: dice.Below(2) == 0);
+        var mayCommit = told.Outcome == TransactionOutcome.Prepared
+            || told.Orders.Any(order => order.Action is BranchAction.Commit or BranchAction.CommitAtOnce);
+        if (mayCommit && group == TransactionWorkload.EmptyGroup)
+            workload.World.Transactions.Blame($"{_id} may commit, and has named a group without voters");
         workload.World.Transactions.Told(_id, told.Outcome);
         workload.World.Truth.Changed |= Aspect.Operators;
         foreach (var order in told.Orders) _orders.Enqueue(order);

@@ -8,16 +8,23 @@ namespace Ocf.Sim;
 /// </summary>
 internal sealed class TransactionWorkload : SimWorkload, IWorker
 {
+    /// <summary>No program joins this group, so no transaction that names it may commit.</summary>
+    public const string EmptyGroup = "empty";
+
     private static readonly long Round = TimeSpan.FromSeconds(5).Ticks;
 
     private readonly SimStore[] _stores;
+    private readonly bool _namesGroups;
     private int _open;
     private bool _hasBegunAny;
     private Dice? _spare;
 
     public TransactionWorkload(World world, Workload workload)
-        : base(world, workload) =>
+        : base(world, workload)
+    {
         _stores = [.. Enumerable.Range(0, Keys).Select(number => new SimStore(world, $"s{number}"))];
+        _namesGroups = workload.Kind == TransactionsTestbed.OfGroups;
+    }
 
     public SimSuperior Superior => field ??= new SimSuperior(World);
 
@@ -58,6 +65,8 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
         var count = 1 + dice.Below(_stores.Length);
         SimStore[] used =
             [.. Enumerable.Range(0, (int)count).Select(number => _stores[(first + number) % _stores.Length])];
-        new TransactionProgram(this, node, dice, used).Begin();
+        // The first two are groups of the workload of voters, without a rule for quorum and with one.
+        var group = _namesGroups ? dice.OneOf("g0", "g1", "g1", EmptyGroup) : "";
+        new TransactionProgram(this, node, dice, used, group).Begin();
     }
 }

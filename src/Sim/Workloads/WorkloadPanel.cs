@@ -54,7 +54,8 @@ internal sealed class WorkloadPanel
         if (workload.Kind == WorkloadKind.KvRegister) return new KvWorkload(world, workload, keepsLatencies);
         if (workload.Kind == WorkloadKind.StateWatcher) return new WatcherWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);
-        if (workload.Kind == WorkloadKind.Transactions) return new TransactionWorkload(world, workload);
+        if (workload.Kind == WorkloadKind.Transactions || workload.Kind == TransactionsTestbed.OfGroups)
+            return new TransactionWorkload(world, workload);
         if (workload.Kind == WorkloadKind.RepeatedOrders) return new OrderWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StoreTransactions) return new AppendWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");

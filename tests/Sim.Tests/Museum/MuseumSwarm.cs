@@ -29,6 +29,9 @@ internal static class MuseumSwarm
     public static Scenario Messaging { get; } =
         Read("messaging", "members-of-groups-survive-random-faults.yaml");
 
+    public static Scenario GroupQuorum { get; } =
+        Read("messaging", "groups-regain-their-quorum-after-random-faults.yaml");
+
     public static Scenario Votes { get; } = Read("voting", "votes-survive-random-faults.yaml");
 
     public static Scenario Leases { get; } = Read("voting", "leases-survive-random-faults.yaml");
@@ -38,6 +41,12 @@ internal static class MuseumSwarm
     public static Scenario Queues { get; } = Read("messaging", "queues-survive-random-faults.yaml");
 
     public static Scenario Events { get; } = Read("events", "events-survive-random-faults.yaml");
+
+    public static Scenario ClusterTopics { get; } =
+        Read("events", "the-topics-of-the-cluster-survive-random-faults.yaml");
+
+    public static Scenario GroupTransactions { get; } =
+        Read("transactions", "transactions-that-name-a-group-survive-random-faults.yaml");
 
     /// <summary>Programs take locks.</summary>
     public static Scenario Locks { get; } = Read("locks", "locks-survive-random-faults.yaml");

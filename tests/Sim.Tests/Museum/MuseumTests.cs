@@ -16,6 +16,7 @@ public sealed class MuseumTests
         .. LinkBugs.All, .. LivenessBugs.All, .. MembershipBugs.All, .. QuorumBugs.All, .. StateBugs.All,
         .. MessagingBugs.All, .. LockBugs.All, .. TransactionBugs.All, .. StoreBugs.All, .. ProcedureBugs.All,
         .. FencingBugs.All, .. ExecutorBugs.All, .. OrderBugs.All, .. ManagerBugs.All, .. HostBugs.All,
+        .. GroupQuorumBugs.All,
     ];
 
     public static TheoryData<string> Ids => [.. Bugs.Select(bug => bug.Id)];

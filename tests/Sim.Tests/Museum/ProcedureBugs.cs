@@ -62,6 +62,9 @@ internal static class ProcedureBugs
         new("the-first-topic-goes-first", "events", "A new reader of two topics gets all of the first one at once.",
             Planting.Hears<ReadEvents>("events", read => read.After == 0 ? read with { Others = null } : read),
             MuseumSwarm.Events),
+        new("an-old-coordinator-publishes-its-view", "events", "Its commands count in any later view too.",
+            Planting.Does<ComponentCommand>("events", command => command with { OnlyIn = default }),
+            MuseumSwarm.ClusterTopics),
     ];
 
     private static RunOptions Tells<T>(Func<T, ClientAnswer?> change) => Planting.Does<Answered>(

@@ -16,13 +16,14 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
     private readonly Dictionary<string, ulong> _ids = [];
     private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
     private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
+    private readonly ClusterLines _cluster = new();
 
     protected override User? Begin(Message first) =>
         first is PublishEvent or UseTopic or ReadEvents ? new User() : null;
 
     protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
         from place in read.Places
-        where _texts.ContainsKey((place.Topic, place.After + 1))
+        where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
         select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
 
     protected override string? Judge(User program, Message what)
@@ -41,6 +42,8 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
             case UseTopic { Act: TopicAct.Acknowledge, Number: { } number } use when done is not null:
                 _cursors[(use.Topic, use.Cursor)] = Math.Max(number, program.Least);
                 return null;
+            case ReadEvents read when what is EventsTold told && ClusterLines.AreIn(read.Topic):
+                return _cluster.Judge(read, told);
             case ReadEvents read when what is EventsTold told:
                 var (topic, after, _) = read.Places.ElementAt(told.Place);
                 return Judge(read with { Topic = topic, After = after }, told)

@@ -7,6 +7,8 @@ public static class EventsTestbed
 {
     public static WorkloadKind Users { get; } = new("events");
 
+    public static WorkloadKind ClusterReaders { get; } = new("cluster-topics");
+
     public static Promise Order { get; } = new(
         "S9",
         "event-order",
@@ -23,7 +25,7 @@ public static class EventsTestbed
     {
         Promises = [Order],
         Observes = [typeof(ProgramTalked)],
-        Workloads = [Users],
+        Workloads = [Users, ClusterReaders],
         Probes =
         [
             ProgramTalked.Probe<EventsTold>("events: a reader catches up", told => told.Events.Count > 1),

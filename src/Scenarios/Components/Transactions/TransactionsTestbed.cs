@@ -5,6 +5,9 @@ namespace Ocf.Scenarios;
 /// <summary>Transactions of programs on the nodes, over stores that all programs can reach.</summary>
 public static class TransactionsTestbed
 {
+    /// <summary>The same as <see cref="WorkloadKind.Transactions"/>, and each names a group of voters.</summary>
+    public static WorkloadKind OfGroups { get; } = new("group-transactions");
+
     public static Promise Atomic { get; } = new(
         "S8",
         "atomic-transactions",
@@ -29,7 +32,7 @@ public static class TransactionsTestbed
     {
         Promises = [Atomic],
         Metrics = [InDoubt],
-        Workloads = [WorkloadKind.Transactions, WorkloadKind.StoreTransactions],
+        Workloads = [WorkloadKind.Transactions, WorkloadKind.StoreTransactions, OfGroups],
         Facts =
         [
             Fact.OfNode(

@@ -1,0 +1,51 @@
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Programs that each open a topic of the cluster and read it from its beginning. Now and then an administrator removes
+/// a topic, which the next reader opens again.
+/// </summary>
+internal sealed class ClusterTopicWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        // Views, judgements and groups are published by a protocol of their own.
+        var topic = dice.Below(3) == 0
+            ? dice.OneOf(Topics.Membership, Topics.Liveness, Topics.Groups)
+            : ClusterTopic.All[(int)dice.Below(ClusterTopic.All.Count)].Name;
+        var open = new UseTopic(topic, TopicAct.Open, "", 0, "", Patience);
+        // The present view comes again after a removal, which would hide a view that is published twice.
+        var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Audit);
+        var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;
+        new Reader(this, node, dice, topic, first).Begin(first);
+    }
+
+    private sealed class Reader(ClusterTopicWorkload workload, NodeId node, Dice dice, string topic, UseTopic first)
+        : JudgedProgram(workload, node, dice)
+    {
+        private ClientRequest? _next;
+
+        protected override void TakeTurn()
+        {
+            if (_next is null) return;
+            Ask(_next);
+            (_next, IsWaiting) = (null, true);
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            IsWaiting = false;
+            _next = answer switch
+            {
+                EventsTold told => new ReadEvents(topic, told.Last, []),
+                StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, 0, []),
+                _ => first,
+            };
+        }
+    }
+}

@@ -1,0 +1,48 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Silent members of groups with each kind of quorum. Some name no rules and some those of another group, so partitions
+/// make one group with different rules. A member lets every program in.
+/// </summary>
+internal sealed class QuorumWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+{
+    private static readonly GroupRules[] Rules =
+    [
+        new(false, false, GroupQuorumRule.LastView),
+        new(false, AsksMembers: true, GroupQuorumRule.Majority),
+        new(false, AsksMembers: true, GroupQuorumRule.LastView, NeedsCluster: true),
+        new(false, false, GroupQuorumRule.Cluster),
+    ];
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        var group = dice.Below(Keys);
+        var rules = dice.Below(12) switch
+        {
+            0 => default,
+            1 => Rules[(group + 1) % Rules.Length],
+            _ => Rules[group % Rules.Length],
+        };
+        var join = new JoinGroup($"{Id}/{group}", "", IsMember: true, rules);
+        new Member(this, node, dice, join.Group).Begin(join);
+    }
+
+    private sealed class Member(QuorumWorkload workload, NodeId node, Dice dice, string group)
+        : JudgedProgram(workload, node, dice)
+    {
+        protected override void TakeTurn()
+        {
+            // Only its being there counts.
+        }
+
+        protected override void Hear(ClientAnswer answer)
+        {
+            if (answer is GroupAsked asked)
+                Ask(new ActInGroup(group, Place, GroupItemKind.Allowed, asked.Program.Id, default, IsPart: false));
+            else if (answer is SaidInGroup { Outcome: GroupOutcome.OtherRules }) Ended();
+        }
+    }
+}

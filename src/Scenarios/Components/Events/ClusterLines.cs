@@ -1,0 +1,57 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Ocf.Events;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// S9 for the topics of the cluster: all readers are told the same event under a number, each line has its schema, and
+/// each view comes once and in order.
+/// </summary>
+internal sealed class ClusterLines
+{
+    private static readonly Dictionary<string, Regex> Schemas =
+        ClusterTopic.All.ToDictionary(topic => topic.Name, topic => new Regex($"^(?:{topic.Schema})$"));
+
+    private readonly Dictionary<(string Topic, ulong Number), EventTold> _events = [];
+
+    public static bool AreIn(string topic) => Schemas.ContainsKey(topic);
+
+    public bool Has(string topic, ulong number) => _events.ContainsKey((topic, number));
+
+    /// <returns>What is wrong, as a sentence whose subject is the reader, without that subject; or null.</returns>
+    public string? Judge(ReadEvents read, EventsTold told)
+    {
+        var last = read.After;
+        foreach (var next in told.Events)
+        {
+            if (next.Number <= last) return $"is told event {next.Number} of '{read.Topic}' again or out of order";
+            last = next.Number;
+            if (Judge(read.Topic, next) is { } wrong) return wrong;
+        }
+
+        return told.Last - read.After > told.Lost + (ulong)told.Events.Count
+            ? $"misses an event of '{read.Topic}' after number {read.After}"
+            : null;
+    }
+
+    private string? Judge(string topic, EventTold told)
+    {
+        if (!_events.TryAdd((topic, told.Number), told))
+            return _events[(topic, told.Number)] == told
+                ? null
+                : $"is told another event {told.Number} of '{topic}' than others are";
+        if (told.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)
+            return $"is told '{line}', which has not the schema of '{topic}'";
+        return topic == Topics.Membership && _events.TryGetValue((topic, told.Number - 1), out var before)
+            && ViewOf(told).CompareTo(ViewOf(before)) <= 0
+                ? $"is told '{told.Text}' after '{before.Text}'"
+                : null;
+    }
+
+    private static (ulong Epoch, int Founder) ViewOf(EventTold told)
+    {
+        var parts = Schemas[Topics.Membership].Match(told.Text).Groups["view"].Value.Split('.');
+        return (ulong.Parse(parts[0], CultureInfo.InvariantCulture), int.Parse(parts[1], CultureInfo.InvariantCulture));
+    }
+}

@@ -1,0 +1,81 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The primaries that groups with dynamic voting have tried and formed, and what follows from them.</summary>
+internal sealed class PrimaryHistory(IExactTruth truth)
+{
+    private readonly Dictionary<string, List<GroupPrimary>> _tried = [];
+    private readonly Dictionary<string, GroupPrimary> _last = [];
+
+    // The last primary that a node has seen formed, and in which life and on which disk.
+    private readonly Dictionary<(string Group, NodeId Node), (ulong Number, int Life, int Disk)> _seen = [];
+
+    // The nodes that have joined others with an empty disk, and so cannot know what they have forgotten.
+    private NodeSet _newcomers;
+
+    /// <returns>True if a view or a primary is new.</returns>
+    public bool Look()
+    {
+        var hasChanged = truth.NewlyInstalled.Count > 0;
+        for (var i = 0; i < truth.NewlyInstalled.Count; i++)
+            if (truth.NewlyInstalled[i].View is var view && view.Newcomers != view.Nodes)
+                _newcomers |= view.Newcomers;
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            var (node, raised) = truth.NewlyRaised[i];
+            if (raised is GroupPrimaryTried tried) Take(tried);
+            else if (raised is GroupPrimaryFormed formed) Take(node, formed);
+            else continue;
+            hasChanged = true;
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>Whether the members on these nodes must have quorum, or must not. Null if both can be right.</summary>
+    public bool? MayAct(string group, NodeSet nodes) => MustForm(group, nodes) ? true
+        : _last.TryGetValue(group, out var last) && nodes.Contains(last.Nodes) ? null
+        : false;
+
+    private void Take(GroupPrimaryTried tried)
+    {
+        if (!_tried.TryGetValue(tried.Group, out var all)) _tried.Add(tried.Group, all = []);
+        if (!all.Contains(tried.Primary)) all.Add(tried.Primary);
+    }
+
+    private void Take(NodeId node, GroupPrimaryFormed formed)
+    {
+        _seen[(formed.Group, node)] = (formed.Primary.Number, truth.LifeOf(node), DiskOf(node));
+        if (formed.Primary.Number > _last.GetValueOrDefault(formed.Group).Number) _last[formed.Group] = formed.Primary;
+    }
+
+    /// <summary>
+    /// The nodes that remember are most of the last primary that any of them has seen, and of each attempt since.
+    /// </summary>
+    private bool MustForm(string group, NodeSet nodes)
+    {
+        var (known, intact, remembering) = (0UL, NodeSet.Empty, NodeSet.Empty);
+        var hasSameNodes = (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
+        foreach (var node in nodes)
+        {
+            if (hasSameNodes && !_newcomers.Contains(node) && DiskOf(node) == 0) intact += node;
+            if (!_seen.TryGetValue((group, node), out var seen)) continue;
+            if (seen.Disk == DiskOf(node)) remembering += node;
+            if (seen.Life == truth.LifeOf(node)) known = Math.Max(known, seen.Number);
+        }
+
+        var voters = truth.Cluster.MemberNodes;
+        if (known == 0 && !(hasSameNodes && AreMost(nodes == voters ? nodes : intact, voters))) return false;
+        return (_tried.GetValueOrDefault(group) ?? [])
+            .TrueForAll(tried => tried.Number < known || AreMost(intact | remembering, tried.Nodes));
+    }
+
+    /// <summary>Counted here and not by Core's rule: a rule is not judged by itself.</summary>
+    private static bool AreMost(NodeSet some, NodeSet all) =>
+        2 * (some & all).Count + (some.Contains(all.Lowest) ? 1 : 0) > all.Count;
+
+    private int DiskOf(NodeId node) =>
+        truth.ViewOf(node) is { } view ? truth.DiskOf(node, view.IncarnationOf(node)) : -1;
+}

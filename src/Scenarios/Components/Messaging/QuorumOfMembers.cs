@@ -1,0 +1,134 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L4: the members of a group in one view were all told the same of its quorum, and that is what the rule gives. A
+/// difference counts once it has lasted, among the same nodes with members, while nothing was wrong in the view.
+/// </summary>
+internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
+{
+    /// <summary>How long a difference may last, in units of <c>join</c>: a message may be lost four times.</summary>
+    private const int Patience = 40;
+
+    /// <summary>A link that was faulty may sleep twice for its longest pause, which is 32.</summary>
+    private const int Recovery = 64;
+
+    private readonly OrderedDictionary<object, Member> _members = [];
+    private readonly PrimaryHistory _primaries = new(truth);
+    private List<Difference> _differences = [];
+
+    public Aspect Judges => Aspect.Raised | Aspect.Views | Aspect.Machines | Aspect.Scenario;
+
+    public string? Look()
+    {
+        var hasChanged = _primaries.Look();
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+            if (truth.NewlyRaised[i] is (var node, ProgramTalked talked))
+                hasChanged |= Take(node, talked);
+        foreach (var difference in _differences)
+            if (difference.CalmSince is { } since && IsOverdue(difference.View, since))
+                return Describe(difference);
+        if (hasChanged && _members.Count + _differences.Count > 0) _differences = [.. FindDifferences()];
+        foreach (var difference in _differences)
+            difference.CalmSince = IsCalm(difference.View) ? difference.CalmSince ?? truth.Now : null;
+        return null;
+    }
+
+    /// <returns>False if it says nothing about members or quorum.</returns>
+    private bool Take(NodeId node, ProgramTalked talked)
+    {
+        if (talked.What is null) return _members.Remove(talked.Program);
+        if (talked.What is JoinGroup { IsMember: true } join) _members[talked.Program] = new Member(node, join);
+        if (talked.What is not (GroupChanged or GroupQuorumTold)) return false;
+        if (!_members.TryGetValue(talked.Program, out var member)) return false;
+        if (talked.What is GroupQuorumTold told) member.Told = told.IsQuorate;
+        else if (member.IsIn) return false;
+        return member.IsIn = true;
+    }
+
+    private IEnumerable<Difference> FindDifferences()
+    {
+        var sides = _members.Values.Where(member => member.IsIn)
+            .GroupBy(member => (member.Join.Group, truth.ViewOf(member.Node)?.Id));
+        foreach (var side in sides)
+        {
+            var oldest = side.First();
+            if (truth.ViewOf(oldest.Node) is not { } view) continue;
+            var nodes = side.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
+            // Members that name no rules have those of a member that may be gone.
+            var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
+            var due = Due(side.Key.Group, rules, nodes, view) ?? oldest.Told;
+            if (side.FirstOrDefault(member => member.Told != due) is not { } wrong) continue;
+            yield return _differences.Find(
+                    old => (old.Member, old.View.Id, old.Nodes, old.Due) == (wrong, view.Id, nodes, due))
+                ?? new Difference(wrong, view, nodes, due);
+        }
+    }
+
+    /// <returns>Null where the rule, or what the nodes can know, leaves it open.</returns>
+    private bool? Due(string group, GroupRules rules, NodeSet nodes, View view)
+    {
+        var isQuorate = truth.Quorate(nodes.Lowest);
+        if (rules.NeedsCluster && !isQuorate) return false;
+        return rules.Quorum switch
+        {
+            GroupQuorumRule.Cluster => isQuorate,
+            // A change of the votes counts from a view on that the truth does not know.
+            GroupQuorumRule.Majority when truth.Cluster.Agreed.Number == 0 && truth.ChangeOn(view.Coordinator) == 0 =>
+                MostVotes.Have(nodes, truth.Cluster),
+            GroupQuorumRule.LastView => _primaries.MayAct(group, nodes),
+            _ => null,
+        };
+    }
+
+    private bool IsOverdue(View view, long since)
+    {
+        var unit = truth.Cluster.Timing.Join.Ticks;
+        if (truth.Now - since <= Patience * unit) return false;
+        var faultyAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
+        return truth.Now - faultyAt > (Recovery + Patience) * unit;
+    }
+
+    private bool IsCalm(View view)
+    {
+        foreach (var node in view.Nodes)
+        {
+            if (truth.SoundSince(node) is null || truth.ViewOf(node)?.Id != view.Id) return false;
+            foreach (var other in view.Nodes - node)
+                if (!truth.AreInContact(node, other))
+                    return false;
+        }
+
+        return true;
+    }
+
+    private string Describe(Difference difference) =>
+        $"a member of '{difference.Member.Join.Group}' on {truth.Cluster.NameOf(difference.Member.Node)} is still told "
+        + $"{Words(difference.Member.Told)} of its quorum, where {Words(difference.Due)} is due: the group has members "
+        + $"on {truth.Cluster.NamesOf(difference.Nodes)}";
+
+    private static string Words(bool? isQuorate) => isQuorate is { } known ? known ? "yes" : "no" : "nothing";
+
+    private sealed class Member(NodeId node, JoinGroup join)
+    {
+        public NodeId Node => node;
+
+        public JoinGroup Join => join;
+
+        /// <summary>It has been told the members.</summary>
+        public bool IsIn { get; set; }
+
+        /// <summary>The last word on the quorum; null before the first.</summary>
+        public bool? Told { get; set; }
+    }
+
+    /// <param name="Nodes">Those of the view that have members of the group.</param>
+    private sealed record Difference(Member Member, View View, NodeSet Nodes, bool? Due)
+    {
+        /// <summary>Null while a fault in the view may explain it.</summary>
+        public long? CalmSince { get; set; }
+    }
+}
