@@ -37,6 +37,7 @@ expect:
     - converges
     - no-needless-fencing
     - operators-answered
+    - group-quorum-told
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:

@@ -86,10 +86,12 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     private bool IsOverdue(View view, long since)
     {
-        var unit = truth.Cluster.Timing.Join.Ticks;
-        if (truth.Now - since <= Patience * unit) return false;
+        var (token, consensus, join) = truth.Cluster.Timing;
+        if (truth.Now - since <= Patience * join.Ticks) return false;
+        // A fault that is over may also have cost a contact, and then the view ends.
+        var recovery = Math.Max(Recovery * join.Ticks, 2 * token.Ticks + consensus.Ticks);
         var faultyAt = view.Members.Max(member => Math.Min(since, truth.WellSince(member.Node) ?? since));
-        return truth.Now - faultyAt > (Recovery + Patience) * unit;
+        return truth.Now - faultyAt > recovery + Patience * join.Ticks;
     }
 
     private bool IsCalm(View view)
