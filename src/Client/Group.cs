@@ -58,16 +58,16 @@ public sealed class Group : IAsyncDisposable
         SendAsync(Encoding.UTF8.GetBytes(text), how);
 
     /// <summary>
-    /// Says something to the group. It is in the common order when the task ends. Messages that are sent without
-    /// waiting for each other keep their order, and travel together. The content is not copied, so it must stay as it
-    /// is until the task ends.
+    /// Says something to the group. When the task ends, the members that stay with this node will hear it; only a safe
+    /// message with quorum is then known to outlive the node. Messages keep their order, also without waiting for each
+    /// other, and travel together. The content is not copied, so it must stay as it is until the task ends.
     /// </summary>
     /// <exception cref="NodeUnavailableException">The node has ended, and with it this place in the group.</exception>
     /// <exception cref="RequestRefusedException">
-    /// Nothing was said: the node has too much under way, or the group has no quorum.
+    /// Nothing was said: the node has too much under way, or the group has no quorum or other members by now.
     /// </exception>
     /// <exception cref="OutcomeUnknownException">
-    /// It was to be sent with quorum, and the members changed before it had its place.
+    /// It was to be sent with quorum, and the members changed while it was under way.
     /// </exception>
     public Task SendAsync(ReadOnlyMemory<byte> content, GroupSend how = GroupSend.Agreed) =>
         SayAsync(new ReadOnlySequence<byte>(content), how);

@@ -4,8 +4,8 @@ using MessageId = (Ocf.Groups.ProgramCall From, ulong Number);
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Judges what programs hear, in all partitions together (promise S5): a message is heard in one view, and has the same
-/// neighbours there for all hearers. So two partitions hear beginnings of one sequence.
+/// Judges what programs hear, in all partitions together: a message is heard in one view, and has the same neighbours
+/// there for all hearers. <see cref="GroupOrder"/> judges what the nodes deliver, and only in the simulator.
 /// </summary>
 /// <param name="blame">Is told what is wrong.</param>
 internal sealed class MessageOrderJudge(Action<string> blame)

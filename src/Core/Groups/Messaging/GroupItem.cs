@@ -58,6 +58,19 @@ public enum GroupItemKind
     Unfinished,
 }
 
+/// <summary>What the node of a sender knew of the quorum of a group when it took a message.</summary>
+public enum QuorumCheck
+{
+    /// <summary>The message needed no quorum.</summary>
+    None,
+
+    /// <summary>The message demands quorum, and the node knew of no rule for it.</summary>
+    NoRule,
+
+    /// <summary>The message needed quorum, and the group had it.</summary>
+    Passed,
+}
+
 /// <summary>One thing that happens in a group.</summary>
 /// <param name="From">The program: the request by which it joined, or spoke from outside.</param>
 /// <param name="Number">Grows with each item of one node.</param>
@@ -84,7 +97,8 @@ public sealed partial record GroupItem(
     MemberState State = default,
     bool IsRest = false,
     ulong About = 0,
-    ProgramProcess? Process = null)
+    ProgramProcess? Process = null,
+    QuorumCheck Quorum = QuorumCheck.None)
 {
     /// <summary>The longest text of a member, and the longest binary name of a group, in bytes.</summary>
     public const int MaxName = 128;
@@ -94,6 +108,8 @@ public sealed partial record GroupItem(
 
     /// <summary>What numbers and framing take at most, in bytes.</summary>
     public const int Overhead = 128;
+
+    internal bool IsMessage => Kind is GroupItemKind.Said or GroupItemKind.Replied;
 
     /// <summary>It belongs to the meeting of partitions.</summary>
     internal bool IsIntroduction =>

@@ -30,10 +30,9 @@ public sealed partial record OrderStable(ViewId View, ulong Stable) : Message
 /// <summary>A batch of items that a member puts in order in its turn.</summary>
 /// <param name="First">The place of the first of them. Places count from one in each view.</param>
 /// <param name="Stable">Every member has the items up to that place.</param>
-/// <param name="Items">None if they were all dropped while the member waited for its turn.</param>
 [Wire(11, 1), Since(2)]
 public sealed partial record ItemsOrdered(
-    ViewId View, ulong First, ulong Stable, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items, ulong Turn,
+    ViewId View, ulong First, ulong Stable, [Max(ItemsOrdered.MaxItems)] IReadOnlyList<GroupItem> Items,
     bool EndsTurn) : Message
 {
     public const int MaxItems = 512;

@@ -17,6 +17,7 @@ internal sealed class GroupPrograms
     private readonly LongMessages _long;
     private readonly StateTransfers _states;
     private readonly Introductions _introductions;
+    private readonly MemberChanges _members;
 
     // The view whose order is told, and its number.
     private View? _begun;
@@ -34,6 +35,7 @@ internal sealed class GroupPrograms
         _states = new StateTransfers(table, _seats, own, _long);
         _introductions = new Introductions(table, own, _long);
         Speakers = new GroupSpeakers(table, _seats, own, Quorum);
+        _members = new MemberChanges(table, _seats, own, _long, _states, Quorum, Speakers);
     }
 
     public GroupSpeakers Speakers { get; }
@@ -88,8 +90,8 @@ internal sealed class GroupPrograms
             if (!together.Contains(from.Node) && _long.Abandon(group, from, effects))
                 _states.Ask(group);
         foreach (var (group, gone) in lost)
-            TellGone(group, [.. gone.Select(member => new MemberGone(member, GoneReason.NodeGone))], effects);
-        if (_introductions.HaveEnded()) Unite(null, effects);
+            _members.TellGone(group, [.. gone.Select(id => new MemberGone(id, GoneReason.NodeGone))], _view, effects);
+        if (_introductions.HaveEnded()) Unite(effects);
         Quorum.Renew(_view, 0, effects);
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
@@ -101,42 +103,32 @@ internal sealed class GroupPrograms
     public void Deliver(GroupItem item, ulong place, Effects effects)
     {
         Invariant.That(place > 0 && _begun is not null && _begun.Nodes.Contains(item.From.Node));
-        _own.Settle(item, effects);
+        var refusal = item.IsMessage ? Speakers.WhyNotHeard(item) : null;
+        _own.Settle(item, refusal, isTransitional: _ends is not null, effects);
         _introductions.Take(item);
-        if (_introductions.HaveEnded()) Unite(place, effects);
-        if (item.Kind == GroupItemKind.Announced) return;
+        if (item.Kind == GroupItemKind.Announced)
+        {
+            if (!_introductions.HaveEnded()) return;
+            Unite(effects);
+            Quorum.Renew(_view, place, effects);
+            return;
+        }
+
         TellEnds(item.Group, effects);
-        Take(item, effects);
-        if (item.Kind is not (GroupItemKind.Said or GroupItemKind.Replied))
-            Quorum.Look(item.Group, _view, place, effects);
+        if (refusal is null) Take(item, effects);
+        else if (item.IsRest && _long.Abandon(item.Group, item.From, effects)) _states.Ask(item.Group);
+        if (!item.IsMessage) Quorum.Look(item.Group, _view, place, effects);
     }
 
     /// <summary>Partitions have met, and all nodes know the same members. Each group keeps one set of rules.</summary>
-    /// <param name="place">Null at the beginning of a view, when the quorum of all groups is decided anew.</param>
-    private void Unite(ulong? place, Effects effects)
+    private void Unite(Effects effects)
     {
+        Invariant.That(_begun is not null);
         foreach (var (group, gone) in _table.Unite())
         {
-            Invariant.That(_table.MembersOf(group).Count > 0);
             TellEnds(group, effects);
-            foreach (var member in gone)
-            {
-                _long.Abandon(group, member, effects);
-                if (_seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
-            }
-
-            // Programs that wait ask again, because the members that were asked, or have let them in, may be gone.
-            var putOut = new SortedSet<ProgramCall>(gone);
-            _own.Drop(
-                item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
-                effects);
-            foreach (var seat in _seats.Of(group))
-                if (seat.IsWaiting) _own.Add(seat.Joins(GroupItemKind.Joined));
-            MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
-            if (expelled.Length > 0) TellGone(group, expelled, effects);
+            _members.PutOut(group, gone, _view, effects);
         }
-
-        if (place is { } at) Quorum.Renew(_view, at, effects);
     }
 
     private void TellEnds(string group, Effects effects)
@@ -149,6 +141,7 @@ internal sealed class GroupPrograms
     /// <summary>Something happens in a group: tells the programs that it is for.</summary>
     private void Take(GroupItem item, Effects effects)
     {
+        Invariant.That(_begun is not null && item.Kind != GroupItemKind.Announced);
         switch (item.Kind)
         {
             case GroupItemKind.Said or GroupItemKind.Replied:
@@ -158,7 +151,7 @@ internal sealed class GroupPrograms
                 _long.OnUnfinished(item);
                 break;
             case GroupItemKind.Joined or GroupItemKind.Admitted or GroupItemKind.Present:
-                OnJoined(item, effects);
+                _members.OnJoined(item, _begun, effects);
                 break;
             case GroupItemKind.Changed:
                 var changed = _table.Change(item.Group, item.From, member => member with { Text = item.Content });
@@ -166,7 +159,7 @@ internal sealed class GroupPrograms
                 foreach (var seat in _seats.Of(item.Group)) seat.TellJoined(_view, item.From, changed, true, effects);
                 break;
             case GroupItemKind.Allowed or GroupItemKind.Refused:
-                OnAnswered(item, effects);
+                _members.OnAnswered(item, effects);
                 break;
             case GroupItemKind.StateWanted:
                 _states.OnWanted(item, effects);
@@ -178,7 +171,7 @@ internal sealed class GroupPrograms
                 _states.OnLost(item, effects);
                 break;
             default:
-                OnGone(item, effects);
+                _members.OnGone(item, _view, effects);
                 break;
         }
     }
@@ -199,100 +192,5 @@ internal sealed class GroupPrograms
         var message = new MessageTold(
             item.From, item.Content, item.IsPart, item.IsRest, item.Number, _view, item.IsSafe, item.About, outsider);
         News.Hear(item.Group, message, item.Kind == GroupItemKind.Said ? null : item.To);
-    }
-
-    private void OnJoined(GroupItem item, Effects effects)
-    {
-        var mine = _seats.Find(item.Group, item.From);
-        Invariant.That(_begun is not null && mine is not { IsMember: false });
-        if (item.Kind != GroupItemKind.Present && _table.RulesOf(item.Group) is { } rules)
-        {
-            if (item.Rules != default && item.Rules != rules)
-            {
-                if (mine is not null) Refuse(mine, GroupOutcome.OtherRules, effects);
-                return;
-            }
-
-            if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
-            {
-                if (mine is { IsIn: false }) mine.IsWaiting = true;
-                foreach (var seat in _seats.Of(item.Group)) seat.TellAsked(item, effects);
-                return;
-            }
-
-            item = item with { Rules = rules };
-        }
-        else if (item.Kind != GroupItemKind.Present && !Quorum.HasRoomFor(item.Rules))
-        {
-            if (mine is not null) Refuse(mine, GroupOutcome.Full, effects);
-            return;
-        }
-
-        // Within a long message it cannot begin a state: it will not hear the message, and members that wait will.
-        var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
-            && _table.KeeperOf(item.Group) is null && !_long.Unfinished.Any(each => each.Group == item.Group);
-        var state = isFirst ? MemberState.Kept : item.State;
-        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
-        if (!_table.Add(item.Group, item.From, member)) return;
-        effects.Raise(new GroupSizeChanged(item.Group, _table.MembersOf(item.Group).Count));
-        foreach (var seat in _seats.Of(item.Group))
-            if (seat != mine || seat.IsIn)
-                seat.TellJoined(_view, item.From, member, item.Kind == GroupItemKind.Present, effects);
-        if (mine is not { IsIn: false }) return;
-        mine.IsWaiting = false;
-        mine.TellAll(_begun, _table.MembersOf(item.Group), effects);
-        if (Quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
-        if (member.State != MemberState.Wanted) return;
-        mine.Tell(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
-        _states.OnJoined(mine);
-    }
-
-    /// <summary>A member has decided about a program that wants to join.</summary>
-    private void OnAnswered(GroupItem item, Effects effects)
-    {
-        if (_seats.Find(item.Group, item.To) is not { IsWaiting: true } seat) return;
-        Invariant.That(seat is { IsMember: true, IsIn: false });
-        if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
-        else _own.Add(seat.Joins(GroupItemKind.Admitted));
-    }
-
-    private void OnGone(GroupItem item, Effects effects)
-    {
-        Invariant.That(item.Kind is GroupItemKind.Left or GroupItemKind.Died or GroupItemKind.Expelled
-            or GroupItemKind.Abandoned);
-        var (gone, reason) = item.Kind switch
-        {
-            GroupItemKind.Expelled => (item.To, GoneReason.Expelled),
-            GroupItemKind.Died => (item.From, GoneReason.Died),
-            _ => (item.From, GoneReason.Left),
-        };
-        if (_long.Abandon(item.Group, gone, effects)) _states.Ask(item.Group);
-        if (item.Kind == GroupItemKind.Abandoned || !_table.Remove(item.Group, gone)) return;
-        TellGone(item.Group, [new MemberGone(gone, reason)], effects);
-        if (_seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
-    }
-
-    private void TellGone(string group, MemberGone[] gone, Effects effects)
-    {
-        Invariant.That(gone.Length > 0 && !_table.MembersOf(group).ContainsKey(gone[0].Id));
-        foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
-        foreach (var seat in _seats.Of(group))
-            seat.Tell(new GroupChanged(_view, [], part), effects);
-        effects.Raise(new GroupSizeChanged(group, _table.MembersOf(group).Count));
-        _states.Ask(group);
-        if (_table.MembersOf(group).Count > 0) return;
-        // No member is left that could let a program in.
-        foreach (var seat in _seats.Of(group))
-            if (seat.IsWaiting)
-                _own.Add(seat.Joins(GroupItemKind.Joined));
-    }
-
-    /// <summary>The program is not, or no longer, in the group.</summary>
-    private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
-    {
-        Invariant.That(_seats.Find(seat.Call) == seat);
-        Speakers.Abandon(seat, null);
-        seat.TellOut(why, effects);
-        _seats.Remove(seat);
     }
 }

@@ -211,12 +211,15 @@ public sealed partial record SaidInGroup(GroupOutcome Outcome) : ClientAnswer;
 
 public enum GroupOutcome
 {
-    /// <summary>All members hear it, each where it stands in the order.</summary>
+    /// <summary>
+    /// It has its place, and all members that stay with this node hear it there. A safe message that needs quorum has
+    /// reached all nodes of its view.
+    /// </summary>
     Done,
 
     /// <summary>
     /// Nothing was said: too much is under way, or the view has changed before a message that needs quorum was sent.
-    /// The program can try again.
+    /// The program can try again. A long message is refused up to its last part, and must be repeated whole.
     /// </summary>
     Busy,
 
@@ -230,7 +233,7 @@ public enum GroupOutcome
     NoQuorum,
 
     /// <summary>
-    /// Only the first messages of the request were said before the view changed.
+    /// Only some messages of the request were said, or a view has ended before a safe one with quorum was at all nodes.
     /// Or its key belongs to another life of a node, or a repetition has taken over its answer.
     /// </summary>
     Unknown,

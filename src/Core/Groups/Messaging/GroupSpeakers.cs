@@ -18,9 +18,8 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         // A program may speak before its join has made the group. The group has no quorum until then.
         var rules = table.RulesOf(say.Group) ?? seat?.Rules ?? default;
         speech.NeedsQuorum |= rules.IsPrimaryOnly;
-        var lacksQuorum = speech.NeedsQuorum && rules.Quorum != GroupQuorumRule.None
-            && quorum.IsQuorate(say.Group) != true;
-        if ((WhyNot(say, seat) ?? (lacksQuorum ? GroupOutcome.NoQuorum : null)) is { } refusal)
+        var check = Check(say.Group, rules, speech.NeedsQuorum);
+        if ((WhyNot(say, seat) ?? (check is null ? GroupOutcome.NoQuorum : null)) is { } refusal)
         {
             if (seat is not null) Abandon(seat, say.IsPart ? refusal : null);
             speech.End(refusal, effects);
@@ -35,7 +34,8 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
             var (content, isRest) = (say.Messages[i], seat is { IsWithinMessage: true });
             var isPart = say.IsPart && i == say.Messages.Count - 1;
             var item = new GroupItem(
-                GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest, Process: process);
+                GroupItemKind.Said, say.Group, from, 0, content, say.IsSafe, isPart, IsRest: isRest, Process: process,
+                Quorum: check.GetValueOrDefault());
             own.Add(item, speech);
             seat?.Unfinished = isPart ? (speech, (seat.Unfinished?.Bytes ?? 0) + content.Bytes.Length) : null;
         }
@@ -57,19 +57,36 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
             return;
         }
 
-        var needsQuorum = act.Kind == GroupItemKind.Replied && table.RulesOf(act.Group) is { IsPrimaryOnly: true };
-        var lacksQuorum = needsQuorum && quorum.IsQuorate(act.Group) != true;
+        var rules = table.RulesOf(act.Group) ?? default;
+        var needsQuorum = act.Kind == GroupItemKind.Replied && rules.IsPrimaryOnly;
+        var check = Check(act.Group, rules, needsQuorum);
         // A new member would wait for ever for a state of which a part was refused.
-        if (lacksQuorum || (own.IsFull && act.Kind != GroupItemKind.StateGiven))
+        if (check is null || (own.IsFull && act.Kind != GroupItemKind.StateGiven))
         {
-            effects.Answer(act.Call, new SaidInGroup(lacksQuorum ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
+            effects.Answer(act.Call, new SaidInGroup(check is null ? GroupOutcome.NoQuorum : GroupOutcome.Busy));
             return;
         }
 
         if (act.Kind == GroupItemKind.Changed) seat.Text = act.Content;
-        own.Add(
-            new(act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About),
-            new Speech(act.Call, 1, needsQuorum));
+        var item = new GroupItem(
+            act.Kind, act.Group, seat.Id, 0, act.Content, IsPart: act.IsPart, To: act.To, About: act.About,
+            Quorum: check.Value);
+        own.Add(item, new Speech(act.Call, 1, needsQuorum));
+    }
+
+    /// <summary>
+    /// The rules of a group may have changed while a message waited, as when partitions meet. So each node applies them
+    /// again at the place of the message, where all have the same table.
+    /// </summary>
+    /// <returns>Null if programs hear the message.</returns>
+    public GroupOutcome? WhyNotHeard(GroupItem item)
+    {
+        Invariant.That(item.IsMessage);
+        if (table.RulesOf(item.Group) is not { } rules) return null;
+        if (rules.IsClosed && !table.MembersOf(item.Group).ContainsKey(item.From)) return GroupOutcome.NoMember;
+        var needsQuorum = rules.Quorum != GroupQuorumRule.None
+            && (rules.IsPrimaryOnly || item.Quorum == QuorumCheck.NoRule);
+        return needsQuorum && item.Quorum != QuorumCheck.Passed ? GroupOutcome.NoQuorum : null;
     }
 
     public void OnRestDue(RestDue due, Effects effects)
@@ -91,10 +108,18 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
         (seat.Unfinished, seat.Refusal) = (null, refusal);
     }
 
+    /// <returns>Null if the message needs quorum, and the group has none.</returns>
+    private QuorumCheck? Check(string group, GroupRules rules, bool needsQuorum) =>
+        !needsQuorum ? QuorumCheck.None
+        : rules.Quorum == GroupQuorumRule.None ? QuorumCheck.NoRule
+        : quorum.IsQuorate(group) == true ? QuorumCheck.Passed : null;
+
     private GroupOutcome? WhyNot(SayInGroup say, GroupSeat? seat)
     {
         Invariant.That(seat is not { IsWithinMessage: true, Refusal: not null });
         if (seat?.Refusal is { } refusal) return refusal;
+        // The part before has failed while it was under way, so no program will hear this message.
+        if (seat?.Unfinished?.Last.Outcome is { } failed and not GroupOutcome.Done) return failed;
         var lacksSeat = seat is null && (say.IsPart || say.Member > 0); // It may be the end of a long message.
         if (say.Group == "" || say.Messages.Count == 0 || lacksSeat) return GroupOutcome.Invalid;
         if (say.Once != "" && (say.IsPart || seat is { IsWithinMessage: true })) return GroupOutcome.Invalid;

@@ -58,10 +58,10 @@ internal sealed class OwnItems(NodeId self)
     /// <summary>The next items to send, as many as fit a message.</summary>
     public IReadOnlyList<GroupItem> NextBatch()
     {
+        Invariant.That(HasNew); // No item is dropped between the request for a turn and that turn.
         var (items, bytes) = (new List<GroupItem>(), 0);
         while (_new.TryPeek(out var own) && ItemsOrdered.TryAdd(items, ref bytes, own.Content))
             _sent.Enqueue(_new.Dequeue());
-        Invariant.That(items.Count > 0 || !HasNew);
         return items;
     }
 
@@ -71,7 +71,7 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_sent.Count == 0);
         foreach (var own in _new.Concat(_held))
             if (own.Speech is { NeedsQuorum: true, Outcome: null } speech)
-                speech.Refuse(GroupOutcome.Busy, effects);
+                speech.End(GroupOutcome.Busy, effects);
         Rewrite(_new, WithoutQuorum);
         Rewrite(_held, WithoutQuorum);
     }
@@ -84,6 +84,7 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_new.Count == 0 || _held.Count == 0); // Else older items would wait behind newer ones.
         _isHolding = true;
         while (_new.TryDequeue(out var own)) _held.Enqueue(own);
+        Invariant.That(_held.All(each => !each.Content.IsIntroduction));
     }
 
     /// <summary>The partitions know each other.</summary>
@@ -100,18 +101,21 @@ internal sealed class OwnItems(NodeId self)
         Invariant.That(_held.Count == 0);
         foreach (var own in _new)
             if (isVoid(own.Content) && own.Speech is { Outcome: null } speech)
-                speech.Refuse(GroupOutcome.NoMember, effects);
+                speech.End(GroupOutcome.NoMember, effects);
         Rewrite(_new, own => isVoid(own.Content) ? null : own);
     }
 
     /// <summary>An item is in the common order.</summary>
-    public void Settle(GroupItem item, Effects effects)
+    /// <param name="refusal">Why no program hears it, if none does.</param>
+    /// <param name="isTransitional">Nodes that are lost may lack it, and the quorum may have gone with them.</param>
+    public void Settle(GroupItem item, GroupOutcome? refusal, bool isTransitional, Effects effects)
     {
         if (!IsOwn(item.From)) return;
         Invariant.That(_sent.Count > 0 && _sent.Peek().Content.Number == item.Number);
         var own = _sent.Dequeue();
         _bytes -= item.Content.Bytes.Length;
-        if (own.Speech is { } speech && --speech.Left == 0) speech.End(GroupOutcome.Done, effects);
+        var isInDoubt = isTransitional && item.IsSafe && own.Speech is { NeedsQuorum: true };
+        own.Speech?.Settle(refusal ?? (isInDoubt ? GroupOutcome.Unknown : GroupOutcome.Done), effects);
         Invariant.That(_bytes >= 0);
     }
 
@@ -148,31 +152,4 @@ internal sealed class OwnItems(NodeId self)
     }
 
     private readonly record struct Item(GroupItem Content, Speech? Speech);
-}
-
-/// <summary>A request to say something.</summary>
-internal sealed class Speech(ClientCall call, int messages, bool needsQuorum = false)
-{
-    private readonly int _messages = messages;
-
-    public ClientCall Call { get; set; } = call;
-
-    /// <summary>Null until it is answered.</summary>
-    public GroupOutcome? Outcome { get; private set; }
-
-    public bool NeedsQuorum { get; set; } = needsQuorum;
-
-    /// <summary>How many of its messages are not in the common order yet.</summary>
-    public int Left { get; set; } = messages;
-
-    /// <summary>The rest of its messages is not sent. A turn may have ended after the first ones.</summary>
-    public void Refuse(GroupOutcome why, Effects effects) =>
-        End(Left < _messages ? GroupOutcome.Unknown : why, effects);
-
-    public void End(GroupOutcome outcome, Effects effects)
-    {
-        Invariant.That(Outcome is null);
-        Outcome = outcome;
-        effects.Answer(Call, new SaidInGroup(outcome));
-    }
 }

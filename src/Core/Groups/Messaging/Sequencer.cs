@@ -9,11 +9,14 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class Sequencer(View view)
 {
-    /// <summary>The most batches that some member has yet to confirm. Far below what a link keeps for one peer.</summary>
+    /// <summary>The most batches that some member has yet to confirm. Far below what a link keeps for a peer.</summary>
     private const int MaxUnstable = 256;
 
     /// <summary>The most turns whose end the sequencer has not seen. Their batches are not counted yet.</summary>
     private const int MaxOpen = 4;
+
+    /// <summary>The most batches that the order can be ahead of a member.</summary>
+    public const int MaxAhead = MaxUnstable + MaxOpen * Turns.MaxBatches;
 
     private readonly Queue<NodeId> _waiting = new();
     private readonly Queue<ulong> _unstable = new();
@@ -40,10 +43,12 @@ internal sealed class Sequencer(View view)
     /// <summary>The next batch of the order has reached the node of the sequencer.</summary>
     public void Follow(ItemsOrdered batch)
     {
-        Invariant.That(batch.Turn == _ended + 1 && batch.Turn <= _given);
+        Invariant.That(_ended < _given);
+        Invariant.That(batch.First == _received[view.Coordinator.Index] + 1);
         if (batch.EndsTurn) _ended++;
         if (batch.HasSafeItem()) _lastSafe = batch.Last;
         _unstable.Enqueue(batch.Last);
+        Invariant.That(_unstable.Count <= MaxAhead);
         Confirm(view.Coordinator, batch.Last);
     }
 

@@ -15,15 +15,17 @@ namespace Ocf.Groups;
 internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems own)
 {
     /// <summary>The most batches of one turn: as many messages as a link has under way.</summary>
-    private const int MaxBatches = 32;
+    public const int MaxBatches = 32;
 
     /// <summary>After so many batches a member confirms what it has, also if it wants no turn.</summary>
     private const int MaxUnconfirmed = 16;
 
     private readonly Sequencer? _sequencer = view.Coordinator == self ? new Sequencer(view) : null;
 
-    // Batches that have passed those of an earlier turn. The sequencer gives few more turns until the gap is closed.
-    private readonly SortedDictionary<(ulong Turn, ulong First), ItemsOrdered> _early = [];
+    // Batches that have passed an earlier turn, by their first place.
+    private readonly SortedDictionary<ulong, ItemsOrdered> _early = [];
+
+    // The turn whose batches come next, and the last one that was given to this member.
     private ulong _present = 1;
     private ulong _mine;
     private bool _hasAsked;
@@ -54,15 +56,16 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
     /// <summary>A gap that a loss of contact has left stays open, and a new view is on its way then.</summary>
     public void OnOrdered(ItemsOrdered batch)
     {
-        Invariant.That(batch.Turn >= _present && batch.Turn != _mine && batch.First > stream.Received);
-        if ((batch.Turn, batch.First) != (_present, stream.Received + 1))
+        Invariant.That(batch.First > stream.Received && _mine != _present);
+        if (batch.First > stream.Received + 1)
         {
-            _early.Add((batch.Turn, batch.First), batch);
+            _early.Add(batch.First, batch);
+            Invariant.That(_early.Count <= Sequencer.MaxAhead);
             return;
         }
 
         Take(batch);
-        while (_early.Remove((_present, stream.Received + 1), out var next)) Take(next);
+        while (_early.Remove(stream.Received + 1, out var next)) Take(next);
     }
 
     public void Send(Effects effects)
@@ -70,6 +73,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         if (MustConfirm) Confirm(effects);
         if (_sequencer is not null) Coordinate(_sequencer, effects);
         if (_mine == _present) Speak(effects);
+        Invariant.That(_mine != _present); // A turn that is kept would stop all members.
     }
 
     private void Confirm(Effects effects)
@@ -97,16 +101,16 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
         stream.OnStable(news.Stable);
     }
 
-    /// <summary>The node takes its batches in the step that sends them: the view may end before any later step.</summary>
+    /// <summary>The node takes its batches in the step that sends them: the view may end before the next.</summary>
     private void Speak(Effects effects)
     {
-        Invariant.That(_hasAsked && _mine == _present);
+        Invariant.That(_hasAsked && _early.Count == 0); // No later turn can have begun.
         _hasAsked = false;
         for (var count = 1; _mine == _present; count++)
         {
             var items = own.NextBatch();
             var isLast = count == MaxBatches || !own.HasNew;
-            var batch = new ItemsOrdered(view.Id, stream.Received + 1, stream.Stable, items, _mine, isLast);
+            var batch = new ItemsOrdered(view.Id, stream.Received + 1, stream.Stable, items, isLast);
             effects.Send(view.Nodes - self, batch);
             effects.Raise(new ItemsSent(items));
             Take(batch);
@@ -115,7 +119,7 @@ internal sealed class Turns(NodeId self, View view, ItemStream stream, OwnItems 
 
     private void Take(ItemsOrdered batch)
     {
-        Invariant.That(batch.Turn == _present);
+        Invariant.That(batch.Items.Count > 0);
         stream.Append(batch.First, batch.Items);
         stream.OnStable(batch.Stable);
         if (batch.EndsTurn) _present++;

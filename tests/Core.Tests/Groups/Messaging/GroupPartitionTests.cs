@@ -24,6 +24,42 @@ public sealed class GroupPartitionTests
         Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[2], c));
     }
 
+    /// <summary>GS2, GQ5: the sender is cut off while its turn is on the way to it.</summary>
+    [Theory]
+    [InlineData(false, GroupOutcome.Done)]
+    [InlineData(true, GroupOutcome.Unknown)]
+    public void Only_a_safe_message_with_quorum_is_never_done_in_a_minority_alone(bool isSafe, GroupOutcome outcome)
+    {
+        var cluster = Formed(3);
+        var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
+        Join(cluster.Nodes[2], "c", cluster);
+        var said = Say(cluster.Nodes[2], "last", isSafe);
+        cluster.Run(TimeSpan.FromMicroseconds(1500));
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        Assert.Equal(outcome, Outcome(cluster.Nodes[2], said, cluster));
+        Assert.Equal(["+a", "+c", "-NodeGone"], Heard(cluster.Nodes[0], a));
+    }
+
+    /// <summary>GM5, GQ5, GS10: the join that makes the group is on its way to the node of the sender.</summary>
+    [Theory]
+    [InlineData(true, false, false, GroupOutcome.NoMember)]
+    [InlineData(false, true, false, GroupOutcome.NoQuorum)]
+    [InlineData(false, false, true, GroupOutcome.NoQuorum)]
+    [InlineData(false, false, false, GroupOutcome.Done)]
+    public void Rules_hold_for_a_message_whose_node_did_not_know_them(
+        bool isClosed, bool isPrimaryOnly, bool needsQuorum, GroupOutcome outcome)
+    {
+        var cluster = Formed(3);
+        Outcome(cluster.Nodes[0], Say(cluster.Nodes[0], "begins the order"), cluster);
+        var rules = new GroupRules(isClosed, false, GroupQuorumRule.Majority, IsPrimaryOnly: isPrimaryOnly);
+        var a = StatePrograms.Ask(cluster.Nodes[0], call => new JoinGroup("g", "a", true, rules) { Call = call });
+        var say = new SayInGroup("g", 0, [new Payload("early"u8.ToArray())], false, false, needsQuorum);
+        var said = StatePrograms.Ask(cluster.Nodes[2], call => say with { Call = call });
+        Assert.Equal(outcome, Outcome(cluster.Nodes[2], said, cluster));
+        Assert.Equal(outcome == GroupOutcome.Done ? ["+a", "early"] : ["+a"], Heard(cluster.Nodes[0], a));
+    }
+
     /// <summary>GS10, GS11.</summary>
     [Fact]
     public void A_reply_in_a_primary_only_group_needs_quorum()

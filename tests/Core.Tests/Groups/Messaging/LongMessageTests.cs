@@ -25,7 +25,8 @@ public sealed class LongMessageTests
     public void Its_end_is_not_told_if_a_change_of_the_view_has_dropped_its_middle()
     {
         DropInChange(Part("middle", isPart: true));
-        _sender.Ask(Part("end", isPart: false)).Ask(Part("next", isPart: false));
+        Assert.Equal(GroupOutcome.Busy, _sender.Ask(Part("end", isPart: false)).Last<SaidInGroup>().Outcome);
+        _sender.Ask(Part("next", isPart: false));
         Assert.Equal(["+a", "+b", "begin", "next"], Heard(Node, _hearer));
     }
 

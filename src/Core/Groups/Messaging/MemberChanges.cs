@@ -1,0 +1,135 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Programs come into groups and go (paper 4.3.1): each change is made in the table, and is told to the programs on
+/// this node.
+/// </summary>
+internal sealed class MemberChanges(
+    GroupTable table, SeatList seats, OwnItems own, LongMessages messages, StateTransfers states, QuorumRules quorum,
+    GroupSpeakers speakers)
+{
+    public void OnJoined(GroupItem item, View view, Effects effects)
+    {
+        var mine = seats.Find(item.Group, item.From);
+        Invariant.That(view.Contains(item.From.Node) && mine is not { IsMember: false });
+        if (item.Kind != GroupItemKind.Present && table.RulesOf(item.Group) is { } rules)
+        {
+            if (item.Rules != default && item.Rules != rules)
+            {
+                if (mine is not null) Refuse(mine, GroupOutcome.OtherRules, effects);
+                return;
+            }
+
+            if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
+            {
+                if (mine is { IsIn: false }) mine.IsWaiting = true;
+                foreach (var seat in seats.Of(item.Group)) seat.TellAsked(item, effects);
+                return;
+            }
+
+            item = item with { Rules = rules };
+        }
+        else if (item.Kind != GroupItemKind.Present && !quorum.HasRoomFor(item.Rules))
+        {
+            if (mine is not null) Refuse(mine, GroupOutcome.Full, effects);
+            return;
+        }
+
+        // Within a long message it cannot begin a state: it will not hear the message, and members that wait will.
+        var isFirst = item.State == MemberState.Wanted && item.Kind != GroupItemKind.Present
+            && table.KeeperOf(item.Group) is null && !messages.Unfinished.Any(each => each.Group == item.Group);
+        var state = isFirst ? MemberState.Kept : item.State;
+        var member = new MemberEntry(item.Content, item.Rules, state, item.To, item.About, item.Process);
+        if (!table.Add(item.Group, item.From, member)) return;
+        effects.Raise(new GroupSizeChanged(item.Group, table.MembersOf(item.Group).Count));
+        foreach (var seat in seats.Of(item.Group))
+            if (seat != mine || seat.IsIn)
+                seat.TellJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
+        if (mine is not { IsIn: false }) return;
+        mine.IsWaiting = false;
+        mine.TellAll(view, table.MembersOf(item.Group), effects);
+        if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
+        if (member.State != MemberState.Wanted) return;
+        mine.Tell(new GroupStateTold(GroupStateStep.Coming, default, default), effects);
+        states.OnJoined(mine);
+    }
+
+    /// <summary>A member has decided about a program that wants to join.</summary>
+    public void OnAnswered(GroupItem item, Effects effects)
+    {
+        if (seats.Find(item.Group, item.To) is not { IsWaiting: true } seat) return;
+        Invariant.That(seat is { IsMember: true, IsIn: false });
+        if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
+        else own.Add(seat.Joins(GroupItemKind.Admitted));
+    }
+
+    public void OnGone(GroupItem item, ulong view, Effects effects)
+    {
+        Invariant.That(item.Kind is GroupItemKind.Left or GroupItemKind.Died or GroupItemKind.Expelled
+            or GroupItemKind.Abandoned);
+        var (gone, reason) = item.Kind switch
+        {
+            GroupItemKind.Expelled => (item.To, GoneReason.Expelled),
+            GroupItemKind.Died => (item.From, GoneReason.Died),
+            _ => (item.From, GoneReason.Left),
+        };
+        if (messages.Abandon(item.Group, gone, effects)) states.Ask(item.Group);
+        if (item.Kind == GroupItemKind.Abandoned || !table.Remove(item.Group, gone)) return;
+        TellGone(item.Group, [new MemberGone(gone, reason)], view, effects);
+        if (seats.Find(item.Group, gone) is { } expelled) Refuse(expelled, GroupOutcome.Expelled, effects);
+    }
+
+    /// <summary>Partitions have met, and the group keeps one set of rules: members with others are gone.</summary>
+    public void PutOut(string group, IReadOnlyList<ProgramCall> gone, ulong view, Effects effects)
+    {
+        Invariant.That(table.MembersOf(group).Count > 0);
+        foreach (var member in gone)
+        {
+            messages.Abandon(group, member, effects);
+            if (seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
+        }
+
+        // Programs that wait ask again, because the members that were asked, or have let them in, may be gone.
+        var putOut = new SortedSet<ProgramCall>(gone);
+        own.Drop(
+            item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
+            effects);
+        AskAgain(group);
+        MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
+        if (expelled.Length > 0) TellGone(group, expelled, view, effects);
+    }
+
+    public void TellGone(string group, MemberGone[] gone, ulong view, Effects effects)
+    {
+        Invariant.That(gone.Length > 0 && !table.MembersOf(group).ContainsKey(gone[0].Id));
+        foreach (var part in gone.Chunk(GroupChanged.MaxMembers))
+        foreach (var seat in seats.Of(group))
+            seat.Tell(new GroupChanged(view, [], part), effects);
+        effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
+        states.Ask(group);
+        // No member is left that could let a program in.
+        if (table.MembersOf(group).Count == 0) AskAgain(group);
+    }
+
+    private void AskAgain(string group)
+    {
+        foreach (var seat in seats.Of(group))
+        {
+            if (!seat.IsWaiting) continue;
+            Invariant.That(seat is { IsMember: true, IsIn: false });
+            own.Add(seat.Joins(GroupItemKind.Joined));
+        }
+    }
+
+    /// <summary>The program is not, or no longer, in the group.</summary>
+    private void Refuse(GroupSeat seat, GroupOutcome why, Effects effects)
+    {
+        Invariant.That(seats.Find(seat.Call) == seat);
+        speakers.Abandon(seat, null);
+        seat.TellOut(why, effects);
+        seats.Remove(seat);
+    }
+}
