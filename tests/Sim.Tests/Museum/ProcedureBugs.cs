@@ -62,8 +62,10 @@ internal static class ProcedureBugs
         new("the-first-topic-goes-first", "events", "A new reader of two topics gets all of the first one at once.",
             Planting.Hears<ReadEvents>("events", read => read.After == 0 ? read with { Others = null } : read),
             MuseumSwarm.Events),
-        new("an-old-coordinator-publishes-its-view", "events", "Its commands count in any later view too.",
-            Planting.Does<ComponentCommand>("events", command => command with { OnlyIn = default }),
+        new("a-line-has-another-field", "events", "The text of an event of the cluster has left its schema.",
+            Planting.Does<Answered>("events", told => told.Answer is EventsTold { Events: [var only] } news
+                ? told with { Answer = news with { Events = [only with { Text = only.Text + " level=2" }] } }
+                : told),
             MuseumSwarm.ClusterTopics),
     ];
 
