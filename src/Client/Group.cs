@@ -58,9 +58,9 @@ public sealed class Group : IAsyncDisposable
         SendAsync(Encoding.UTF8.GetBytes(text), how);
 
     /// <summary>
-    /// Says something to the group. When the task ends, the members that stay with this node will hear it; only a safe
-    /// message with quorum is then known to outlive the node. Messages keep their order, also without waiting for each
-    /// other, and travel together. The content is not copied, so it must stay as it is until the task ends.
+    /// Says something to the group. When the task ends, the members that stay with this node will hear it. A safe
+    /// message with quorum has then reached all nodes of that quorum. Messages keep their order, also without waiting
+    /// for each other, and travel together. The content is not copied, so it must stay as it is until the task ends.
     /// </summary>
     /// <exception cref="NodeUnavailableException">The node has ended, and with it this place in the group.</exception>
     /// <exception cref="RequestRefusedException">

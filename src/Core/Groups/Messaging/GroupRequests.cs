@@ -153,7 +153,10 @@ public sealed partial record MessageAbandoned(ProgramCall From) : ClientAnswer;
 /// <summary>A program says something in a group. It is answered once this node has it in the common order.</summary>
 /// <param name="Member">The number of the open call by which this program joined or hears the group, or zero.</param>
 /// <param name="IsSafe">No program hears it before all nodes of the view have it.</param>
-/// <param name="IsPart">More of the last message follows with the next request. That needs <c>Member</c>.</param>
+/// <param name="IsPart">
+/// More of the last message follows with the next request. That needs <c>Member</c>. A long message is done only if
+/// each of its parts is.
+/// </param>
 /// <param name="NeedsQuorum">It is said only while the group has quorum.</param>
 /// <param name="Once">
 /// Chosen by the program: a second request with the same text in this group says nothing, and is answered as the first.

@@ -82,7 +82,9 @@ internal sealed class GroupSpeakers(GroupTable table, SeatList seats, OwnItems o
     public GroupOutcome? WhyNotHeard(GroupItem item)
     {
         Invariant.That(item.IsMessage);
-        if (table.RulesOf(item.Group) is not { } rules) return null;
+        // A group without members in this partition may have its quorum in another one.
+        if (table.RulesOf(item.Group) is not { } rules)
+            return item.Quorum == QuorumCheck.None ? null : GroupOutcome.NoQuorum;
         if (rules.IsClosed && !table.MembersOf(item.Group).ContainsKey(item.From)) return GroupOutcome.NoMember;
         var needsQuorum = rules.Quorum != GroupQuorumRule.None
             && (rules.IsPrimaryOnly || item.Quorum == QuorumCheck.NoRule);

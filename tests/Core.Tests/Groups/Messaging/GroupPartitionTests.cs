@@ -60,6 +60,45 @@ public sealed class GroupPartitionTests
         Assert.Equal(outcome == GroupOutcome.Done ? ["+a", "early"] : ["+a"], Heard(cluster.Nodes[0], a));
     }
 
+    /// <summary>GQ5.</summary>
+    [Fact]
+    public void A_group_has_no_quorum_in_a_partition_without_its_members()
+    {
+        var cluster = Formed(3);
+        Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Cluster));
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        var outsider = new TestProgram(cluster, 2).Ask(new SayInGroup("g", 0, [default], false, false, true));
+        Assert.Equal(GroupOutcome.NoQuorum, outsider.Last<SaidInGroup>().Outcome);
+    }
+
+    /// <summary>GM5, GS5: the group is made between the parts.</summary>
+    [Fact]
+    public void A_long_message_of_an_outsider_is_abandoned_when_its_group_turns_out_closed()
+    {
+        var cluster = Formed(3);
+        var part = new SayInGroup("g", 1, [default], IsSafe: false, IsPart: true);
+        var outsider = new TestProgram(cluster, 2).Ask(new JoinGroup("g", "", IsMember: false)).Ask(part);
+        Join(cluster.Nodes[0], "a", cluster, new GroupRules(IsClosed: true, false));
+        Assert.Equal(GroupOutcome.NoMember, outsider.Ask(part).Last<SaidInGroup>().Outcome);
+        Assert.Single(outsider.Told.OfType<MessageAbandoned>());
+    }
+
+    /// <summary>GQ5, GS9: the request needs two turns, and its node is cut off after the first.</summary>
+    [Fact]
+    public void The_outcome_of_a_request_that_was_said_in_part_is_unknown()
+    {
+        var cluster = Formed(3);
+        Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, IsPrimaryOnly: true));
+        Payload[] messages = [.. Enumerable.Repeat(new Payload(new byte[GroupItem.MaxContent]), 33)];
+        var said = StatePrograms.Ask(
+            cluster.Nodes[2], call => new SayInGroup("g", 0, messages, false, false) { Call = call });
+        cluster.Run(TimeSpan.FromMicroseconds(1500));
+        cluster.Isolate(2);
+        cluster.RunSeconds(3);
+        Assert.Equal(GroupOutcome.Unknown, Outcome(cluster.Nodes[2], said, cluster));
+    }
+
     /// <summary>GS10, GS11.</summary>
     [Fact]
     public void A_reply_in_a_primary_only_group_needs_quorum()
