@@ -18,6 +18,7 @@ internal sealed class ReplicatedLog
     private readonly List<LogEntry> _folded = [];
     private ulong _generation;
     private int _bytes;
+    private int _foldedBytes;
 
     /// <summary>What the entries up to its point have led to.</summary>
     public StateSnapshot Snapshot { get; private set; } = StateSnapshot.Empty;
@@ -126,20 +127,30 @@ internal sealed class ReplicatedLog
         effects.Delete(RecordRange.Before(
             SnapshotPieceRecord.Wire.Tag, _generation << SnapshotPieceRecord.IndexBits));
         effects.Delete(new RecordRange(LogRecord.Wire.Tag, 0, isPart ? snapshot.At.Position : ulong.MaxValue));
-        if (isPart) KeepFolded((int)(snapshot.At.Position - Snapshot.At.Position));
-        else _folded.Clear();
-        _entries.RemoveRange(0, isPart ? (int)(snapshot.At.Position - Snapshot.At.Position) : _entries.Count);
-        _bytes = _entries.Sum(entry => entry.Command.CountBytes());
+        if (isPart) MoveToFolded((int)(snapshot.At.Position - Snapshot.At.Position));
+        else Forget();
         Snapshot = snapshot;
         Invariant.That(Last.Position == Snapshot.At.Position + (ulong)_entries.Count);
     }
 
-    private void KeepFolded(int count)
+    private void Forget()
+    {
+        _entries.Clear();
+        _folded.Clear();
+        (_bytes, _foldedBytes) = (0, 0);
+    }
+
+    /// <summary>Counts only the entries that stay and those that go: a small state is folded very often.</summary>
+    private void MoveToFolded(int count)
     {
         Invariant.That(count > 0 && count <= _entries.Count);
         _folded.AddRange(_entries.Take(count));
-        var first = _folded.Count;
-        for (var bytes = 0; first > 0 && bytes < MaxFolded;) bytes += _folded[--first].Command.CountBytes();
+        _entries.RemoveRange(0, count);
+        var left = _entries.Sum(entry => entry.Command.CountBytes());
+        (_bytes, _foldedBytes) = (left, _foldedBytes + _bytes - left);
+        var first = 0;
+        while (_foldedBytes - _folded[first].Command.CountBytes() is >= MaxFolded and var rest)
+            (first, _foldedBytes) = (first + 1, rest);
         _folded.RemoveRange(0, first);
         Invariant.That(_folded[^1].At.Position + 1 == Oldest + (ulong)_folded.Count); // They are found by their place.
     }
