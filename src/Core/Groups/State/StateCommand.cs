@@ -33,11 +33,9 @@ public sealed partial record StateCommand(
     public int CountBytes()
     {
         var bytes = StateLimits.Overhead + Once.Length + Encoding.UTF8.GetByteCount(QuorumOf);
-        foreach (var condition in Conditions)
-            bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(condition.Key);
-        foreach (var action in Actions)
-            bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(action.Key)
-                + Encoding.UTF8.GetByteCount(action.Value) + action.Data.Bytes.Length;
+        for (var i = 0; i < Conditions.Count; i++)
+            bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(Conditions[i].Key);
+        for (var i = 0; i < Actions.Count; i++) bytes += Actions[i].CountBytes();
         return bytes;
     }
 }
@@ -112,6 +110,9 @@ public readonly partial record struct StateAction(
         Kind is StateActionKind.Set or StateActionKind.Hold or StateActionKind.Renew or StateActionKind.Add;
 
     internal bool IsCall => Kind is StateActionKind.Call or StateActionKind.Publish;
+
+    internal int CountBytes() =>
+        StateLimits.Overhead + Encoding.UTF8.GetByteCount(Key) + Encoding.UTF8.GetByteCount(Value) + Data.Bytes.Length;
 }
 
 /// <summary>What became of a command.</summary>

@@ -8,9 +8,7 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class StateEntries
 {
-    private static readonly Comparer<Place> ByKey = Comparer<Place>.Create(Compare);
-
-    private readonly SortedSet<Place> _places = new(ByKey);
+    private readonly SortedSet<Place> _places = new(new ByKey());
 
     // Stands for the key that is searched, and is never in the set.
     private readonly Place _searched = new();
@@ -45,13 +43,6 @@ internal sealed class StateEntries
 
     public void Clear() => _places.Clear();
 
-    private static int Compare(Place left, Place right) => (left.IsEnd, right.IsEnd) switch
-    {
-        (true, false) when right.Key.StartsWith(left.Key, StringComparison.Ordinal) => 1,
-        (false, true) when left.Key.StartsWith(right.Key, StringComparison.Ordinal) => -1,
-        _ => string.CompareOrdinal(left.Key, right.Key),
-    };
-
     private static IEnumerable<StateEntry> EntriesOf(SortedSet<Place> places)
     {
         foreach (var place in places)
@@ -65,6 +56,16 @@ internal sealed class StateEntries
     {
         _searched.Key = key;
         return _places.TryGetValue(_searched, out var place) ? place : null;
+    }
+
+    private sealed class ByKey : IComparer<Place>
+    {
+        public int Compare(Place? left, Place? right) => (left, right) switch
+        {
+            ({ IsEnd: true }, { IsEnd: false }) when right.Key.StartsWith(left.Key, StringComparison.Ordinal) => 1,
+            ({ IsEnd: false }, { IsEnd: true }) when left.Key.StartsWith(right.Key, StringComparison.Ordinal) => -1,
+            _ => string.CompareOrdinal(left?.Key, right?.Key),
+        };
     }
 
     private sealed class Place

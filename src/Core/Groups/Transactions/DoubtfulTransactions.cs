@@ -13,22 +13,14 @@ internal sealed class DoubtfulTransactions
     /// <summary>The entries that say so, by key. The state that holds them bounds them.</summary>
     private readonly SortedDictionary<string, string> _entries = new(StringComparer.Ordinal);
 
-    public IEnumerable<StatusValue> Status
-    {
-        get
-        {
-            var doubtful = new SortedDictionary<string, string>(StringComparer.Ordinal);
-            foreach (var (key, value) in _entries)
-                if (SubordinateEntry.Read(key, value) is not { } known) doubtful[NameIn(key)] = value;
-                else if (known.State == SubordinateState.Prepared) doubtful[known.Name] = known.Text;
-            yield return new StatusValue("in doubt", doubtful.Count);
-            if (doubtful.Values.Select(BeganAt).Min(StringComparer.Ordinal) is { } oldest)
-                yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
-        }
-    }
+    // A claim about a number of the status reads it after every event that changes anything.
+    private StatusValue[]? _status;
+
+    public IReadOnlyList<StatusValue> Status => _status ??= Describe().ToArray();
 
     public void OnChanged(ClusterEntriesChanged changed)
     {
+        _status = null;
         if (changed.IsWhole) _entries.Clear();
         foreach (var (key, value, _) in changed.Entries)
         {
@@ -38,6 +30,17 @@ internal sealed class DoubtfulTransactions
             if (value is null) _entries.Remove(key);
             else _entries[key] = value;
         }
+    }
+
+    private IEnumerable<StatusValue> Describe()
+    {
+        var doubtful = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (key, value) in _entries)
+            if (SubordinateEntry.Read(key, value) is not { } known) doubtful[NameIn(key)] = value;
+            else if (known.State == SubordinateState.Prepared) doubtful[known.Name] = known.Text;
+        yield return new StatusValue("in doubt", doubtful.Count);
+        if (doubtful.Values.Select(BeganAt).Min(StringComparer.Ordinal) is { } oldest)
+            yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
     }
 
     /// <summary>The name of the transaction in the key <c>commit/STORE/ocf-DOMAIN-NAME/BRANCH</c>.</summary>
