@@ -96,13 +96,11 @@ public sealed class MiniCluster
     internal void At(TimeSpan delay, Action action) =>
         _queue.Enqueue(action, ((Now + delay).Ticks, _sequence++));
 
-    internal void Deliver(NodeId from, NodeId to, byte[] bytes)
+    internal void Deliver(NodeId from, NodeId to, Message message)
     {
         if (Cut(from, to)) return;
         At(Latency, () =>
         {
-            var message = Composition.Codec.DecodeMessage(bytes);
-            Assert.NotNull(message);
             if (Lose(from, to, message)) return;
             Nodes[to.Index].Receive(from, message);
         });

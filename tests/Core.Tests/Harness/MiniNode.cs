@@ -9,6 +9,7 @@ namespace Ocf.Tests;
 public sealed class MiniNode(MiniCluster cluster, NodeId id)
     : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IHostObserver
 {
+    private readonly WireWriter _writer = new() { Level = 0 };
     private StoredRecords _disk = new();
     private ulong _leastLife = 1;
     private NodeHost? _host;
@@ -56,7 +57,11 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     public string Machine { get; set; } = "boot-id 1"; // Two words, as on a real node.
 
     /// <summary>The protocol level by which it sends and writes.</summary>
-    public int Level { get; set; }
+    public int Level
+    {
+        get => _writer.Level;
+        set => _writer.Level = value;
+    }
 
     Instant IClock.Now => cluster.Now;
 
@@ -120,17 +125,19 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     void INetwork.Send(NodeSet to, Message message)
     {
-        var writer = new WireWriter { Level = Level };
-        Codec.Encode(message, writer);
-        foreach (var node in to) cluster.Deliver(id, node, writer.Written.ToArray());
+        _writer.Clear();
+        Codec.Encode(message, _writer);
+        var read = Composition.Codec.DecodeMessage(_writer.Written);
+        Assert.NotNull(read);
+        foreach (var node in to) cluster.Deliver(id, node, read);
         CountEffect();
     }
 
     void IDisk.Write(long sequence, Record record)
     {
-        var writer = new WireWriter { Level = Level };
-        Codec.Encode(record, writer);
-        Change(sequence, StoreChange.Write(record.Tag, record.Key, writer.Written.ToArray()));
+        _writer.Clear();
+        Codec.Encode(record, _writer);
+        Change(sequence, StoreChange.Write(record.Tag, record.Key, _writer.Written.ToArray()));
     }
 
     void IDisk.Delete(long sequence, RecordRange range) => Change(sequence, StoreChange.Delete(range));
