@@ -135,6 +135,7 @@ internal sealed class ReplicatedLog
 
     private void Forget()
     {
+        Invariant.That((_folded.Count == 0) == (_foldedBytes == 0));
         _entries.Clear();
         _folded.Clear();
         (_bytes, _foldedBytes) = (0, 0);

@@ -38,6 +38,7 @@ internal sealed class DoubtfulTransactions
         foreach (var (key, value) in _entries)
             if (SubordinateEntry.Read(key, value) is not { } known) doubtful[NameIn(key)] = value;
             else if (known.State == SubordinateState.Prepared) doubtful[known.Name] = known.Text;
+        Invariant.That(doubtful.Count <= _entries.Count);
         yield return new StatusValue("in doubt", doubtful.Count);
         if (doubtful.Values.Select(BeganAt).Min(StringComparer.Ordinal) is { } oldest)
             yield return new StatusValue("age of the oldest in doubt in seconds") { Since = oldest };
