@@ -59,7 +59,13 @@ internal sealed class GroupReader(string group, bool skipsOwn, bool isMember = t
     }
 
     /// <summary>The state will never come, and the program may keep the group for long.</summary>
-    public void DropBacklog() => TakeEarly();
+    public void DropBacklog()
+    {
+        TakeEarly();
+        _parts.Clear();
+        _state.Clear();
+        _state.TrimExcess();
+    }
 
     private static long SizeOf(GroupEvent happened) => Overhead + happened switch
     {

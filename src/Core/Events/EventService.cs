@@ -29,6 +29,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until one of its topics is open.
     private CoordinatorNews? _common;
 
+    // Null until this node has a line for the topic of the nodes.
+    private NewsQueue? _own;
+
     // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
     private long _epoch;
     private long _now;
@@ -75,6 +78,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 break;
             case ComponentCommandDone { Purpose: CoordinatorNews common } done:
                 common.OnDone(done.Result.Outcome);
+                break;
+            case ComponentCommandDone { Purpose: NewsQueue own }:
+                own.OnDone(effects);
                 break;
             case PeerJudged judged:
                 if (_nodes.Take(judged) && IsOpen(Topics.Liveness) && node.Knows(judged.Peer))
@@ -153,6 +159,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         var wasOpen = IsOpen(Topics.Nodes);
         Readers.OnChanged(changed, effects);
         if (wasOpen != IsOpen(Topics.Nodes)) effects.Raise(new NodeNewsWanted(!wasOpen));
+        if (!IsOpen(Topics.Nodes)) _own?.Clear();
         if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
         if (_common is null) return;
         foreach (var entry in changed.Written) _common.OnWritten(entry);
@@ -201,7 +208,8 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         if (NewsOf(happened) is not { } news) return;
         Invariant.That(IsOpen(news.Topic)); // Else the event would open the topic.
-        effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+        if (news.Topic == Topics.Nodes) (_own ??= new()).Add(news.ToCommand(_now), effects);
+        else effects.Raise(new ProgramCommand(news.ToCommand(_now)));
     }
 
     /// <summary>What this node says of itself. Null if the topic for that is not open.</summary>

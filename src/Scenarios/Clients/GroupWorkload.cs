@@ -48,8 +48,9 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
             _group = group;
             _link = workload.Stage.Connect(node, this);
             // Some programs name no rules, so partitions may make one group with different rules.
-            var hasRules = group == "g1" && _link.Session % 4 != 0;
-            var rules = new GroupRules(false, false, hasRules ? GroupQuorumRule.LastView : GroupQuorumRule.None);
+            var rules = _link.Session % 4 == 0 ? default
+                : group == "g1" ? new GroupRules(false, false, GroupQuorumRule.LastView)
+                : new GroupRules(IsClosed: true, false);
             var join = new JoinGroup(group, $"{_link.Session}", true, rules, KeepsState: true);
             workload.Stage.Note(node, new ProgramTalked(this, join));
             _link.Ask(Place, join);
@@ -86,7 +87,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
         {
             var (message, place) = Math.DivRem(_parts++, LongMessageJudge.Parts);
             return new SayInGroup(
-                _group, Place, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: false,
+                _group, Place, [LongMessageJudge.PartOf(-1 - message, place)], IsSafe: message % 4 == 2,
                 IsPart: place < LongMessageJudge.Parts - 1, NeedsQuorum: message % 2 == 0);
         }
 

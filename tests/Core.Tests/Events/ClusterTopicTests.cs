@@ -130,6 +130,19 @@ public sealed class ClusterTopicTests
         static string Line(int node, string state) => $"node=n{node} part=resource name=\"r0\" state={state}";
     }
 
+    /// <summary>EV10: more lines than a node takes commands.</summary>
+    [Fact]
+    public void A_burst_of_news_leaves_room_for_programs_and_keeps_its_last_line()
+    {
+        Ask(new UseTopic(Topics.Nodes, TopicAct.Open, "", null, "", Patience));
+        for (var i = 0; i < 1100; i++) _cluster.Nodes[0].Raise(new StateEntered($"r{i}", ResourceState.Stopped));
+        var opened = Ask(new UseTopic("mine", TopicAct.Open, "", null, "", Patience)).Last<StateChanged>();
+        Assert.Equal(StateOutcome.Done, opened.Result.Outcome);
+        _cluster.RunSeconds(2);
+        var told = Ask(new ReadEvents(Topics.Nodes, 1099, [])).Last<EventsTold>();
+        Assert.EndsWith("name=\"r1099\" state=stopped", told.Events[^1].Text);
+    }
+
     /// <summary>EV10.</summary>
     [Fact]
     public void A_view_names_its_remote_nodes()

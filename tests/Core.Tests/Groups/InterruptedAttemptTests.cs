@@ -10,18 +10,20 @@ public sealed class InterruptedAttemptTests
 {
     /// <summary>The second node has written the attempt. The first one is there, and has not.</summary>
     [Theory]
-    [InlineData(2, false, true)]
-    [InlineData(2, true, true)]
-    [InlineData(0, false, true)]
-    [InlineData(0, true, false)]
-    public void An_attempt_is_refuted_by_a_node_that_would_know_it(ulong last, bool mayHaveForgotten, bool isTried)
+    [InlineData(2, false, false, true)]
+    [InlineData(2, true, true, true)]
+    [InlineData(0, false, true, true)]
+    [InlineData(0, true, false, true)]
+    [InlineData(0, true, true, false)]
+    public void An_attempt_is_refuted_by_a_node_that_would_know_it(
+        ulong last, bool mayHaveForgotten, bool hadEmptyDisk, bool isTried)
     {
         var (first, second, now) = (new NodeId(0), new NodeId(1), new GroupNodes(1, 1, NodeSet.FirstNodes(2)));
         var record = new PrimaryRecord(1, "g", new(last, now.Nodes), [new(3, now.Nodes)]);
         var (effects, vote) = (new Effects(), new GroupVote(first, record with { Tried = [] }));
-        vote.Begin(now, now.Nodes, mayHaveForgotten, effects);
+        vote.Begin(now, now.Nodes, new Forgetting(mayHaveForgotten, hadEmptyDisk), effects);
         vote.Hear(second, new PrimaryKnown("g", second, now, record.Last, record.Tried), effects);
-        vote.Hear(first, new PrimaryKnown("g", first, now, record.Last, [], mayHaveForgotten), effects);
+        vote.Hear(first, Assert.IsType<PrimaryKnown>(effects[0].Event), effects);
         Assert.Equal(isTried, effects[effects.Count - 1].Event is PrimaryTried);
     }
 

@@ -128,7 +128,7 @@ public sealed class Section4_3_2_GroupQuorum
             1, "g", PrimaryOf(last), tried == "" ? [] : [PrimaryOf(tried)]);
         var votes = now.Nodes.ToArray().Select(node => new GroupVote(node, record)).ToArray();
         var effects = new Effects();
-        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), isForgetful: false, effects);
+        foreach (var vote in votes) vote.Begin(now, SetOf("abc"), forgetting: default, effects);
         foreach (var node in now.Nodes)
         foreach (var vote in votes)
             vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried), effects);
@@ -146,7 +146,7 @@ public sealed class Section4_3_2_GroupQuorum
         var now = new GroupNodes(1, 1, SetOf("abc"));
         var record = new PrimaryRecord(1, "g", PrimaryOf("2:abc"), [PrimaryOf("3:bc")]);
         var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
-        vote.Begin(now, now.Nodes, isForgetful: false, effects);
+        vote.Begin(now, now.Nodes, forgetting: default, effects);
         foreach (var node in now.Nodes)
             vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, Doubted: doubted), effects);
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);

@@ -15,17 +15,18 @@ namespace Ocf.Groups;
 internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 {
     private NodeSet _unheard;
-    private bool _isNoted;
+    private bool _hadEmptyDisk;
     private NodeSet _voters;
     private ViewId _view;
 
-    public bool MayBeAny => !_unheard.IsEmpty;
+    public Forgetting State => new(MayBeAny: !_unheard.IsEmpty, _hadEmptyDisk);
 
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None);
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
-        (_unheard, _isNoted) = ((record?.Nodes ?? NodeSet.Empty) & configured, record is not null);
+        _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
+        _hadEmptyDisk = record is { HadEmptyDisk: true };
         _voters = started.Records.OfType<VotersRecord>().SingleOrDefault()?.Nodes
             ?? (started.HadOtherNodes ? NodeSet.Empty : configured);
     }
@@ -45,11 +46,12 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     {
         Invariant.That(view.Contains(self) && !_unheard.Contains(self));
         _view = view.Id;
-        var isNewcomer = !_isNoted && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
+        var isNewcomer = !_hadEmptyDisk && view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
+        _hadEmptyDisk |= isNewcomer;
         if (isNewcomer || _voters != configured)
         {
-            (_unheard, _isNoted) = (configured - self, true);
-            effects.Write(new UnheardRecord(_unheard));
+            _unheard = configured - self;
+            effects.Write(new UnheardRecord(_unheard, _hadEmptyDisk));
         }
 
         if (_voters != configured) effects.Write(new VotersRecord(_voters = configured));
@@ -61,7 +63,7 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
     /// <returns>True if it was the last answer that was missing.</returns>
     public bool OnTold(NodeId from, GroupNamesTold told, Effects effects)
     {
-        Invariant.That(_isNoted && from != self);
+        Invariant.That(from != self);
         if (told.View != _view || !_unheard.Contains(from)) return false;
         if (told.Names.Count == GroupNamesTold.MaxNames)
         {
@@ -70,7 +72,12 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
         }
 
         _unheard -= from;
-        effects.Write(new UnheardRecord(_unheard));
+        effects.Write(new UnheardRecord(_unheard, _hadEmptyDisk));
         return _unheard.IsEmpty;
     }
 }
+
+/// <summary>What a node may not know of earlier primaries.</summary>
+/// <param name="MayBeAny">Some node has yet to name its groups.</param>
+/// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
+internal readonly record struct Forgetting(bool MayBeAny, bool HadEmptyDisk);

@@ -122,7 +122,7 @@ public sealed class GroupQuorum : IComponent
             _groups.Remove(changed.Group);
             _quorate.Remove(changed.Group);
             // An attempt that is under way must not succeed any more.
-            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgotten.MayBeAny, effects);
+            _votes.GetValueOrDefault(changed.Group)?.Begin(changed.Nodes, NodeSet.Empty, _forgotten.State, effects);
             return;
         }
 
@@ -144,7 +144,7 @@ public sealed class GroupQuorum : IComponent
             case GroupQuorumRule.LastView:
                 if (!goesOn) Decide(changed.Group, false, effects);
                 var (vote, voters) = (VoteOf(changed.Group), VotersOf(changed.Rules));
-                OnFormed(changed.Group, vote?.Begin(changed.Nodes, voters, _forgotten.MayBeAny, effects), effects);
+                OnFormed(changed.Group, vote?.Begin(changed.Nodes, voters, _forgotten.State, effects), effects);
                 break;
         }
     }
@@ -159,8 +159,8 @@ public sealed class GroupQuorum : IComponent
         Invariant.That(from != _self);
         foreach (var group in told.Names) VoteOf(group)?.MarkForgotten(effects);
         if (!_forgotten.OnTold(from, told, effects)) return;
-        Invariant.That(!_forgotten.MayBeAny);
-        foreach (var vote in _votes.Values) vote.Tell(isForgetful: false, effects);
+        Invariant.That(!_forgotten.State.MayBeAny);
+        foreach (var vote in _votes.Values) vote.Tell(_forgotten.State, effects);
     }
 
     private void OnFormed(string group, GroupPrimary? formed, Effects effects)

@@ -8,6 +8,7 @@ namespace Ocf.Groups;
 /// <param name="Tried">Those after it that were perhaps formed.</param>
 /// <param name="MayHaveForgotten">There may have been more, on a lost disk or among other voters.</param>
 /// <param name="Doubted">The last attempt of an earlier life, which may have known that it was formed.</param>
+/// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
     [Max(GroupName.MaxText)] string Group,
@@ -16,7 +17,8 @@ public sealed partial record PrimaryKnown(
     GroupPrimary Last,
     [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
     bool MayHaveForgotten = false,
-    ulong Doubted = 0) : Message
+    ulong Doubted = 0,
+    bool HadEmptyDisk = false) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -63,7 +65,7 @@ public sealed partial record GroupNamesTold(
 /// <summary>This node has joined a cluster with an empty disk, or the cluster has other members.</summary>
 /// <param name="Nodes">The nodes that have yet to name their groups.</param>
 [Wire(19, 33), Since(2)]
-public sealed partial record UnheardRecord(NodeSet Nodes) : Record;
+public sealed partial record UnheardRecord(NodeSet Nodes, bool HadEmptyDisk) : Record;
 
 /// <summary>The configured members by which this node has counted since they last changed.</summary>
 [Wire(19, 34), Since(2)]

@@ -20,14 +20,13 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 
     /// <summary>Other nodes have members now. Those of this node may not act until a new primary is formed.</summary>
     /// <param name="voters">Before its first primary the group needs most of them.</param>
-    /// <param name="isForgetful">See <see cref="ForgottenGroups.MayBeAny"/>.</param>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Begin(GroupNodes now, NodeSet voters, bool isForgetful, Effects effects)
+    public GroupPrimary? Begin(GroupNodes now, NodeSet voters, Forgetting forgetting, Effects effects)
     {
         Invariant.That(now.IsAfter(_now));
         (_now, _attempt) = (now, null);
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
-        Tell(isForgetful, effects);
+        Tell(forgetting, effects);
         return GoOn(effects);
     }
 
@@ -39,13 +38,15 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     }
 
     /// <summary>Tells the nodes with members what this node knows, unless it has tried a primary with them.</summary>
-    public void Tell(bool isForgetful, Effects effects)
+    public void Tell(Forgetting forgetting, Effects effects)
     {
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
         Invariant.That(known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number));
         var (_, group, last, tried, isForgotten) = known;
-        var mayHaveForgotten = isForgetful || isForgotten;
-        effects.Send(_now.Nodes, new PrimaryKnown(group, self, _now, last, tried, mayHaveForgotten, doubted));
+        var mayHaveForgotten = forgetting.MayBeAny || isForgotten;
+        effects.Send(
+            _now.Nodes,
+            new PrimaryKnown(group, self, _now, last, tried, mayHaveForgotten, doubted, forgetting.HadEmptyDisk));
     }
 
     /// <summary>Writes that a primary was formed, or each restart would leave one more attempt open.</summary>
@@ -107,7 +108,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
             else return;
         // Nodes that could not refute the attempt write it first. Else it could stay open for ever without them.
         if (WouldKnow(_known[self]) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
-        Invariant.That(!HasTried(self) && said.Count == nodes.Count);
+        Invariant.That(said.Count == nodes.Count);
         var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
         Invariant.That(last.Number >= known.Last.Number); // This node is among those that have spoken.
         GroupPrimary[] open =
@@ -144,7 +145,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 
     /// <summary>The first attempt on a new disk has a greater number than all primaries with the old disk.</summary>
     private static bool WouldKnow(PrimaryKnown said) =>
-        !said.MayHaveForgotten || said.Last.Number > 0 || said.Tried.Count > 0;
+        !(said.MayHaveForgotten && said.HadEmptyDisk) || said.Last.Number > 0 || said.Tried.Count > 0;
 
     /// <summary>
     /// The nodes that count. Every node of a primary has written it down, so a node that does not know a formed one

@@ -1,0 +1,44 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Events;
+
+/// <summary>
+/// Lines for <see cref="Topics.Nodes"/> that wait for the log (paper 4.8.3). A node that loses quorum stops all its
+/// resources at once, and a command for each line would leave no room for the commands of programs.
+/// </summary>
+internal sealed class NewsQueue
+{
+    private const int MaxUnderWay = 16;
+
+    /// <summary>The oldest lines go first, so that the last word on a resource is its present state.</summary>
+    private const int MaxWaiting = 10_000;
+
+    private readonly Queue<StateCommand> _waiting = new();
+    private int _underWay;
+
+    public void Add(StateCommand line, Effects effects)
+    {
+        Invariant.That(_waiting.Count == 0 || _underWay == MaxUnderWay);
+        if (_waiting.Count == MaxWaiting) _waiting.Dequeue();
+        _waiting.Enqueue(line);
+        GoOn(effects);
+    }
+
+    public void OnDone(Effects effects)
+    {
+        Invariant.That(_underWay > 0);
+        _underWay--;
+        GoOn(effects);
+    }
+
+    /// <summary>The topic is removed, and a line would open it again.</summary>
+    public void Clear() => _waiting.Clear();
+
+    private void GoOn(Effects effects)
+    {
+        for (; _underWay < MaxUnderWay && _waiting.TryDequeue(out var line); _underWay++)
+            effects.Raise(new ComponentCommand(line, this));
+        Invariant.That(_waiting.Count <= MaxWaiting);
+    }
+}
