@@ -178,7 +178,7 @@ internal sealed class GroupPrograms
 
     public void Decide(GroupQuorumDecided decided, Effects effects)
     {
-        Quorum.Decide(decided);
+        if (!Quorum.Decide(decided)) return;
         foreach (var seat in _seats.Of(decided.Group)) seat.Tell(new GroupQuorumTold(decided.IsQuorate), effects);
     }
 

@@ -39,7 +39,10 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     public bool IsIn { get; private set; }
 
     /// <summary>The members have been asked to let it in.</summary>
-    public bool IsWaiting { get; set; }
+    public bool IsWaiting => Deciders is not null;
+
+    /// <summary>The members that were asked last; null unless it waits.</summary>
+    public ProgramCall[]? Deciders { get; set; }
 
     /// <summary>More is to come of the last message that it has sent.</summary>
     public bool IsWithinMessage => Unfinished is not null;

@@ -25,7 +25,7 @@ internal sealed class MemberChanges(
 
             if (rules.AsksMembers && item.Kind == GroupItemKind.Joined)
             {
-                if (mine is { IsIn: false }) mine.IsWaiting = true;
+                if (mine is { IsIn: false }) mine.Deciders = [.. table.MembersOf(item.Group).Keys];
                 foreach (var seat in seats.Of(item.Group)) seat.TellAsked(item, effects);
                 return;
             }
@@ -49,7 +49,7 @@ internal sealed class MemberChanges(
             if (seat != mine || seat.IsIn)
                 seat.TellJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
-        mine.IsWaiting = false;
+        mine.Deciders = null;
         mine.TellAll(view, table.MembersOf(item.Group), effects);
         if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
@@ -97,7 +97,7 @@ internal sealed class MemberChanges(
         own.Drop(
             item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
             effects);
-        AskAgain(group);
+        AskAgain(group, _ => true);
         MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
         if (expelled.Length > 0) TellGone(group, expelled, view, effects);
     }
@@ -110,15 +110,15 @@ internal sealed class MemberChanges(
             seat.Tell(new GroupChanged(view, [], part), effects);
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
-        // No member is left that could let a program in.
-        if (table.MembersOf(group).Count == 0) AskAgain(group);
+        // No member that was asked is left to let the program in.
+        AskAgain(group, asked => !asked.Any(table.MembersOf(group).ContainsKey));
     }
 
-    private void AskAgain(string group)
+    private void AskAgain(string group, Predicate<ProgramCall[]> isInVain)
     {
         foreach (var seat in seats.Of(group))
         {
-            if (!seat.IsWaiting) continue;
+            if (seat.Deciders is not { } asked || !isInVain(asked)) continue;
             Invariant.That(seat is { IsMember: true, IsIn: false });
             own.Add(seat.Joins(GroupItemKind.Joined));
         }

@@ -23,7 +23,14 @@ internal sealed class QuorumRules(GroupTable table)
     public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
         || table.Names.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamic;
 
-    public void Decide(GroupQuorumDecided decided) => _quorate[decided.Group] = decided.IsQuorate;
+    /// <returns>False if the group has lost its last member while the decision was on its way.</returns>
+    public bool Decide(GroupQuorumDecided decided)
+    {
+        Invariant.That(_quorate.Count <= _nodes.Count);
+        if (!_nodes.ContainsKey(decided.Group)) return false;
+        _quorate[decided.Group] = decided.IsQuorate;
+        return true;
+    }
 
     /// <summary>
     /// Everything is told again: in a new view, and when partitions have met. Each side has learnt of the other one at
@@ -39,8 +46,7 @@ internal sealed class QuorumRules(GroupTable table)
     public void Look(string group, ulong view, ulong place, Effects effects, bool isAnew = false)
     {
         var rules = table.RulesOf(group);
-        var isKnown = _nodes.ContainsKey(group) || _quorate.ContainsKey(group);
-        if (rules is { Quorum: GroupQuorumRule.None } && !isKnown) return;
+        if (rules is { Quorum: GroupQuorumRule.None } && !_nodes.ContainsKey(group)) return;
         var nodes = NodeSet.Empty;
         // While partitions meet, members with the rules of another partition do not count.
         foreach (var (id, member) in table.MembersOf(group))

@@ -22,6 +22,22 @@ public sealed class ApplicantTests
         Assert.Equal(["+winner", "+loser", "-Expelled", "+applicant"], apart.HeardByWinner);
     }
 
+    /// <summary>Without partitions: the only member that was asked lets another program in, and leaves.</summary>
+    [Fact]
+    public void A_program_asks_again_when_all_members_that_it_has_asked_are_gone()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        var first = Join(node, "first", cluster, Asking);
+        Join(node, "applicant", cluster);
+        var later = Join(node, "later", cluster);
+        Act(node, first, GroupItemKind.Allowed, node.Told<ClientAnswer>(first).OfType<GroupAsked>().Last().Program.Id);
+        cluster.RunSeconds(1);
+        node.Raise(new CallEnded(first));
+        cluster.RunSeconds(1);
+        Assert.Equal("applicant", Assert.Single(node.Told<ClientAnswer>(later).OfType<GroupAsked>()).Program.Text);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -60,6 +60,22 @@ public sealed class GroupPartitionTests
         Assert.Equal(outcome == GroupOutcome.Done ? ["+a", "early"] : ["+a"], Heard(cluster.Nodes[0], a));
     }
 
+    /// <summary>GQ2, GM11: both members go among the last items of a view, before the first loss is decided.</summary>
+    [Fact]
+    public void A_decision_on_the_quorum_of_a_group_that_is_gone_does_not_count_for_the_next_of_its_name()
+    {
+        var cluster = Formed(3);
+        var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Majority));
+        var b = Join(cluster.Nodes[1], "b", cluster);
+        cluster.Isolate(2);
+        Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
+        cluster.Nodes[0].Raise(new CallEnded(a));
+        cluster.Nodes[1].Raise(new CallEnded(b));
+        cluster.RunSeconds(3);
+        var next = Join(cluster.Nodes[0], "next", cluster);
+        Assert.Empty(cluster.Nodes[0].Told<ClientAnswer>(next).OfType<GroupQuorumTold>());
+    }
+
     /// <summary>GQ5.</summary>
     [Fact]
     public void A_group_has_no_quorum_in_a_partition_without_its_members()
