@@ -217,7 +217,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     {
         TopicNews news when IsOpen(news.TopicName) => news.Announce(node),
         LeaveBegun when IsOpen(Topics.Nodes) => Announcement.OfPart(node, "daemon", "", "leaving"),
-        GroupQuorumDecided(var group, var isQuorate) when IsOpen(Topics.Nodes) =>
+        GroupQuorumDecided(var group, var isQuorate, _) when IsOpen(Topics.Nodes) =>
             Announcement.OfPart(node, "group", group, isQuorate ? "quorate" : "inquorate"),
         ConfigurationDiffers differs when IsOpen(Topics.Nodes) && node.Knows(differs.Node) => Announcement.OfPart(
             node, "peer", node.Configuration.NameOf(differs.Node), differs.IsKeptOut ? "kept-out" : "differs"),

@@ -9,9 +9,10 @@ namespace Ocf.Events;
 /// </summary>
 internal sealed class NewsQueue
 {
-    private const int MaxUnderWay = 16;
+    /// <summary>Half of what a node gives the leader at once. A node that leaves waits for none of the rest.</summary>
+    private const int MaxUnderWay = 128;
 
-    /// <summary>The oldest lines go first, so that the last word on a resource is its present state.</summary>
+    /// <summary>With more the oldest lines go, because newer ones say what holds now.</summary>
     private const int MaxWaiting = 10_000;
 
     private readonly Queue<StateCommand> _waiting = new();

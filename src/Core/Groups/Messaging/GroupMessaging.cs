@@ -113,7 +113,7 @@ public sealed class GroupMessaging : IComponent, IDescribed, IReported, IBacklog
                 SendSoon(effects);
                 break;
             case GroupQuorumDecided decided:
-                _programs.Decide(decided, effects);
+                _programs.Quorum.Decide(decided, effects);
                 break;
             case Started started:
                 _own.Life = started.Incarnation;

@@ -29,7 +29,7 @@ internal sealed class GroupPrograms
     public GroupPrograms(ComponentContext node, GroupTable table, OwnItems own)
     {
         (_node, _table, _own) = (node, table, own);
-        Quorum = new QuorumRules(table);
+        Quorum = new QuorumRules(table, _seats);
         News = new SeatNews(_seats, Quorum);
         _long = new LongMessages(_seats);
         _states = new StateTransfers(table, _seats, own, _long);
@@ -96,7 +96,7 @@ internal sealed class GroupPrograms
         foreach (var seat in _seats.All)
             if (seat is { IsMember: false, IsIn: false }) seat.TellAll(view, _table.MembersOf(seat.Group), effects);
             // Members that were not asked may let a program in.
-            else if (seat.IsWaiting && together != view.Nodes) _own.Add(seat.Joins(GroupItemKind.Joined));
+            else if (seat.Deciders is not null && together != view.Nodes) _members.AskAgain(seat);
     }
 
     /// <summary>An item is in the common order.</summary>
@@ -174,12 +174,6 @@ internal sealed class GroupPrograms
                 _members.OnGone(item, _view, effects);
                 break;
         }
-    }
-
-    public void Decide(GroupQuorumDecided decided, Effects effects)
-    {
-        if (!Quorum.Decide(decided)) return;
-        foreach (var seat in _seats.Of(decided.Group)) seat.Tell(new GroupQuorumTold(decided.IsQuorate), effects);
     }
 
     private void OnSaid(GroupItem item)

@@ -9,7 +9,8 @@ public sealed record GroupNodesChanged(string Group, GroupRules Rules, GroupNode
 public sealed record GroupSizeChanged(string Group, int Members) : Event;
 
 /// <summary>Whether the members of a group on this node may act for the group (paper 4.3.2).</summary>
-public sealed record GroupQuorumDecided(string Group, bool IsQuorate) : Event;
+/// <param name="Nodes">The last change of the group that the decision knows.</param>
+public sealed record GroupQuorumDecided(string Group, bool IsQuorate, GroupNodes Nodes) : Event;
 
 /// <summary>The nodes that have members of a group since a place in the common order of a view.</summary>
 [Wire]

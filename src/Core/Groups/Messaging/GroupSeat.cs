@@ -38,11 +38,11 @@ internal sealed class GroupSeat(ClientCall call, ProgramCall id, JoinGroup join,
     /// <summary>It has been told the members, and hears what comes after that.</summary>
     public bool IsIn { get; private set; }
 
-    /// <summary>The members have been asked to let it in.</summary>
-    public bool IsWaiting => Deciders is not null;
-
-    /// <summary>The members that were asked last; null unless it waits.</summary>
+    /// <summary>The members that were asked to let it in; null unless it waits for their first answer.</summary>
     public ProgramCall[]? Deciders { get; set; }
+
+    /// <summary>A member has let it in, and its admission is on the way to the common order.</summary>
+    public bool IsAllowed { get; set; }
 
     /// <summary>More is to come of the last message that it has sent.</summary>
     public bool IsWithinMessage => Unfinished is not null;

@@ -49,7 +49,7 @@ internal sealed class MemberChanges(
             if (seat != mine || seat.IsIn)
                 seat.TellJoined(view.Id.Packed, item.From, member, item.Kind == GroupItemKind.Present, effects);
         if (mine is not { IsIn: false }) return;
-        mine.Deciders = null;
+        mine.IsAllowed = false;
         mine.TellAll(view, table.MembersOf(item.Group), effects);
         if (quorum.IsQuorate(item.Group) is { } isQuorate) mine.Tell(new GroupQuorumTold(isQuorate), effects);
         if (member.State != MemberState.Wanted) return;
@@ -60,8 +60,10 @@ internal sealed class MemberChanges(
     /// <summary>A member has decided about a program that wants to join.</summary>
     public void OnAnswered(GroupItem item, Effects effects)
     {
-        if (seats.Find(item.Group, item.To) is not { IsWaiting: true } seat) return;
+        if (seats.Find(item.Group, item.To) is not { Deciders: not null } seat) return;
         Invariant.That(seat is { IsMember: true, IsIn: false });
+        // Only the first answer counts: a refusal behind it would leave a member without a program.
+        (seat.Deciders, seat.IsAllowed) = (null, item.Kind == GroupItemKind.Allowed);
         if (item.Kind == GroupItemKind.Refused) Refuse(seat, GroupOutcome.Refused, effects);
         else own.Add(seat.Joins(GroupItemKind.Admitted));
     }
@@ -92,12 +94,14 @@ internal sealed class MemberChanges(
             if (seats.Find(group, member) is { } seat) Refuse(seat, GroupOutcome.OtherRules, effects);
         }
 
-        // Programs that wait ask again, because the members that were asked, or have let them in, may be gone.
+        // Programs that were let in ask again, because the member that has decided may be gone.
         var putOut = new SortedSet<ProgramCall>(gone);
         own.Drop(
             item => item.Group == group && (putOut.Contains(item.From) || item.Kind == GroupItemKind.Admitted),
             effects);
-        AskAgain(group, _ => true);
+        foreach (var seat in seats.Of(group))
+            if (seat.IsAllowed)
+                AskAgain(seat);
         MemberGone[] expelled = [.. gone.Select(member => new MemberGone(member, GoneReason.Expelled))];
         if (expelled.Length > 0) TellGone(group, expelled, view, effects);
     }
@@ -111,17 +115,17 @@ internal sealed class MemberChanges(
         effects.Raise(new GroupSizeChanged(group, table.MembersOf(group).Count));
         states.Ask(group);
         // No member that was asked is left to let the program in.
-        AskAgain(group, asked => !asked.Any(table.MembersOf(group).ContainsKey));
+        foreach (var seat in seats.Of(group))
+            if (seat.Deciders?.Any(table.MembersOf(group).ContainsKey) == false)
+                AskAgain(seat);
     }
 
-    private void AskAgain(string group, Predicate<ProgramCall[]> isInVain)
+    /// <summary>No answer counts until the request has its place, so a program has one request under way.</summary>
+    public void AskAgain(GroupSeat seat)
     {
-        foreach (var seat in seats.Of(group))
-        {
-            if (seat.Deciders is not { } asked || !isInVain(asked)) continue;
-            Invariant.That(seat is { IsMember: true, IsIn: false });
-            own.Add(seat.Joins(GroupItemKind.Joined));
-        }
+        Invariant.That(seat is { IsMember: true, IsIn: false });
+        (seat.Deciders, seat.IsAllowed) = (null, false);
+        own.Add(seat.Joins(GroupItemKind.Joined));
     }
 
     /// <summary>The program is not, or no longer, in the group.</summary>

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>Which groups on this node may act (paper 4.3.2), and which nodes have their members.</summary>
-internal sealed class QuorumRules(GroupTable table)
+internal sealed class QuorumRules(GroupTable table, SeatList seats)
 {
     /// <summary>
     /// The most groups with dynamic voting. Each writes a record and sends two messages in every new view, and a node
@@ -11,7 +11,8 @@ internal sealed class QuorumRules(GroupTable table)
     /// </summary>
     public const int MaxDynamic = 128;
 
-    private readonly SortedDictionary<string, NodeSet> _nodes = new(StringComparer.Ordinal);
+    // The nodes with members now, and at the first join of the group.
+    private readonly SortedDictionary<string, (NodeSet Now, GroupNodes First)> _nodes = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, bool> _quorate = new(StringComparer.Ordinal);
 
     /// <summary>A change was raised, and the decision about it may be on its way within this node.</summary>
@@ -23,13 +24,13 @@ internal sealed class QuorumRules(GroupTable table)
     public bool HasRoomFor(GroupRules rules) => rules.Quorum != GroupQuorumRule.LastView
         || table.Names.Count(group => table.RulesOf(group)?.Quorum == GroupQuorumRule.LastView) < MaxDynamic;
 
-    /// <returns>False if the group has lost its last member while the decision was on its way.</returns>
-    public bool Decide(GroupQuorumDecided decided)
+    /// <summary>A group may have gone, and been made anew, while a decision about it was on its way.</summary>
+    public void Decide(GroupQuorumDecided decided, Effects effects)
     {
         Invariant.That(_quorate.Count <= _nodes.Count);
-        if (!_nodes.ContainsKey(decided.Group)) return false;
+        if (!_nodes.TryGetValue(decided.Group, out var nodes) || nodes.First.IsAfter(decided.Nodes)) return;
         _quorate[decided.Group] = decided.IsQuorate;
-        return true;
+        Tell(decided.Group, decided.IsQuorate, effects);
     }
 
     /// <summary>
@@ -53,11 +54,25 @@ internal sealed class QuorumRules(GroupTable table)
             if (member.Rules == rules && member.Rules.Quorum != GroupQuorumRule.None)
                 nodes += id.Node;
         Invariant.That(rules is not null || nodes.IsEmpty);
-        if (!isAnew && _nodes.GetValueOrDefault(group) == nodes) return;
-        if (nodes.IsEmpty) _quorate.Remove(group);
-        if (nodes.IsEmpty) _nodes.Remove(group);
-        else _nodes[group] = nodes;
+        var (now, isKnown) = (new GroupNodes(view, place, nodes), _nodes.TryGetValue(group, out var known));
+        if (!isAnew && known.Now == nodes) return;
+        if (nodes.IsEmpty) Forget(group, effects);
+        else _nodes[group] = (nodes, isKnown ? known.First : now);
         HasAsked = true;
-        effects.Raise(new GroupNodesChanged(group, rules ?? default, new GroupNodes(view, place, nodes)));
+        effects.Raise(new GroupNodesChanged(group, rules ?? default, now));
+    }
+
+    /// <summary>The last member is gone, so listeners hear of no further decision.</summary>
+    private void Forget(string group, Effects effects)
+    {
+        _nodes.Remove(group);
+        if (_quorate.Remove(group, out var wasQuorate) && wasQuorate) Tell(group, isQuorate: false, effects);
+        Invariant.That(_quorate.Count <= _nodes.Count);
+    }
+
+    private void Tell(string group, bool isQuorate, Effects effects)
+    {
+        Invariant.That(isQuorate == (IsQuorate(group) == true));
+        foreach (var seat in seats.Of(group)) seat.Tell(new GroupQuorumTold(isQuorate), effects);
     }
 }

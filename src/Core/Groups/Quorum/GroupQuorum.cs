@@ -196,7 +196,7 @@ public sealed class GroupQuorum : IComponent
         var mayAct = isOwn && (_isClusterQuorate || !needsCluster);
         var isNews = !_quorate.TryGetValue(group, out var before) || before.MayAct != mayAct;
         _quorate[group] = (isOwn, mayAct);
-        if (isNews) effects.Raise(new GroupQuorumDecided(group, mayAct));
+        if (isNews) effects.Raise(new GroupQuorumDecided(group, mayAct, _groups[group].Nodes));
     }
 
     /// <summary>Null if this node remembers too many groups.</summary>

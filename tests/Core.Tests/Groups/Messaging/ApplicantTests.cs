@@ -22,6 +22,21 @@ public sealed class ApplicantTests
         Assert.Equal(["+winner", "+loser", "-Expelled", "+applicant"], apart.HeardByWinner);
     }
 
+    /// <summary>Without partitions: the refusal has its place before the admission.</summary>
+    [Fact]
+    public void Only_the_first_answer_counts()
+    {
+        var cluster = Formed(1);
+        var node = cluster.Nodes[0];
+        var member = Join(node, "member", cluster, Asking);
+        var applicant = Join(node, "applicant", cluster);
+        var asked = node.Told<ClientAnswer>(member).OfType<GroupAsked>().Single().Program.Id;
+        Act(node, member, GroupItemKind.Allowed, asked);
+        Act(node, member, GroupItemKind.Refused, asked);
+        cluster.RunSeconds(1);
+        Assert.Equal(["+member", "+applicant"], Heard(node, applicant));
+    }
+
     /// <summary>Without partitions: the only member that was asked lets another program in, and leaves.</summary>
     [Fact]
     public void A_program_asks_again_when_all_members_that_it_has_asked_are_gone()

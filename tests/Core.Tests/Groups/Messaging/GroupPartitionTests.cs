@@ -67,6 +67,7 @@ public sealed class GroupPartitionTests
         var cluster = Formed(3);
         var a = Join(cluster.Nodes[0], "a", cluster, new GroupRules(false, false, GroupQuorumRule.Majority));
         var b = Join(cluster.Nodes[1], "b", cluster);
+        var listener = new TestProgram(cluster, 1).Ask(new JoinGroup("g", "", IsMember: false));
         cluster.Isolate(2);
         Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
         cluster.Nodes[0].Raise(new CallEnded(a));
@@ -74,6 +75,23 @@ public sealed class GroupPartitionTests
         cluster.RunSeconds(3);
         var next = Join(cluster.Nodes[0], "next", cluster);
         Assert.Empty(cluster.Nodes[0].Told<ClientAnswer>(next).OfType<GroupQuorumTold>());
+        Assert.Equal([new GroupQuorumTold(IsQuorate: false)], listener.Told.OfType<GroupQuorumTold>());
+    }
+
+    /// <summary>GQ2, GM11: among the last items of a view a group gains quorum, goes, and is made anew.</summary>
+    [Fact]
+    public void A_new_group_is_not_told_the_quorum_of_the_last_one_of_its_name()
+    {
+        var (cluster, rules) = (Formed(3), new GroupRules(false, false, GroupQuorumRule.Majority));
+        var a = Join(cluster.Nodes[0], "a", cluster, rules);
+        cluster.Isolate(2);
+        Say(cluster.Nodes[0], "holds up the rest", isSafe: true);
+        cluster.Nodes[1].Raise(new CallEnded(Join(cluster.Nodes[1], "b")));
+        cluster.Run(TimeSpan.FromMilliseconds(10));
+        cluster.Nodes[0].Raise(new CallEnded(a));
+        var next = Join(cluster.Nodes[0], "next", cluster, rules);
+        cluster.RunSeconds(3);
+        Assert.Equal([new GroupQuorumTold(false)], cluster.Nodes[0].Told<ClientAnswer>(next).OfType<GroupQuorumTold>());
     }
 
     /// <summary>GQ5.</summary>
