@@ -26,26 +26,13 @@ internal sealed class ClusterTopicWorkload(IProgramStage stage, Workload workloa
     }
 
     private sealed class Reader(ClusterTopicWorkload workload, NodeId node, Dice dice, string topic, UseTopic first)
-        : JudgedProgram(workload, node, dice)
+        : ChainingProgram(workload, node, dice)
     {
-        private ClientRequest? _next;
-
-        protected override void TakeTurn()
+        protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            if (_next is null) return;
-            Ask(_next);
-            (_next, IsWaiting) = (null, true);
-        }
-
-        protected override void Hear(ClientAnswer answer)
-        {
-            IsWaiting = false;
-            _next = answer switch
-            {
-                EventsTold told => new ReadEvents(topic, told.Last, []),
-                StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, 0, []),
-                _ => first,
-            };
-        }
+            EventsTold told => new ReadEvents(topic, told.Last, []),
+            StateChanged { Result.Outcome: StateOutcome.Done } => new ReadEvents(topic, 0, []),
+            _ => first,
+        };
     }
 }

@@ -67,29 +67,16 @@ internal sealed class EventWorkload(IProgramStage stage, Workload workload) : Pr
     }
 
     private sealed class Reader(EventWorkload workload, NodeId node, Dice dice, UseTopic open)
-        : JudgedProgram(workload, node, dice)
+        : ChainingProgram(workload, node, dice)
     {
         private readonly string[] _subjects = dice.Below(3) == 0 ? ["a"] : [];
-        private ClientRequest? _next;
 
-        protected override void TakeTurn()
+        protected override ClientRequest After(ClientAnswer answer) => answer switch
         {
-            if (_next is null) return;
-            Ask(_next);
-            (_next, IsWaiting) = (null, true);
-        }
-
-        protected override void Hear(ClientAnswer answer)
-        {
-            IsWaiting = false;
-            _next = answer switch
-            {
-                EventsTold told when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = told.Last },
-                EventsTold told => new ReadEvents(open.Topic, told.Last, _subjects),
-                StateChanged { Result: (StateOutcome.Done, var after, _) } =>
-                    new ReadEvents(open.Topic, after, _subjects),
-                _ => open,
-            };
-        }
+            EventsTold told when open.Cursor != "" => open with { Act = TopicAct.Acknowledge, Number = told.Last },
+            EventsTold told => new ReadEvents(open.Topic, told.Last, _subjects),
+            StateChanged { Result: (StateOutcome.Done, var after, _) } => new ReadEvents(open.Topic, after, _subjects),
+            _ => open,
+        };
     }
 }

@@ -29,23 +29,14 @@ internal sealed class QueueWorkload(IProgramStage stage, Workload workload) : Pr
         return _last = new PutInQueue(DrawQueue(dice), text, (int)dice.Below(4), text, Patience);
     }
 
-    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : JudgedProgram(queues, node, dice)
+    private sealed class Worker(QueueWorkload queues, NodeId node, Dice dice) : ChainingProgram(queues, node, dice)
     {
-        private ClientRequest? _next;
-
-        protected override void TakeTurn()
+        protected override ClientRequest? After(ClientAnswer answer)
         {
-            if (_next is null) return;
-            Ask(_next);
-            (_next, IsWaiting) = (null, true);
-        }
-
-        protected override void Hear(ClientAnswer answer)
-        {
-            IsWaiting = false;
-            if (answer is ProgramRefused) Ended();
-            else if (answer is QueuedMessage got && Dice.Below(8) > 0) _next = new FinishInQueue(Place, got.Token);
-            else _next = new TakeFromQueue(Place);
+            if (answer is QueuedMessage got && Dice.Below(8) > 0) return new FinishInQueue(Place, got.Token);
+            if (answer is not ProgramRefused) return new TakeFromQueue(Place);
+            Ended();
+            return null;
         }
     }
 }

@@ -1,0 +1,22 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A program whose next request follows from its last answer, and is asked in its next turn.</summary>
+internal abstract class ChainingProgram(ProgramWorkload workload, NodeId node, Dice dice)
+    : JudgedProgram(workload, node, dice)
+{
+    private ClientRequest? _next;
+
+    /// <returns>Null if the program has ended.</returns>
+    protected abstract ClientRequest? After(ClientAnswer answer);
+
+    protected sealed override void TakeTurn()
+    {
+        if (_next is null) return;
+        Ask(_next);
+        (_next, IsWaiting) = (null, true);
+    }
+
+    protected sealed override void Hear(ClientAnswer answer) => (IsWaiting, _next) = (false, After(answer));
+}
