@@ -40,7 +40,7 @@ internal sealed class NodePump : IDisposable
     /// <summary>The bug that ended this node, if one did.</summary>
     public Exception? Fault { get; private set; }
 
-    /// <summary>Whether the thread may run before ordinary ones, see <see cref="Scheduling"/>.</summary>
+    /// <summary>Whether the thread may run before ordinary ones, see <see cref="SporadicPriority"/>.</summary>
     public bool IsRealtime { get; private set; }
 
     /// <summary>Datagrams refused because the node could not keep up.</summary>
@@ -80,12 +80,11 @@ internal sealed class NodePump : IDisposable
 
     private void Loop()
     {
-        IsRealtime = Scheduling.TryRaise();
         try
         {
-            while (_host is { IsHalted: false } host && Turn(host))
-            {
-            }
+            using var priority = new SporadicPriority();
+            IsRealtime = priority.IsRealtime;
+            while (_host is { IsHalted: false } host && Turn(host)) priority.EndTurn();
         }
         catch (Exception bug)
         {

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Ocf.Kernel;
 
 namespace Ocf.Real;
 
@@ -9,6 +10,7 @@ namespace Ocf.Real;
 internal static partial class Scheduling
 {
     private const int RoundRobin = 2;
+    private const int Batch = 3;
 
     /// <summary>
     /// Raises the calling thread to the lowest realtime priority. False where the system does not allow it.
@@ -16,8 +18,23 @@ internal static partial class Scheduling
     public static bool TryRaise()
     {
         if (!OperatingSystem.IsLinux() || Disabled) return false;
-        var lowest = 1;
-        return SetScheduler(0, RoundRobin, ref lowest) == 0;
+        return SetScheduler(0, RoundRobin, priority: 1) == 0;
+    }
+
+    /// <summary>
+    /// Gives the calling thread an ordinary share of the processors. The thread interrupts no other when it wakes, so a
+    /// program that works on its last answer gets to the end of it.
+    /// </summary>
+    public static void Lower() => Invariant.That(SetScheduler(0, Batch, priority: 0) == 0);
+
+    /// <summary>
+    /// Gives the calling thread the priority with which the process was started. A thread begins with the priority of
+    /// the one that made it, which may be a node's, and passes that on to the programs that it starts.
+    /// </summary>
+    public static void Reset()
+    {
+        if (OperatingSystem.IsLinux() && GetPriority(Environment.ProcessId, out var priority) == 0)
+            _ = SetScheduler(0, GetScheduler(Environment.ProcessId), priority);
     }
 
     /// <summary>
@@ -26,5 +43,11 @@ internal static partial class Scheduling
     public static bool Disabled { get; set; }
 
     [LibraryImport("libc", EntryPoint = "sched_setscheduler")]
-    private static partial int SetScheduler(int thread, int policy, ref int priority);
+    private static partial int SetScheduler(int thread, int policy, in int priority);
+
+    [LibraryImport("libc", EntryPoint = "sched_getscheduler")]
+    private static partial int GetScheduler(int thread);
+
+    [LibraryImport("libc", EntryPoint = "sched_getparam")]
+    private static partial int GetPriority(int thread, out int priority);
 }

@@ -13,11 +13,9 @@ namespace Ocf.Real;
 /// </remarks>
 internal sealed partial class SystemGate : IGate
 {
-    private const int InheritPriority = 1;
-    private const int MonotonicClock = 1;
+    private readonly PriorityMutex _mutex = new();
 
-    // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes.
-    private readonly long[] _mutex = GC.AllocateArray<long>(8, pinned: true);
+    // Pinned, because the kernel knows it by its address. It needs at most 32 bytes.
     private readonly long[] _semaphore = GC.AllocateArray<long>(8, pinned: true);
     private readonly Poller? _poller;
     private bool _isWaitedAt;
@@ -27,13 +25,10 @@ internal sealed partial class SystemGate : IGate
     public SystemGate(Poller? poller = null)
     {
         _poller = poller;
-        Invariant.That(InitAttributes(out var attributes) == 0 && SetProtocol(ref attributes, InheritPriority) == 0);
-        // Some kernels and sandboxes know no priority inheritance.
-        if (InitMutex(_mutex, [attributes]) != 0) Invariant.That(InitMutex(_mutex, null) == 0);
         Invariant.That(InitSemaphore(_semaphore, 0, 0) == 0);
     }
 
-    public void Enter() => Invariant.That(Lock(_mutex) == 0);
+    public void Enter() => _mutex.Enter();
 
     /// <summary>Enters the gate until the result is disposed. A thread must not enter twice.</summary>
     public Held Hold()
@@ -48,7 +43,7 @@ internal sealed partial class SystemGate : IGate
         var wakes = _isPulsed && _isWaitedAt;
         if (wakes) _isWaitedAt = false;
         _isPulsed = false;
-        Invariant.That(Unlock(_mutex) == 0);
+        _mutex.Exit();
         if (!wakes) return;
         if (_poller is not null) _poller.Wake();
         else Invariant.That(Post(_semaphore) == 0);
@@ -58,36 +53,15 @@ internal sealed partial class SystemGate : IGate
     public void Wait(int milliseconds)
     {
         _isWaitedAt = true;
-        Invariant.That(Unlock(_mutex) == 0);
+        _mutex.Exit();
         if (_poller is not null) _poller.Wait(milliseconds);
-        else _ = milliseconds < 0 ? Take(_semaphore) : Take(_semaphore, MonotonicClock, After(milliseconds));
+        else if (milliseconds < 0) _ = Take(_semaphore);
+        else _ = Take(_semaphore, ClockReading.Monotonic, ClockReading.After(milliseconds));
         Enter();
         _isWaitedAt = false;
     }
 
     public void Pulse() => _isPulsed = true;
-
-    private static Time After(int milliseconds)
-    {
-        Invariant.That(ReadClock(MonotonicClock, out var now) == 0);
-        var (seconds, nanoseconds) = Math.DivRem(now.Nanoseconds + milliseconds * 1_000_000L, 1_000_000_000);
-        return new Time(now.Seconds + (nint)seconds, (nint)nanoseconds);
-    }
-
-    [LibraryImport("libc", EntryPoint = "pthread_mutexattr_init")]
-    private static partial int InitAttributes(out long attributes);
-
-    [LibraryImport("libc", EntryPoint = "pthread_mutexattr_setprotocol")]
-    private static partial int SetProtocol(ref long attributes, int protocol);
-
-    [LibraryImport("libc", EntryPoint = "pthread_mutex_init")]
-    private static partial int InitMutex(Span<long> mutex, ReadOnlySpan<long> attributes);
-
-    [LibraryImport("libc", EntryPoint = "pthread_mutex_lock")]
-    private static partial int Lock(Span<long> mutex);
-
-    [LibraryImport("libc", EntryPoint = "pthread_mutex_unlock")]
-    private static partial int Unlock(Span<long> mutex);
 
     [LibraryImport("libc", EntryPoint = "sem_init")]
     private static partial int InitSemaphore(Span<long> semaphore, int isShared, uint value);
@@ -99,15 +73,10 @@ internal sealed partial class SystemGate : IGate
     private static partial int Take(Span<long> semaphore);
 
     [LibraryImport("libc", EntryPoint = "sem_clockwait")]
-    private static partial int Take(Span<long> semaphore, int clock, in Time deadline);
-
-    [LibraryImport("libc", EntryPoint = "clock_gettime")]
-    private static partial int ReadClock(int clock, out Time now);
+    private static partial int Take(Span<long> semaphore, int clock, in ClockReading deadline);
 
     public readonly struct Held(SystemGate gate) : IDisposable
     {
         public void Dispose() => gate.Exit();
     }
-
-    private readonly record struct Time(nint Seconds, nint Nanoseconds);
 }

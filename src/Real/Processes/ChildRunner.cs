@@ -80,6 +80,7 @@ internal sealed class ChildRunner : IDisposable
 
     private void Loop()
     {
+        Scheduling.Reset();
         while (!StopAsked())
         {
             StartWaiting();

@@ -1,4 +1,5 @@
 using Ocf.Real;
+using static Ocf.Tests.ThreadPriorities;
 
 namespace Ocf.Tests;
 
@@ -18,14 +19,10 @@ public sealed class SystemGateTests
         });
         gate.Enter();
         node.Start();
-        var isRaised = SpinWait.SpinUntil(() => IsRealtime() || !Volatile.Read(ref isRealtime), 20_000);
+        var isRaised = SpinWait.SpinUntil(() => IsRealtimeNow() || !Volatile.Read(ref isRealtime), 20_000);
         gate.Exit();
         node.Join();
         Assert.SkipUnless(isRealtime, "this machine allows no realtime threads");
         Assert.True(isRaised);
     }
-
-    /// <summary>Field 18 of proc(5) is the priority in effect. Field 3 follows the name.</summary>
-    private static bool IsRealtime() =>
-        File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ')[18 - 3].StartsWith('-');
 }

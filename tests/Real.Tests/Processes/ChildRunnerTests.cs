@@ -42,6 +42,22 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_child_has_the_priority_of_the_process_whichever_thread_has_made_the_runner()
+    {
+        ChildRunner? made = null;
+        var node = new Thread(() =>
+        {
+            if (Scheduling.TryRaise()) made = new ChildRunner();
+        });
+        node.Start();
+        node.Join();
+        Assert.SkipWhen(made is null, "this machine allows no realtime threads");
+        using var runner = made;
+        var script = _folder.Script("script", $"ps -o class= -p $$,{Environment.ProcessId} | uniq | wc -l");
+        Assert.Equal("1\n", (await runner.RunAsync(Spec(script, 5000))).Output);
+    }
+
+    [Fact]
     public async Task A_signal_is_told_from_an_exit() =>
         Assert.Equal((ChildEnd.Signalled, 9), await EndOf("kill -9 $$"));
 

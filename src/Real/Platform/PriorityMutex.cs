@@ -1,0 +1,57 @@
+using System.Runtime.InteropServices;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>A mutex whose owner has the priority of the threads that wait for it (priority inheritance).</summary>
+internal sealed partial class PriorityMutex
+{
+    private const int InheritPriority = 1;
+
+    // Pinned, because the kernel knows both by their address. Each needs at most 48 bytes.
+    private readonly long[] _mutex = GC.AllocateArray<long>(8, pinned: true);
+    private readonly long[] _condition = GC.AllocateArray<long>(8, pinned: true);
+
+    public PriorityMutex()
+    {
+        Invariant.That(InitAttributes(out var attributes) == 0 && SetProtocol(ref attributes, InheritPriority) == 0);
+        Inherits = InitMutex(_mutex, [attributes]) == 0;
+        if (!Inherits) Invariant.That(InitMutex(_mutex, null) == 0);
+        Invariant.That(InitCondition(_condition, 0) == 0);
+    }
+
+    /// <summary>False in the kernels and sandboxes that know no priority inheritance.</summary>
+    public bool Inherits { get; }
+
+    public void Enter() => Invariant.That(Lock(_mutex) == 0);
+
+    public void Exit() => Invariant.That(Unlock(_mutex) == 0);
+
+    /// <summary>
+    /// Leaves the mutex for at most so long, and enters it again. No managed code runs in between, so the thread waits
+    /// for the mutex also while the owner collects garbage.
+    /// </summary>
+    public void ExitFor(int milliseconds) =>
+        _ = Wait(_condition, _mutex, ClockReading.Monotonic, ClockReading.After(milliseconds));
+
+    [LibraryImport("libc", EntryPoint = "pthread_mutexattr_init")]
+    private static partial int InitAttributes(out long attributes);
+
+    [LibraryImport("libc", EntryPoint = "pthread_mutexattr_setprotocol")]
+    private static partial int SetProtocol(ref long attributes, int protocol);
+
+    [LibraryImport("libc", EntryPoint = "pthread_mutex_init")]
+    private static partial int InitMutex(Span<long> mutex, ReadOnlySpan<long> attributes);
+
+    [LibraryImport("libc", EntryPoint = "pthread_mutex_lock")]
+    private static partial int Lock(Span<long> mutex);
+
+    [LibraryImport("libc", EntryPoint = "pthread_mutex_unlock")]
+    private static partial int Unlock(Span<long> mutex);
+
+    [LibraryImport("libc", EntryPoint = "pthread_cond_init")]
+    private static partial int InitCondition(Span<long> condition, nint attributes);
+
+    [LibraryImport("libc", EntryPoint = "pthread_cond_clockwait")]
+    private static partial int Wait(Span<long> condition, Span<long> mutex, int clock, in ClockReading deadline);
+}
