@@ -76,13 +76,14 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
     private ulong LongUInt()
     {
         ulong value = 0;
-        for (var i = 0; i < _rest.Length && i < 10; i++)
+        var rest = _rest;
+        for (var i = 0; i < rest.Length && i < 10; i++)
         {
-            var part = _rest[i];
+            var part = rest[i];
             if (i == 9 && part > 1) break;
             value |= (ulong)(part & 0x7f) << (7 * i);
             if (part >= 0x80) continue;
-            _rest = _rest[(i + 1)..];
+            _rest = rest[(i + 1)..];
             return value;
         }
 
@@ -252,24 +253,20 @@ public ref struct WireReader(ReadOnlySpan<byte> bytes, IMessageReader? messages 
         return count;
     }
 
-    private ReadOnlySpan<byte> Bytes()
-    {
-        var length = UInt();
-        if (length <= (ulong)_rest.Length) return Take((int)length);
-        Fail();
-        return default;
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ReadOnlySpan<byte> Bytes() => Take(UInt());
 
-    private ReadOnlySpan<byte> Take(int count)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ReadOnlySpan<byte> Take(ulong count)
     {
-        if (count > _rest.Length)
+        var rest = _rest;
+        if (count > (ulong)rest.Length)
         {
             Fail();
             return default;
         }
 
-        var span = _rest[..count];
-        _rest = _rest[count..];
-        return span;
+        _rest = rest[(int)count..];
+        return rest[..(int)count];
     }
 }

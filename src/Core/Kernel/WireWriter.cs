@@ -119,6 +119,13 @@ public sealed class WireWriter(int capacity = 256)
     public void EndAlways(WirePart part)
     {
         var length = Length - part.Body;
+        if (length < 0x80 && part.Body == part.Prefix + 1)
+        {
+            // Most parts are short.
+            (_buffer[part.Prefix], _depth) = ((byte)length, _depth - 1);
+            return;
+        }
+
         var wider = BitOperations.Log2((uint)length) / 7;
         var body = part.Prefix + 1 + wider;
         if (body != part.Body)
@@ -150,8 +157,8 @@ public sealed class WireWriter(int capacity = 256)
     private void LongUInt(ulong value)
     {
         var bytes = Reserve(BitOperations.Log2(value) / 7 + 1);
-        for (var i = 0; i < bytes.Length; i++, value >>= 7) bytes[i] = (byte)(value & 0x7f | 0x80);
-        bytes[^1] &= 0x7f;
+        for (var i = 0; i < bytes.Length - 1; i++, value >>= 7) bytes[i] = (byte)(value & 0x7f | 0x80);
+        bytes[^1] = (byte)value;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -129,7 +129,7 @@ internal sealed class GroupWorkload(IProgramStage stage, Workload workload) : Pr
             if (!_replica.Hear(answer)) stage.Blame("a program has another state of its group than others have");
         }
 
-        private void Hear(in MessageTold message)
+        private void Hear(MessageTold message)
         {
             workload._order.Hear(message, ref _last);
             if (message.IsRest || message.From != _self) return;

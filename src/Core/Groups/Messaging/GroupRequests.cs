@@ -138,7 +138,7 @@ public sealed partial record GroupSaid([Max(ItemsOrdered.MaxItems)] IReadOnlyLis
 /// <param name="About">Of a reply: the number of the message that it answers.</param>
 /// <param name="Outsider">Present if the sender was no member when it spoke.</param>
 [Wire]
-public readonly partial record struct MessageTold(
+public sealed partial record MessageTold(
     ProgramCall From, [Max(GroupItem.MaxContent)] Payload Content, bool IsPart, bool IsRest, ulong Number, ulong View,
     bool IsSafe, ulong About, Outsider? Outsider = null);
 

@@ -19,10 +19,7 @@ internal sealed class GroupTable
 {
     private static readonly SortedDictionary<ProgramCall, MemberEntry> Nobody = [];
 
-    private readonly SortedDictionary<string, SortedDictionary<ProgramCall, MemberEntry>> _groups =
-        new(StringComparer.Ordinal);
-
-    private readonly SortedDictionary<string, GroupRules> _rules = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Entry> _groups = new(StringComparer.Ordinal);
 
     /// <summary>How many members there are in all groups.</summary>
     public int Count { get; private set; }
@@ -30,10 +27,10 @@ internal sealed class GroupTable
     public IEnumerable<string> Names => _groups.Keys;
 
     public IReadOnlyDictionary<ProgramCall, MemberEntry> MembersOf(string group) =>
-        _groups.TryGetValue(group, out var members) ? members : Nobody;
+        _groups.TryGetValue(group, out var entry) ? entry.Members : Nobody;
 
     /// <summary>Those of its first member. While partitions meet, each still has its own.</summary>
-    public GroupRules? RulesOf(string group) => _rules.TryGetValue(group, out var rules) ? rules : null;
+    public GroupRules? RulesOf(string group) => _groups.TryGetValue(group, out var entry) ? entry.Rules : null;
 
     /// <summary>A member that can give the state of the group to others; null if there is none.</summary>
     public ProgramCall? KeeperOf(string group)
@@ -47,12 +44,12 @@ internal sealed class GroupTable
     /// <summary>The next groups by name, and how many members they have.</summary>
     public IReadOnlyList<GroupSize> After(string name)
     {
-        Invariant.That(_groups.Values.All(members => members.Count > 0));
+        Invariant.That(_groups.Values.All(entry => entry.Members.Count > 0));
         return
         [
             .. (from entry in _groups
                 where string.CompareOrdinal(entry.Key, name) > 0
-                select new GroupSize(entry.Key, entry.Value.Count)).Take(GroupsTold.MaxGroups),
+                select new GroupSize(entry.Key, entry.Value.Members.Count)).Take(GroupsTold.MaxGroups),
         ];
     }
 
@@ -60,9 +57,8 @@ internal sealed class GroupTable
     public bool Add(string group, ProgramCall id, MemberEntry member)
     {
         Invariant.That(id.Life > 0);
-        if (!_groups.TryGetValue(group, out var members)) _groups.Add(group, members = []);
-        if (!members.TryAdd(id, member)) return false;
-        _rules.TryAdd(group, member.Rules);
+        if (!_groups.TryGetValue(group, out var entry)) _groups.Add(group, entry = new Entry { Rules = member.Rules });
+        if (!entry.Members.TryAdd(id, member)) return false;
         Count++;
         return true;
     }
@@ -70,8 +66,8 @@ internal sealed class GroupTable
     /// <returns>The member as it is now; null if there is none.</returns>
     public MemberEntry? Change(string group, ProgramCall id, Func<MemberEntry, MemberEntry> change)
     {
-        if (!_groups.TryGetValue(group, out var members) || !members.TryGetValue(id, out var member)) return null;
-        var changed = members[id] = change(member);
+        if (!MembersOf(group).TryGetValue(id, out var member)) return null;
+        var changed = _groups[group].Members[id] = change(member);
         Invariant.That(changed.Rules == member.Rules); // Those of the first member stand for the group.
         return changed;
     }
@@ -79,10 +75,10 @@ internal sealed class GroupTable
     /// <returns>False if it was no member.</returns>
     public bool Remove(string group, ProgramCall member)
     {
-        if (!_groups.TryGetValue(group, out var members) || !members.Remove(member)) return false;
+        if (!_groups.TryGetValue(group, out var entry) || !entry.Members.Remove(member)) return false;
         Count--;
         Invariant.That(Count >= 0);
-        if (members.Count == 0 && _groups.Remove(group)) _rules.Remove(group);
+        if (entry.Members.Count == 0) _groups.Remove(group);
         return true;
     }
 
@@ -94,17 +90,18 @@ internal sealed class GroupTable
     public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Unite()
     {
         var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
-        foreach (var (group, members) in _groups)
+        foreach (var (group, entry) in _groups)
         {
+            var members = entry.Members;
             var rules = members.Values.Select(member => member.Rules)
                 .MaxBy(each => (each.Quorum != GroupQuorumRule.None, each != default));
             ProgramCall[] gone = [.. members.Keys.Where(member => members[member].Rules != rules)];
             foreach (var member in gone) Remove(group, member);
-            if (gone.Length > 0 || _rules[group] != rules) changes.Add((group, gone));
-            _rules[group] = rules;
+            if (gone.Length > 0 || entry.Rules != rules) changes.Add((group, gone));
+            entry.Rules = rules;
+            Invariant.That(members.Count > 0);
         }
 
-        Invariant.That(_rules.Count == _groups.Count);
         return changes;
     }
 
@@ -113,9 +110,9 @@ internal sealed class GroupTable
     public IReadOnlyList<(string Group, IReadOnlyList<ProgramCall> Gone)> Keep(NodeSet nodes)
     {
         var changes = new List<(string, IReadOnlyList<ProgramCall>)>();
-        foreach (var (group, members) in _groups.ToArray())
+        foreach (var (group, entry) in _groups.ToArray())
         {
-            ProgramCall[] gone = [.. members.Keys.Where(member => !nodes.Contains(member.Node))];
+            ProgramCall[] gone = [.. entry.Members.Keys.Where(member => !nodes.Contains(member.Node))];
             if (gone.Length == 0) continue;
             foreach (var member in gone) Remove(group, member);
             changes.Add((group, gone));
@@ -123,5 +120,12 @@ internal sealed class GroupTable
 
         Invariant.That(Count >= _groups.Count);
         return changes;
+    }
+
+    private sealed class Entry
+    {
+        public SortedDictionary<ProgramCall, MemberEntry> Members { get; } = [];
+
+        public GroupRules Rules { get; set; }
     }
 }

@@ -15,7 +15,7 @@ internal sealed class SeatNews(SeatList seats, QuorumRules quorum)
     public bool IsAllTold => _hearing.Count == 0;
 
     /// <param name="only">The only program that hears the message; null for all of the group.</param>
-    public void Hear(string group, in MessageTold message, ProgramCall? only)
+    public void Hear(string group, MessageTold message, ProgramCall? only)
     {
         Invariant.That((only is null) == (message.About == 0));
         foreach (var seat in seats.Of(group))
