@@ -6,7 +6,8 @@ namespace Ocf.Hosting;
 /// <param name="Self">The node that the store belongs to.</param>
 /// <param name="Members">The names of all nodes by their numbers, as this life knows them; "" for a gap.</param>
 /// <param name="HadOtherNodes">The cluster has had other nodes since this store began.</param>
+/// <param name="FirstLife">The life in which this store began, or in which it has reached level 2.</param>
 [Wire(0, 32)]
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
-    [Since(2)] bool HadOtherNodes = false) : Record;
+    [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;

@@ -83,9 +83,8 @@ public sealed class NodeHost
 
         SetLevel(level);
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
-        Write(_boot = StoreOwner.Note(last, incarnation, Self, configuration));
-        var started = new Started(incarnation, [])
-            { Boot = machine, Date = date, Speaks = Speaks, Level = level, HadOtherNodes = _boot.HadOtherNodes };
+        Write(_boot = StoreOwner.Note(last, incarnation, level, Self, configuration));
+        var started = StoreOwner.StartOf(_boot) with { Boot = machine, Date = date, Speaks = Speaks, Level = level };
         for (var i = 0; i < _stack.Components.Length; i++)
             Tell(i, _routes.RecordsOf(i, records) is [_, ..] own ? started with { Records = own } : started, _written);
         Drain();

@@ -9,16 +9,28 @@ namespace Ocf.Hosting;
 /// </summary>
 internal static class StoreOwner
 {
-    public static BootRecord Note(BootRecord? last, ulong life, NodeId self, ClusterConfiguration configuration)
+    private const int FirstLifeSince = 2;
+
+    public static BootRecord Note(
+        BootRecord? last, ulong life, int level, NodeId self, ClusterConfiguration configuration)
     {
+        // A life that starts below that level cannot write the field, so the next life does.
+        var first = last is null || level < FirstLifeSince ? life
+            : last.FirstLife > 0 ? last.FirstLife
+            : last.Incarnation;
         string[] names = [.. configuration.Nodes.Select(node => node.Name)];
-        return new(life, self, names, last is not null && (last.HadOtherNodes || !last.Members.SequenceEqual(names)));
+        var hadOthers = last is not null && (last.HadOtherNodes || !last.Members.SequenceEqual(names));
+        return new(life, self, names, hadOthers, first);
     }
+
+    /// <summary>A store that began with life 1 has number 0, which takes no bytes in a message.</summary>
+    public static Started StartOf(BootRecord boot) =>
+        new(boot.Incarnation, []) { HadOtherNodes = boot.HadOtherNodes, Store = boot.FirstLife - 1 };
 
     /// <summary>The record of a life that goes on with other nodes; null if the nodes are the same.</summary>
     public static BootRecord? Renew(BootRecord? last, ClusterConfiguration? next) =>
         last is not null && next is not null
-        && Note(last, last.Incarnation, last.Self, next) is var boot && boot != last
+        && Note(last, last.Incarnation, FirstLifeSince, last.Self, next) is var boot && boot != last
             ? boot
             : null;
 

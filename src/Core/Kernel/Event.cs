@@ -104,4 +104,10 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
 
     /// <summary>The cluster has had other nodes since the store of this node began.</summary>
     public bool HadOtherNodes { get; init; }
+
+    /// <summary>
+    /// Tells the store of this node from those on its earlier disks, which have lower numbers. It stays the same from
+    /// the life on that reaches protocol level 2.
+    /// </summary>
+    public ulong Store { get; init; }
 }

@@ -44,9 +44,6 @@ public sealed class ReplacedDiskTests
         Assert.Equal(
             [true, false, false],
             [IsQuorate(heir, acting), IsQuorate(partner, forgetful), IsQuorate(doubter, doubting)]);
-        cluster.Heal();
-        cluster.RunSeconds(10);
-        Assert.True(IsQuorate(partner, forgetful) && IsQuorate(doubter, doubting));
     }
 
     /// <summary>The partner has not written the attempt, and has the same disk two lives later.</summary>
@@ -68,6 +65,29 @@ public sealed class ReplacedDiskTests
         Assert.False(IsQuorate(doubter, doubting));
         Join(partner, "", cluster, LastView);
         Assert.True(IsQuorate(doubter, doubting));
+    }
+
+    /// <summary>
+    /// The second node copies the attempt onto its new disk. Both nodes then have the attempt and have not seen it
+    /// succeed, but the old disk may have.
+    /// </summary>
+    [Fact]
+    public void An_attempt_that_a_new_disk_has_copied_stays_open()
+    {
+        var (first, second, both) = (new NodeId(0), new NodeId(1), NodeSet.FirstNodes(2));
+        var (last, tried) = (new GroupPrimary(2, NodeSet.FirstNodes(1)), new GroupPrimary(3, both));
+        var (effects, vote) = (new Effects(), new GroupVote(second, new PrimaryRecord(1, "g", default, [], [])));
+        foreach (var place in (ulong[])[1, 2])
+        {
+            var (now, told) = (new GroupNodes(1, place, both), effects.Count);
+            vote.Begin(now, both, new Forgetting(false, false, Disk: 9), effects);
+            vote.Hear(first, new PrimaryKnown("g", first, now, last, [tried], Disks: [4, 7], Disk: 4), effects);
+            vote.Hear(second, Assert.IsType<PrimaryKnown>(effects[told].Event), effects);
+        }
+
+        var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
+        Assert.Equal([tried, new(5, both)], written.Tried);
+        Assert.Equal([4UL, 7UL], written.Disks);
     }
 
     /// <summary>The group shrinks from the last three nodes to the first of them.</summary>

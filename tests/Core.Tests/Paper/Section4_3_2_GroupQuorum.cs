@@ -125,13 +125,13 @@ public sealed class Section4_3_2_GroupQuorum
     {
         var now = new GroupNodes(1, 1, SetOf(nodes));
         var record = new PrimaryRecord(
-            1, "g", PrimaryOf(last), tried == "" ? [] : [PrimaryOf(tried)]);
+            1, "g", PrimaryOf(last), tried == "" ? [] : [PrimaryOf(tried)], []);
         var votes = now.Nodes.ToArray().Select(node => new GroupVote(node, record)).ToArray();
         var effects = new Effects();
         foreach (var vote in votes) vote.Begin(now, SetOf("abc"), forgetting: default, effects);
         foreach (var node in now.Nodes)
         foreach (var vote in votes)
-            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried), effects);
+            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, []), effects);
         GroupPrimary? formed = null;
         foreach (var node in now.Nodes) formed = votes[0].Hear(node, new PrimaryTried("g", now), effects);
         Assert.Equal(isFormed, formed?.Nodes == now.Nodes);
@@ -144,11 +144,11 @@ public sealed class Section4_3_2_GroupQuorum
     public void An_attempt_from_before_a_restart_stays_open(ulong doubted, string open)
     {
         var now = new GroupNodes(1, 1, SetOf("abc"));
-        var record = new PrimaryRecord(1, "g", PrimaryOf("2:abc"), [PrimaryOf("3:bc")]);
+        var record = new PrimaryRecord(1, "g", PrimaryOf("2:abc"), [PrimaryOf("3:bc")], []);
         var (effects, vote) = (new Effects(), new GroupVote(now.Nodes.Lowest, record));
         vote.Begin(now, now.Nodes, forgetting: default, effects);
         foreach (var node in now.Nodes)
-            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, Doubted: doubted), effects);
+            vote.Hear(node, new PrimaryKnown("g", node, now, record.Last, record.Tried, [], false, doubted), effects);
         var written = Assert.IsType<PrimaryRecord>(effects[effects.Count - 2].Event);
         Assert.Equal(open.Split(' ').Select(PrimaryOf), written.Tried);
     }

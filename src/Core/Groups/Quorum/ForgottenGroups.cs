@@ -16,14 +16,16 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 {
     private NodeSet _unheard;
     private bool _hadEmptyDisk;
+    private ulong _disk;
     private NodeSet _voters;
     private ViewId _view;
 
-    public Forgetting State => new(MayBeAny: !_unheard.IsEmpty, _hadEmptyDisk);
+    public Forgetting State => new(MayBeAny: !_unheard.IsEmpty, _hadEmptyDisk, _disk);
 
     public void Restore(Started started)
     {
         Invariant.That(_view == ViewId.None);
+        _disk = started.Store;
         var record = started.Records.OfType<UnheardRecord>().SingleOrDefault();
         _unheard = (record?.Nodes ?? NodeSet.Empty) & configured;
         _hadEmptyDisk = record is { HadEmptyDisk: true };
@@ -80,4 +82,5 @@ internal sealed class ForgottenGroups(NodeId self, NodeSet configured)
 /// <summary>What a node may not know of earlier primaries.</summary>
 /// <param name="MayBeAny">Some node has yet to name its groups.</param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
-internal readonly record struct Forgetting(bool MayBeAny, bool HadEmptyDisk);
+/// <param name="Disk">See <see cref="PrimaryKnown.Disk"/>.</param>
+internal readonly record struct Forgetting(bool MayBeAny, bool HadEmptyDisk, ulong Disk = 0);

@@ -203,7 +203,7 @@ public sealed class GroupQuorum : IComponent
     private GroupVote? VoteOf(string group)
     {
         if (_votes.TryGetValue(group, out var vote) || _votes.Count >= MaxRemembered) return vote;
-        var first = new PrimaryRecord(++_lastNumber, group, default, []);
+        var first = new PrimaryRecord(++_lastNumber, group, default, [], []);
         _votes.Add(group, vote = new GroupVote(_self, first));
         return vote;
     }

@@ -6,9 +6,11 @@ namespace Ocf.Groups;
 /// <summary>A node tells the others what it knows of the primaries of a group.</summary>
 /// <param name="Last">The last one of which it knows that it was formed.</param>
 /// <param name="Tried">Those after it that were perhaps formed.</param>
+/// <param name="Disks">See <see cref="PrimaryRecord.Disks"/>.</param>
 /// <param name="MayHaveForgotten">There may have been more, on a lost disk or among other voters.</param>
-/// <param name="Doubted">The last attempt of an earlier life, which may have known that it was formed.</param>
+/// <param name="Doubted">The last attempt of an earlier life or disk, which may have known that it was formed.</param>
 /// <param name="HadEmptyDisk">The node has joined others with an empty disk, and may lack its own attempts.</param>
+/// <param name="Disk">Tells the disk of the node from its earlier ones, which have lower numbers.</param>
 [Wire(19, 0), Since(2)]
 public sealed partial record PrimaryKnown(
     [Max(GroupName.MaxText)] string Group,
@@ -16,9 +18,11 @@ public sealed partial record PrimaryKnown(
     GroupNodes Nodes,
     GroupPrimary Last,
     [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Disks,
     bool MayHaveForgotten = false,
     ulong Doubted = 0,
-    bool HadEmptyDisk = false) : Message
+    bool HadEmptyDisk = false,
+    ulong Disk = 0) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }
@@ -32,6 +36,7 @@ public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group,
 
 /// <summary>What a node knows of the primaries of a group.</summary>
 /// <param name="Number">Tells the groups of this node from each other.</param>
+/// <param name="Disks">By node index: its oldest disk in the attempts. Zeros at the end are left out.</param>
 /// <param name="IsForgotten">The group is older than the disk of this node, or than its list of nodes.</param>
 [Wire(19, 32), Since(2)]
 public sealed partial record PrimaryRecord(
@@ -39,6 +44,7 @@ public sealed partial record PrimaryRecord(
     [Max(GroupName.MaxText)] string Group,
     GroupPrimary Last,
     [Max(GroupVote.MaxTried)] IReadOnlyList<GroupPrimary> Tried,
+    [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Disks,
     bool IsForgotten = false) : Record
 {
     public override ulong Key => Number;

@@ -42,11 +42,12 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     {
         if (_attempt is not null || !_now.Nodes.Contains(self)) return;
         Invariant.That(known.Last.Nodes.IsEmpty || known.Tried.All(each => each.Number > known.Last.Number));
-        var (_, group, last, tried, isForgotten) = known;
-        var mayHaveForgotten = forgetting.MayBeAny || isForgotten;
+        var (_, group, last, tried, disks, isForgotten) = known;
+        var (mayBeAny, hadEmptyDisk, disk) = forgetting;
         effects.Send(
             _now.Nodes,
-            new PrimaryKnown(group, self, _now, last, tried, mayHaveForgotten, doubted, forgetting.HadEmptyDisk));
+            new PrimaryKnown(
+                group, self, _now, last, tried, disks, mayBeAny || isForgotten, doubted, hadEmptyDisk, disk));
     }
 
     /// <summary>Writes that a primary was formed, or each restart would leave one more attempt open.</summary>
@@ -92,7 +93,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
                 return null;
         Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
         // Members act before that is written. After a crash it counts as an attempt that cannot be refuted.
-        known = known with { Last = attempt, Tried = [] };
+        known = known with { Last = attempt, Tried = [], Disks = [] };
         return attempt;
     }
 
@@ -106,8 +107,12 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         foreach (var node in nodes)
             if (_known.TryGetValue(node, out var each) && each.Nodes == _now) said.Add(each);
             else return;
+        for (var i = 0; i < said.Count; i++)
+            if (AttemptDisks.IsReplaced(said[i], said))
+                said[i] = said[i] with { MayHaveForgotten = true, HadEmptyDisk = true };
+        var own = said.Single(each => each.From == self);
         // Nodes that could not refute the attempt write it first. Else it could stay open for ever without them.
-        if (WouldKnow(_known[self]) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
+        if (WouldKnow(own) && said.Exists(each => !WouldKnow(each) && !HasTried(each.From))) return;
         Invariant.That(said.Count == nodes.Count);
         var last = said.Select(each => each.Last).MaxBy(primary => primary.Number);
         Invariant.That(last.Number >= known.Last.Number); // This node is among those that have spoken.
@@ -123,7 +128,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         if (open.Length >= MaxTried) return;
         var newest = said.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
         _attempt = new GroupPrimary(newest + 1, nodes);
-        known = known with { Last = last, Tried = [.. open, _attempt.Value] };
+        // The open attempts that a new disk copies may have succeeded with the old one.
+        if (!WouldKnow(own) && AttemptDisks.IsReplaced(own, said)) doubted = newest;
+        known = known with { Last = last, Tried = [.. open, _attempt.Value], Disks = AttemptDisks.Oldest(said) };
         Invariant.That(newest >= known.Last.Number && known.Tried.Count <= MaxTried);
         effects.Raise(new GroupPrimaryTried(known.Group, _attempt.Value));
         effects.Write(known);

@@ -1,0 +1,37 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The disks with which nodes took part in the open attempts of a group. Nodes that all have empty disks may take
+/// themselves for a new cluster, so only the others can tell that these nodes have forgotten an attempt.
+/// </summary>
+/// <remarks>One list serves all attempts of a node, because a list for each would not fit a message.</remarks>
+internal static class AttemptDisks
+{
+    /// <summary>Whether an open attempt was made while that node had another disk.</summary>
+    public static bool IsReplaced(PrimaryKnown node, List<PrimaryKnown> said) =>
+        said.Exists(each => NodesOfAttempts(each).Contains(node.From) && DiskOf(node.From, each) != node.Disk);
+
+    /// <summary>By node index: its oldest disk in the open attempts, and in a new one of these nodes.</summary>
+    public static ulong[] Oldest(List<PrimaryKnown> said)
+    {
+        Invariant.That(said.Count > 0);
+        var disks = new ulong[NodeSet.Capacity];
+        var named = said[0].Nodes.Nodes;
+        foreach (var each in said) disks[each.From.Index] = each.Disk;
+        foreach (var each in said)
+        foreach (var node in NodesOfAttempts(each))
+        {
+            if (!named.Contains(node) || DiskOf(node, each) < disks[node.Index]) disks[node.Index] = DiskOf(node, each);
+            named += node;
+        }
+
+        return disks[..(Array.FindLastIndex(disks, disk => disk > 0) + 1)];
+    }
+
+    private static ulong DiskOf(NodeId node, PrimaryKnown said) => said.Disks.ElementAtOrDefault(node.Index);
+
+    private static NodeSet NodesOfAttempts(PrimaryKnown said) =>
+        said.Tried.Aggregate(NodeSet.Empty, (nodes, tried) => nodes | tried.Nodes);
+}
