@@ -55,8 +55,10 @@ internal sealed class SporadicPriority : IDisposable
         (_since, _used) = (Stopwatch.GetTimestamp(), used);
     }
 
+    /// <summary>The thread keeps realtime priority, because it may have to report why its node has ended.</summary>
     public void Dispose()
     {
+        if (HasLender) Scheduling.TryRaise();
         _isOver = true;
         _mutex.Exit();
     }

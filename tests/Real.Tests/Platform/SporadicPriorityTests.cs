@@ -51,7 +51,8 @@ public sealed class SporadicPriorityTests
             Run("taskset", "-pc", processor, self);
             Run("renice", "19", "-p", self);
             Scheduling.TryRaise();
-            for (var (all, turn) = (Stopwatch.StartNew(), Stopwatch.StartNew()); all.Elapsed.Seconds < 2; turn.Restart())
+            var all = Stopwatch.StartNew();
+            for (var turn = Stopwatch.StartNew(); all.Elapsed.TotalSeconds < 2; turn.Restart())
             {
                 priority.EndTurn();
                 if (turn.Elapsed > longest) longest = turn.Elapsed;
