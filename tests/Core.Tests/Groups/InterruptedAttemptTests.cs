@@ -35,9 +35,7 @@ public sealed class InterruptedAttemptTests
         var (first, second, third) = (cluster.Nodes[0], cluster.Nodes[1], cluster.Nodes[2]);
         var member = Join(second, "", cluster, new GroupRules(false, false, GroupQuorumRule.LastView));
         third.Raise(new CallEnded(Join(third, "", cluster)));
-        first.Crash();
-        first.ReplaceDisk();
-        first.Boot();
+        first.Restart(hasNewDisk: true);
         cluster.RunSeconds(10);
         cluster.Lose = (_, to, message) => to == first.Id && message is Data { Payload: PrimaryKnown };
         Join(first, "", cluster);

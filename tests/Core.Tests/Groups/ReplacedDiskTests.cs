@@ -32,8 +32,8 @@ public sealed class ReplacedDiskTests
         var acting = Join(heir, "", cluster, LastView);
 
         cluster.Cut = (from, to) => from.Index is 0 or 2 || to.Index is 0 or 2;
-        foreach (var node in (int[])[1, 3, 4]) Restart(cluster.Nodes[node], hasNewDisk: true);
-        if (doubterRestarts) Restart(doubter, hasNewDisk: false);
+        foreach (var node in (int[])[1, 3, 4]) cluster.Nodes[node].Restart(hasNewDisk: true);
+        if (doubterRestarts) doubter.Restart();
         cluster.RunSeconds(10);
         cluster.Isolate(0);
         cluster.RunSeconds(10);
@@ -57,7 +57,7 @@ public sealed class ReplacedDiskTests
         Join(partner, "", cluster, LastView);
         for (var life = 0; life < 2; life++)
         {
-            Restart(partner, hasNewDisk: false);
+            partner.Restart();
             cluster.RunSeconds(5);
         }
 
@@ -102,13 +102,6 @@ public sealed class ReplacedDiskTests
 
         Assert.True(IsQuorate(cluster.Nodes[2], members[0]));
         return members[0];
-    }
-
-    private static void Restart(MiniNode node, bool hasNewDisk)
-    {
-        node.Crash();
-        if (hasNewDisk) node.ReplaceDisk();
-        node.Boot();
     }
 
     private static bool IsQuorate(MiniNode node, ClientCall member) =>

@@ -100,6 +100,13 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         foreach (var change in changes) _disk.Apply(change);
     }
 
+    public void Restart(bool hasNewDisk = false)
+    {
+        Crash();
+        if (hasNewDisk) ReplaceDisk();
+        Boot();
+    }
+
     /// <summary>The process dies, and its agents with it; what they have started goes on.</summary>
     public void Crash() => _host?.Halt("crash");
 

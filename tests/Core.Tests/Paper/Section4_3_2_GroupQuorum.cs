@@ -254,9 +254,7 @@ public sealed class Section4_3_2_GroupQuorum
 
     private static void BeginOnEmptyDisk(MiniNode node, MiniCluster cluster)
     {
-        node.Crash();
-        node.ReplaceDisk();
-        node.Boot();
+        node.Restart(hasNewDisk: true);
         cluster.RunSeconds(10);
     }
 
