@@ -65,14 +65,22 @@ internal sealed class LogLeader
     /// <summary>Whether everything from before this view is agreed on.</summary>
     public bool IsOpen => Agreed >= _opening;
 
+    /// <summary>Members that have applied an entry which this log lacks. They are given nothing.</summary>
+    public NodeSet Diverged { get; private set; }
+
     /// <summary>A member says how far its log goes.</summary>
     public void OnReport(NodeId from, LogReport report, Effects effects)
     {
         Invariant.That(report.Applied.Position <= report.Last.Position);
         Invariant.That(report.View == _view.Id && from != _self);
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
-        // What was agreed on is in the log of every leader, or in its snapshot.
-        Invariant.That(_log.Contains(common) || common.Position < _log.Snapshot.At.Position);
+        // What was agreed on is in the log of every leader, or in its snapshot, unless most disks were lost.
+        if (!_log.Contains(common) && common.Position >= _log.Snapshot.At.Position)
+        {
+            Diverged += from;
+            return;
+        }
+
         _followers[from.Index] = new Follower { Next = common.Position + 1 };
         Give(from, effects);
     }

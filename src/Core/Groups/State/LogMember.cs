@@ -45,10 +45,20 @@ internal sealed class LogMember(
     /// <summary>This node may lack something that was agreed on.</summary>
     public bool IsBehind { get; private set; }
 
-    /// <summary>Of two nodes the other one was lost after this one came back, and before it had caught up.</summary>
-    public IEnumerable<string> Warnings => IsBehind && _rule.IsTwoNode && View?.Members.Count == 1
-        ? ["may lack changes that only the other node has: attributes, tickets and promotions wait until that is back"]
-        : [];
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            // Of two nodes the other one was lost after this one came back, and before it had caught up.
+            if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1)
+                yield return "may lack changes that only the other node has: attributes, tickets and promotions wait "
+                    + "until that is back";
+            foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
+                yield return $"finds that {configuration.NameOf(node)} has another history of the replicated state, "
+                    + "as after the loss of most disks: read there what you need, then stop that node, move its data "
+                    + "directory away and start it again";
+        }
+    }
 
     /// <summary>The time of the event that is being handled.</summary>
     public Instant Now { get; set; }
