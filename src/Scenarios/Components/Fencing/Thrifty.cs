@@ -9,7 +9,8 @@ namespace Ocf.Scenarios;
 /// L2: no node is fenced without need. Needless is to ask for a node to be cut off that has long been well, had nothing
 /// failed, and has links to a majority at least as good as theirs; to go on asking after hearing that it is off, though
 /// it was not on since; and two nodes that cut each other off. One repetition, until it is answered, is no offence: the
-/// proof may have become worthless when the asker heard that another member agreed with a later life of the node.
+/// proof may have become worthless when the asker heard that another member agreed with a later life of the node. Each
+/// further one needs a view that knows of a still later life.
 /// <see cref="NeedlessStops"/> is the rest of the promise.
 /// </summary>
 internal sealed class Thrifty(IExactTruth truth) : IChecker
@@ -23,6 +24,9 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private readonly int[] _lives = new int[truth.Cluster.Nodes.Count];
     private readonly int[] _cutLives = new int[truth.Cluster.Nodes.Count];
     private readonly NodeId[] _cutBy = new NodeId[truth.Cluster.Nodes.Count];
+
+    // By asker and target: the last life of the target in the view of the asker, when it asked last.
+    private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
     private long _seen;
 
     public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views;
@@ -54,6 +58,10 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var by = truth.Cluster.NameOf(entry.By);
         var target = truth.Cluster.NameOf(entry.Target);
         Refresh(entry.By);
+        ref var askedFor = ref _askedFor[entry.By.Index, entry.Target.Index];
+        var life = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
+        if (life > askedFor) _repeated[entry.By.Index] -= entry.Target;
+        askedFor = life;
         if (_repeated[entry.By.Index].Contains(entry.Target))
             return $"{by} has {target} cut off again and again, though it was told that {target} is off";
         if (_heardOff[entry.By.Index].Contains(entry.Target)) _repeating[entry.By.Index] += entry.Target;
