@@ -15,7 +15,12 @@ internal static class LabClusterFile
             Name = cluster.Name == "" ? "lab" : cluster.Name,
             Nodes = [.. cluster.Nodes.Select((node, i) => node with
             {
-                Address = LabNetwork.AddressOf(new NodeId((byte)i)),
+                Address = LabNetwork.AddressOf(new NodeId((byte)i), 0),
+                FurtherAddresses =
+                [
+                    .. Enumerable.Range(1, cluster.NetworkCount - 1)
+                        .Select(network => LabNetwork.AddressOf(new NodeId((byte)i), network)),
+                ],
                 Port = NodeConfiguration.DefaultPort,
             })],
             Fencing = [.. cluster.Fencing.Select(device => device with

@@ -6,14 +6,15 @@ using Ocf.Scenarios;
 namespace Ocf.Lab;
 
 /// <summary>
-/// The lab's switch: a bridge in the lab's own network namespace, which has no way out. Cables are cut there by
-/// nftables, one rule for each direction of each pair, so the nodes notice nothing but silence. A pulled cable also
-/// takes the port of the bridge down.
+/// The lab's switches: a bridge for each network, in the lab's own network namespace, which has no way out. Cables are
+/// cut there by nftables, one rule for each direction of each pair, so the nodes notice nothing but silence. A pulled
+/// cable also takes the ports of the bridges down.
 /// </summary>
 internal sealed class LabNetwork
 {
     private readonly LabShell _shell;
     private readonly NodeSet _all;
+    private readonly int[] _networks;
     private NodeSet _unplugged;
 
     /// <param name="usual">What links are like at the start, and are again when they are healed.</param>
@@ -22,29 +23,35 @@ internal sealed class LabNetwork
     {
         _shell = shell;
         _all = cluster.AllNodes;
+        _networks = [.. Enumerable.Range(0, cluster.NetworkCount)];
         var links = new List<LinkState>();
         foreach (var from in _all)
             foreach (var to in _all)
-                links.Add(new LinkState(usual.QualityOf(from, to)));
+                links.Add(new LinkState(usual.QualityOf(from, to), _networks.Length));
         Cables = new Cables(_all, _all.Count, links, () =>
         {
             Apply();
             changed();
         });
-        _shell.Run("ip link set lo up; ip link add lab0 type bridge; ip link set lab0 up");
+        _shell.Run("ip link set lo up");
+        RunForEach(network => $"ip link add lab{network} type bridge; ip link set lab{network} up");
         Apply();
     }
 
     public Cables Cables { get; }
 
-    public static string AddressOf(NodeId node) => $"10.77.0.{node.Index + 1}";
+    public static string AddressOf(NodeId node, int network) => $"10.77.{network}.{node.Index + 1}";
 
-    /// <summary>Plugs a machine in: one end in its network namespace, the other in the bridge.</summary>
-    public void Plug(NodeId node, int process) => _shell.Run(
-        $"ip link add port{node.Index} type veth peer name eth0 netns {process}; " +
-        $"ip link set port{node.Index} master lab0 {StateOf(node)}; " +
-        $"nsenter -t {process} -n sh -ec 'ip link set lo up; ip addr add {AddressOf(node)}/24 dev eth0; " +
-        "ip link set eth0 up'");
+    /// <summary>Plugs a machine in: one end of each cable in its network namespace, the other in a bridge.</summary>
+    public void Plug(NodeId node, int process) => RunForEach(network =>
+        $"ip link add {PortOf(node, network)} type veth peer name eth{network} netns {process}; " +
+        $"ip link set {PortOf(node, network)} master lab{network} {StateOf(node)}; " +
+        $"nsenter -t {process} -n sh -ec 'ip link set lo up; " +
+        $"ip addr add {AddressOf(node, network)}/24 dev eth{network}; ip link set eth{network} up'");
+
+    private static string PortOf(NodeId node, int network) => $"port{node.Index}-{network}";
+
+    private void RunForEach(Func<int, string> commandOf) => _shell.Run(string.Join("; ", _networks.Select(commandOf)));
 
     private string StateOf(NodeId node) => _unplugged.Contains(node) ? "down" : "up";
 
@@ -55,29 +62,28 @@ internal sealed class LabNetwork
         rules.Append("type filter hook forward priority 0; policy accept;\n");
         foreach (var from in _all)
             foreach (var to in _all - from)
-                Write(rules, $"ip saddr {AddressOf(from)} ip daddr {AddressOf(to)}", Cables[from, to]);
+                foreach (var network in _networks)
+                    Write(rules, from, to, network);
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
         var before = _unplugged;
         _unplugged = Cables.Unplugged;
         // A machine without power has no port.
         foreach (var node in (before - _unplugged) | (_unplugged - before))
-            _shell.Run($"ip link set port{node.Index} {StateOf(node)} 2> /dev/null || true");
+            RunForEach(network => $"ip link set {PortOf(node, network)} {StateOf(node)} 2> /dev/null || true");
     }
 
-    private static void Write(StringBuilder rules, string pair, LinkState link)
+    private void Write(StringBuilder rules, NodeId from, NodeId to, int network)
     {
-        // The kernel takes no rule for what happens always.
-        if (link.IsCut || link.Quality.Loss == Probability.Always)
-        {
-            rules.Append(pair).Append(" drop\n");
-            return;
-        }
-
+        var (link, pair) = (Cables[from, to], $"ip saddr {AddressOf(from, network)} ip daddr {AddressOf(to, network)}");
         // Sizes count from the IP header on.
         if (link.Quality.DropLarger is > 0 and < ushort.MaxValue and var largest)
             rules.Append(pair).Append($" ip length > {largest} drop\n");
-        if (link.Quality.Loss != Probability.Never)
-            rules.Append(pair).Append($" numgen random mod 1000000 < {link.Quality.Loss.PerMillion} drop\n");
+        // Each network loses so much that all of them together lose what the scenario says.
+        var share = link.IsCut ? 1 : Math.Pow(link.CommonLoss.PerMillion / 1e6, 1.0 / _networks.Length);
+        foreach (var lost in (int[])[(int)Math.Round(share * 1e6), link.Losses[network].PerMillion])
+            // The kernel takes no rule for what happens always.
+            if (lost == Probability.Always.PerMillion) rules.Append(pair).Append(" drop\n");
+            else if (lost > 0) rules.Append(pair).Append($" numgen random mod 1000000 < {lost} drop\n");
     }
 }

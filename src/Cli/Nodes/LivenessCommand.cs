@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ocf.Nodes;
 
 namespace Ocf.Cli;
 
@@ -18,6 +19,7 @@ internal static class LivenessCommand
                 {
                     var trip = peer.RoundTrip is { } took ? $" (round trip {took.TotalMilliseconds:F2} ms)" : "";
                     terminal.Output.WriteLine($"{peer.Node}: {peer.Verdict}{trip}");
+                    foreach (var network in peer.Networks) terminal.Output.WriteLine(LineOf(network));
                     terminal.Output.Flush();
                 }
 
@@ -26,4 +28,10 @@ internal static class LivenessCommand
         command.Add(watch);
         return command;
     }
+
+    private static string LineOf(NetworkEvidence network) =>
+        $"  {network.Network}: {network.Condition.ToString().ToLowerInvariant()}, {network.Missed} beats missed, "
+        + (network.Silence is { } silence
+            ? $"the last one came {silence.TotalMilliseconds:F0} ms ago and {network.Lag.TotalMilliseconds:F2} ms late"
+            : "none has come");
 }

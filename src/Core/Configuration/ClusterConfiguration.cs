@@ -21,6 +21,8 @@ public sealed record ClusterConfiguration(
     IReadOnlyList<FencingDevice> Fencing,
     IReadOnlyList<ResourceGroup> Groups)
 {
+    public const int MaxNetworks = 4;
+
     /// <summary>
     /// A number that the administrator raises with each change of the file, so that of two nodes that differ it is
     /// known which has the older one.
@@ -29,6 +31,11 @@ public sealed record ClusterConfiguration(
 
     /// <summary>What the members have last agreed on, where they have changed it while they ran.</summary>
     public AgreedText Agreed { get; init; } = AgreedText.None;
+
+    /// <summary>The names of the networks that each join all nodes (paper 4.2.2); none for a single one.</summary>
+    public IReadOnlyList<string> Networks { get; init; } = [];
+
+    public int NetworkCount => Math.Max(1, Networks.Count);
 
     /// <summary>The components that it runs instead of the default ones, by role.</summary>
     public IReadOnlyList<ComponentName> Components { get; init; } = [];
@@ -176,6 +183,12 @@ public sealed record ClusterConfiguration(
 /// <summary>One node: its name, its votes, and where its packets go ("" where the world is simulated).</summary>
 public sealed record NodeConfiguration(string Name, int Votes = 1, string Address = "", int Port = 0)
 {
+    /// <summary>Its addresses in the <see cref="ClusterConfiguration.Networks"/> after the first.</summary>
+    public IReadOnlyList<string> FurtherAddresses { get; init; } = [];
+
+    /// <summary>By network; none where the world is simulated.</summary>
+    public IReadOnlyList<string> Addresses => Address == "" ? [] : FurtherAddresses.Prepend(Address).ToArray();
+
     /// <summary>What it has to offer to resources, such as memory.</summary>
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 

@@ -111,6 +111,7 @@ public sealed class SettingList
         foreach (var (role, name) in _configuration.Components) Vital($"components.{role}", name);
         Vital("quorum.two-node", Text(quorum.TwoNode));
         Vital("quorum.wait-for-all", Text(quorum.WaitForAll));
+        if (_configuration.Networks.Count > 0) Lesser("networks", string.Join(' ', _configuration.Networks));
         Lesser("timing.token", Text(timing.Token));
         Lesser("timing.consensus", Text(timing.Consensus));
         Lesser("timing.join", Text(timing.Join));
@@ -151,7 +152,7 @@ public sealed class SettingList
         if (node.IsRemote) Vital($"{path}.remote", Text(true));
         foreach (var (name, amount) in node.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
         if (node.Address == "") return;
-        Lesser($"{path}.address", node.Address);
+        Lesser($"{path}.address", string.Join(' ', node.Addresses));
         Lesser($"{path}.port", Text(node.Port));
     }
 

@@ -24,6 +24,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
     public ClusterConfiguration Make()
     {
         var nodes = Nodes();
+        // Each network must reach every node.
+        var rings = nodes.Select(node => 1 + node.FurtherAddresses.Count).DefaultIfEmpty(1).Min();
+        nodes = nodes.ConvertAll(node => node with { FurtherAddresses = [.. node.FurtherAddresses.Take(rings - 1)] });
         var options = new Attributes("", _input.Options, remarks);
         var defaults = new Attributes("", _input.ResourceDefaults, remarks);
         var name = corosync?.Section("totem")?["cluster_name"] ?? options.Take("cluster-name") ?? "imported";
@@ -50,6 +53,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             PlainName.Of(name), nodes, new QuorumOptions(twoNode, WaitsForAll(twoNode)), Timing(), properties,
             resources.Devices, constraints.Groups)
         {
+            Networks = rings > 1 ? [.. Enumerable.Range(0, rings).Select(ring => $"ring{ring}")] : [],
             Locations = constraints.Locations,
             Tickets = constraints.Tickets,
             Colocations = constraints.Colocations,
@@ -84,7 +88,14 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             var address = section["ring0_addr"] ?? "";
             var votes = int.TryParse(section["quorum_votes"], CultureInfo.InvariantCulture, out var given) ? given : 1;
             nodes.Add(new NodeConfiguration(
-                PlainName.Of(section["name"] ?? address), votes, address, NodeConfiguration.DefaultPort));
+                PlainName.Of(section["name"] ?? address), votes, address, NodeConfiguration.DefaultPort)
+            {
+                FurtherAddresses =
+                [
+                    .. Enumerable.Range(1, ClusterConfiguration.MaxNetworks - 1)
+                        .Select(ring => section[$"ring{ring}_addr"] ?? "").TakeWhile(further => further != ""),
+                ],
+            });
         }
 
         foreach (var node in _input.Nodes)

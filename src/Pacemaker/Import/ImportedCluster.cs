@@ -24,7 +24,7 @@ public sealed record ImportedCluster(ClusterConfiguration Cluster, IReadOnlyList
         var file = corosync is { } given ? new CorosyncFile(given.Name, given.Text) : null;
         var import = new ClusterImport(read, file, remarks);
         var cluster = import.Make();
-        return new ImportedCluster(cluster, [.. remarks.All, .. Unimported.In(file)])
+        return new ImportedCluster(cluster, [.. remarks.All, .. Unimported.In(file, cluster.Networks)])
         {
             Names = import.Names,
             History = RecordedAction.In(cib.Text, cluster),

@@ -20,10 +20,11 @@ internal static class Unimported
     private static readonly string[] Actions =
         ["start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from"];
 
-    public static IEnumerable<ImportRemark> In(CorosyncFile? file) =>
+    public static IEnumerable<ImportRemark> In(CorosyncFile? file, IReadOnlyList<string> networks) =>
         from section in file?.Sections ?? []
         from key in section.Lines
         where !CorosyncKeys.Contains($"{section.Name}.{key.Key}")
+        where !networks.Any(network => key.Key == $"{network}_addr")
         orderby key.Value
         select new ImportRemark(
             file?.Name ?? "", key.Value, $"{key.Key} of '{section.Name}' is left out: Ocf has none like it");

@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -11,7 +10,7 @@ namespace Ocf.Real;
 /// <summary>Where one node lives on this machine.</summary>
 /// <param name="DataDirectory">Its durable records; no two nodes share one.</param>
 /// <param name="AgentRoot">The installation's directory of resource agents (OCF_ROOT).</param>
-internal sealed record RealNodePlace(string DataDirectory, IReadOnlyList<IPEndPoint?> EndPoints, ClusterKey Key)
+internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, ClusterKey Key)
 {
     public string AgentRoot { get; init; } = AgentHost.DefaultRoot;
 
@@ -52,7 +51,7 @@ internal sealed class RealNode : IDisposable
     private readonly FenceRunner _power;
     private readonly NodeEvents? _events;
     private readonly NodeRemoval _removal;
-    private CarrierWatch? _carrier;
+    private CarrierWatch _carrier;
     private int _ended;
 
     public RealNode(
@@ -146,7 +145,7 @@ internal sealed class RealNode : IDisposable
         if (Stack.Kinds.Any(kind => kind.Commands.Contains(typeof(HistoryWanted))))
             Pump.PostCommand(new HistoryWanted());
         Network.Start(Pump.Poller);
-        _carrier?.Start();
+        _carrier.Start();
     }
 
     /// <summary>
@@ -232,7 +231,7 @@ internal sealed class RealNode : IDisposable
         Interlocked.Exchange(ref _ended, 1);
         Pump.Dispose();
         Network.Dispose();
-        _carrier?.Dispose();
+        _carrier.Dispose();
         _children.Dispose();
         _agents.Processes?.Dispose();
         _voice?.Dispose();
@@ -243,19 +242,17 @@ internal sealed class RealNode : IDisposable
     private List<string> FindMissing(ClusterConfiguration configuration) =>
         [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];
 
-    private CarrierWatch? WatchCarrier(IReadOnlyList<IPEndPoint?> endPoints) => endPoints[Self.Index] is { } own
-        ? new CarrierWatch(own.Address, isUp => Pump.PostCommand(new CarrierChanged(isUp)))
-        : null;
+    private CarrierWatch WatchCarrier(EndPoints endPoints) => new(
+        [.. endPoints.Of(Self).Select(own => own.Address)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
 
     private void Move(NodeAddresses addresses, TimingOptions next)
     {
         var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
         Network.Move(addresses, slower.TakeUp, Pump.Poller);
-        if (addresses.Socket is null) return;
-        _carrier?.Dispose();
+        _carrier.Dispose();
         Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.
         _carrier = WatchCarrier(addresses.EndPoints);
-        _carrier?.Start();
+        _carrier.Start();
     }
 
     private void End(NodeEnd why, string reason)

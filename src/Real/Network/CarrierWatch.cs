@@ -5,10 +5,10 @@ using System.Runtime.InteropServices;
 namespace Ocf.Real;
 
 /// <summary>
-/// Tells when the interface with the address of this node loses its carrier or has it again. Linux says over netlink
-/// that some interface has changed. Where that is forbidden nothing is told, and silence alone decides.
+/// Tells when all interfaces with the addresses of this node have lost their carrier, and when one has it again. Linux
+/// says over netlink that some interface has changed. Where that is forbidden nothing is told, and silence decides.
 /// </summary>
-internal sealed partial class CarrierWatch(IPAddress own, Action<bool> changed) : IDisposable
+internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, Action<bool> changed) : IDisposable
 {
     private const int Netlink = 16;
     private const int Raw = 3;
@@ -34,7 +34,7 @@ internal sealed partial class CarrierWatch(IPAddress own, Action<bool> changed) 
         var ignored = new byte[1];
         for (var had = true; ;)
         {
-            if (HasCarrier() != had) changed(had = !had);
+            if (addresses.Any(HasCarrier) != had) changed(had = !had);
             try
             {
                 await socket.ReceiveAsync(ignored).ConfigureAwait(false);
@@ -51,7 +51,7 @@ internal sealed partial class CarrierWatch(IPAddress own, Action<bool> changed) 
     }
 
     /// <summary>True also if no interface has the address, as with most of 127.0.0.0/8.</summary>
-    private unsafe bool HasCarrier()
+    private static unsafe bool HasCarrier(IPAddress own)
     {
         if (List(out var first) != 0) return true;
         var (family, offset) = own.AddressFamily == AddressFamily.InterNetworkV6 ? (10, 8) : (2, 4);

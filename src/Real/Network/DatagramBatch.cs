@@ -36,10 +36,11 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     }
 
     /// <summary>Sends datagrams from that one on, up to one that the kernel refuses.</summary>
+    /// <remarks>It never waits for room, or a congested network would hold up the others.</remarks>
     /// <returns>How many have left. If none has, the number of the error, negated.</returns>
     public int Send(int first)
     {
-        var sent = Send(socket.SafeHandle, _headers.AsSpan(first), Count - first, 0);
+        var sent = Send(socket.SafeHandle, _headers.AsSpan(first), Count - first, DoNotWait);
         return sent < 0 ? -Marshal.GetLastPInvokeError() : sent;
     }
 
@@ -48,7 +49,7 @@ internal sealed unsafe partial class DatagramBatch(Socket socket, int maxCount, 
     {
         Invariant.That(start + length <= LengthOf(index));
         var part = new Details { Bytes = _details[index].Bytes + start, Length = length };
-        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], 1, 0) == 1;
+        return Send(socket.SafeHandle, [_headers[index] with { Parts = &part }], 1, DoNotWait) == 1;
     }
 
     public int LengthOf(int index) => (int)_details[index].Length;

@@ -1,9 +1,11 @@
-using System.Net;
-using System.Net.Sockets;
-
 namespace Ocf.Real;
 
-/// <summary>Where the nodes listen by another configuration.</summary>
-/// <param name="EndPoints">By node.</param>
-/// <param name="Socket">Bound to the new address of this node; null if its address stays.</param>
-internal sealed record NodeAddresses(IReadOnlyList<IPEndPoint?> EndPoints, Socket? Socket);
+/// <summary>Where the nodes listen by another configuration. To dispose of it undoes its preparation.</summary>
+/// <param name="Bound">At those addresses of this node at which it does not listen yet.</param>
+internal sealed record NodeAddresses(EndPoints EndPoints, IReadOnlyList<NodeSocket> Bound) : IDisposable
+{
+    public void Dispose()
+    {
+        foreach (var socket in Bound) socket.Dispose();
+    }
+}

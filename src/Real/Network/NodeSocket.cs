@@ -3,25 +3,61 @@ using System.Net.Sockets;
 
 namespace Ocf.Real;
 
-/// <summary>The socket at which a node hears the others.</summary>
-internal static class NodeSocket
+/// <summary>A socket at which a node hears the others, with its batches for both directions.</summary>
+internal sealed class NodeSocket : IDisposable
 {
+    /// <summary>Datagrams that one system call takes.</summary>
+    public const int BatchSize = 8;
+
+    private const int MaxDatagram = 64 << 10;
+    private const int FreeBind = 15;
+
+    /// <param name="refused">Is told how many packets the system did not take.</param>
+    /// <param name="mayBeAbsent">The machine need not have the address yet.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public static Socket Bind(IPEndPoint own)
+    public NodeSocket(IPEndPoint own, Action<int> refused, bool mayBeAbsent = false)
     {
-        var socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        (Own, Socket) = (own, new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp));
         try
         {
-            if (own.AddressFamily == AddressFamily.InterNetworkV6) socket.DualMode = false;
-            SocketBuffers.Enlarge(socket);
-            socket.Bind(own);
-            ClosedPorts.Enable(socket);
-            return socket;
+            if (own.AddressFamily == AddressFamily.InterNetworkV6) Socket.DualMode = false;
+            if (mayBeAbsent) Socket.SetRawSocketOption(0, FreeBind, BitConverter.GetBytes(1));
+            SocketBuffers.Enlarge(Socket);
+            Socket.Bind(own);
+            ClosedPorts.Enable(Socket);
         }
         catch (SocketException fault)
         {
-            socket.Dispose();
+            Socket.Dispose();
             throw new ConfigurationFault($"cannot listen on {own}: {fault.Message}; is it this node's own address?");
         }
+
+        Received = new DatagramBatch(Socket, BatchSize, BatchSize * MaxDatagram);
+        Sender = new PacketSender(Socket, refused);
     }
+
+    public IPEndPoint Own { get; }
+
+    public Socket Socket { get; }
+
+    public DatagramBatch Received { get; }
+
+    public PacketSender Sender { get; }
+
+    /// <summary>Whether this machine has the address now.</summary>
+    public static bool IsLocal(IPAddress address)
+    {
+        try
+        {
+            using var trial = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+            trial.Bind(new IPEndPoint(address, 0));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
+    }
+
+    public void Dispose() => Socket.Dispose();
 }

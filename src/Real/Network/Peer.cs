@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using System.Net;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
 
-/// <summary>One other node, as the network knows it: where its packets go and which of its lives we talk to.</summary>
+/// <summary>One other node, as the network knows it: which of its lives we talk to.</summary>
 internal sealed class Peer : IDisposable
 {
     private static readonly TimeSpan GreetingGap = TimeSpan.FromMilliseconds(20);
@@ -15,22 +14,16 @@ internal sealed class Peer : IDisposable
     private long _greeted;
     private long _answered;
 
-    public Peer(ClusterKey key, NodeId self, NodeId node, byte[] own, SocketAddress address)
+    public Peer(ClusterKey key, NodeId self, NodeId node, byte[] own)
     {
         _key = key;
         _self = self.Index;
         _own = own;
         Node = node;
-        Address = address;
         Handshake = new Handshake(key, self.Index, node.Index, own);
     }
 
     public NodeId Node { get; }
-
-    public SocketAddress Address { get; set; }
-
-    /// <summary>Where it listens until it takes up the last change of its address; null if that is long ago.</summary>
-    public SocketAddress? FormerAddress { get; set; }
 
     public Handshake Handshake { get; private set; }
 

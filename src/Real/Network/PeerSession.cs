@@ -51,6 +51,8 @@ internal sealed class PeerSession : IDisposable
     /// <summary>Decrypts into <paramref name="plain"/>; says what is wrong with the packet, if anything is.</summary>
     public FrameFault TryOpen(ReadOnlySpan<byte> frame, ulong counter, Span<byte> plain)
     {
+        // With several networks every packet comes more than once.
+        if (_window.HasSeen(counter)) return FrameFault.Replayed;
         foreach (var key in _receiving)
             if (key.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain))
                 return _window.TryAccept(counter) ? FrameFault.None : FrameFault.Replayed;

@@ -1,15 +1,19 @@
 namespace Ocf.Real;
 
 /// <summary>
-/// Accepts each counter of a session once. Packets may overtake each other, so the last 1024 are remembered one by one
+/// Accepts each counter of a session once. Packets may overtake each other, so the last ones are remembered one by one
 /// and anything older is refused.
 /// </summary>
 internal sealed class ReplayWindow
 {
-    public const int Size = 1024;
+    /// <summary>Under a flood the beats of a slow network are thousands of packets behind a quick one.</summary>
+    public const int Size = 1 << 15;
 
     private readonly ulong[] _seen = new ulong[Size / 64];
     private ulong _highest;
+
+    public bool HasSeen(ulong counter) => counter <= _highest && _highest - counter < Size
+        && (_seen[counter / 64 % (Size / 64)] & 1UL << (int)(counter % 64)) != 0;
 
     /// <summary>
     /// True the first time. Call only after the packet is authenticated, or forgeries could close the window.

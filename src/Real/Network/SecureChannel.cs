@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Net;
 using System.Security.Cryptography;
 using Ocf.Kernel;
 
@@ -31,17 +30,17 @@ internal sealed class SecureChannel : IDisposable
     private readonly byte[] _opened = new byte[FrameHeader.MaxFrame];
     private ClusterKey _key;
 
-    /// <param name="endPoints">By node.</param>
-    public SecureChannel(NodeId self, IReadOnlyList<IPEndPoint?> endPoints, ClusterKey key, Transmit transmit)
+    public SecureChannel(NodeId self, NodeSet nodes, ClusterKey key, Transmit transmit)
     {
         _self = self;
         _key = key;
         _transmit = transmit;
-        Move([.. endPoints.Select(endPoint => endPoint?.Serialize())], null);
+        TalkTo(nodes);
     }
 
     /// <summary>Puts packets on their way, each but the last of <see cref="FrameHeader.MaxFrame"/> bytes.</summary>
-    public delegate void Transmit(SocketAddress to, ReadOnlySpan<byte> frames);
+    /// <param name="network">The only one to take; null for all.</param>
+    public delegate void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames);
 
     public NetworkCounters Counters { get; } = new();
 
@@ -87,20 +86,16 @@ internal sealed class SecureChannel : IDisposable
         foreach (var peer in _made) peer?.Replace(key);
     }
 
-    /// <param name="addresses">By node; a node without one is no peer.</param>
-    /// <param name="former">By node: where it may listen instead.</param>
-    public void Move(SocketAddress?[] addresses, SocketAddress?[]? former)
+    /// <summary>From now on only these nodes are peers.</summary>
+    public void TalkTo(NodeSet nodes)
     {
         Array.Clear(_peers);
-        for (var i = 0; i < addresses.Length; i++)
-        {
-            if (i == _self.Index || addresses[i] is not { } address) continue;
-            var peer = _peers[i] = _made[i] ??= new Peer(_key, _self, new NodeId((byte)i), _own, address);
-            (peer.Address, peer.FormerAddress) = (address, former?[i]);
-        }
+        foreach (var node in nodes - _self)
+            _peers[node.Index] = _made[node.Index] ??= new Peer(_key, _self, node, _own);
     }
 
-    public void Send(NodeId to, ReadOnlySpan<byte> message)
+    /// <param name="network">The only one to take; null for all.</param>
+    public void Send(NodeId to, ReadOnlySpan<byte> message, int? network = null)
     {
         if (_peers[to.Index] is not { } peer) return;
         if (peer.Session is not { } session)
@@ -110,9 +105,7 @@ internal sealed class SecureChannel : IDisposable
             return;
         }
 
-        Send(peer, session, message, peer.Address);
-        // Sealed anew, because the peer would report a copy as a replay.
-        if (peer.FormerAddress is { } former) Send(peer, session, message, former);
+        Send(peer, session, message, network);
     }
 
     /// <summary>
@@ -184,7 +177,7 @@ internal sealed class SecureChannel : IDisposable
         {
             Span<byte> answer = stackalloc byte[Handshake.FrameLength];
             peer.Handshake.WriteAnswer(answer, FrameHeader.Bound(frame), known);
-            Put(peer, answer);
+            _transmit(peer.Node, null, answer);
         }
 
         if (!peer.Knows(FrameHeader.Session(frame))) Greet(peer);
@@ -222,7 +215,7 @@ internal sealed class SecureChannel : IDisposable
         return FrameFault.None;
     }
 
-    private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, SocketAddress to)
+    private void Send(Peer peer, PeerSession session, ReadOnlySpan<byte> message, int? network)
     {
         var pieces = Math.Max(1, (message.Length + MaxPiece - 1) / MaxPiece);
         Invariant.That(pieces <= Reassembly.MaxPieces);
@@ -238,7 +231,7 @@ internal sealed class SecureChannel : IDisposable
             length += Seal(peer, session, _piece.AsSpan(0, PieceHeader + part.Length), _frames.AsSpan(length));
         }
 
-        Put(to, _frames.AsSpan(0, length), pieces);
+        _transmit(peer.Node, network, _frames.AsSpan(0, length));
     }
 
     /// <returns>The length of the packet.</returns>
@@ -256,18 +249,6 @@ internal sealed class SecureChannel : IDisposable
         if (!peer.MayGreet()) return;
         Span<byte> hello = stackalloc byte[Handshake.FrameLength];
         peer.Handshake.WriteHello(hello);
-        Put(peer, hello);
-    }
-
-    private void Put(Peer peer, ReadOnlySpan<byte> greeting)
-    {
-        Put(peer.Address, greeting, 1);
-        if (peer.FormerAddress is { } former) Put(former, greeting, 1);
-    }
-
-    private void Put(SocketAddress to, ReadOnlySpan<byte> frames, int count)
-    {
-        Counters.Sent += count;
-        _transmit(to, frames);
+        _transmit(peer.Node, null, hello);
     }
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Net.Sockets;
 using System.Net;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -13,11 +12,6 @@ namespace Ocf.Real;
 /// </summary>
 internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 {
-    private const int MaxDatagram = 64 << 10;
-
-    /// <summary>Datagrams that one system call takes.</summary>
-    private const int BatchSize = 8;
-
     /// <summary>About as many as the node acts on in one turn, so that a flood cannot starve an alarm.</summary>
     private const int MaxInTurn = 64;
 
@@ -30,29 +24,17 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private readonly WireWriter _writer = new();
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
-    private readonly NodeId _self;
-    private SocketAddress?[] _addresses;
-    private Socket _socket;
-    private DatagramBatch _received;
-    private PacketSender _sender;
-    private FormerAddresses? _former;
+    private readonly NetworkPaths _paths;
     private bool _closed;
 
-    /// <param name="endPoints">By node; the node's own is bound.</param>
+    /// <param name="endPoints">Those of this node are bound.</param>
     /// <param name="codec">Reads what the components of the cluster say.</param>
     /// <param name="deliver">Called on the thread of the poller.</param>
-    public UdpNetwork(
-        NodeId self,
-        IReadOnlyList<IPEndPoint?> endPoints,
-        ClusterKey key,
-        Codec codec,
-        Action<NodeId, Message> deliver)
+    public UdpNetwork(NodeId self, EndPoints endPoints, ClusterKey key, Codec codec, Action<NodeId, Message> deliver)
     {
-        (_self, _codec) = (self, codec);
-        _deliver = deliver;
-        _addresses = [.. endPoints.Select(endPoint => endPoint?.Serialize())];
-        (_socket, _received, _sender) = Use(NodeSocket.Bind(OwnOf(endPoints)));
-        _channel = new SecureChannel(self, endPoints, key, Transmit);
+        (_codec, _deliver) = (codec, deliver);
+        _paths = new NetworkPaths(self, endPoints, packets => Counters.TakeBack(packets));
+        _channel = new SecureChannel(self, endPoints.Nodes, key, Transmit);
         _acknowledgements = new HeldAcknowledgements((peer, acknowledge) => Seal(NodeSet.Of(peer), acknowledge));
     }
 
@@ -79,10 +61,11 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     private static long Now => Stopwatch.GetTimestamp() / (Stopwatch.Frequency / 1000);
 
-    /// <param name="poller">Its thread reads the socket.</param>
+    /// <param name="poller">Its thread reads the sockets.</param>
     public void Start(Poller poller)
     {
-        poller.WatchFirst(_socket.SafeHandle, Receive);
+        poller.WatchFirst(_paths.Sockets[0].Socket.SafeHandle, Receive);
+        foreach (var further in _paths.Sockets[1..]) poller.JoinFirst(further.Socket.SafeHandle);
         lock (_gate) _channel.GreetAll();
         Flush();
     }
@@ -96,7 +79,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             if (message is Acknowledge acknowledge)
                 foreach (var peer in to) _acknowledgements.Hold(peer, acknowledge, Now);
             else Seal(to, message);
-            if (message is not (Data or Acknowledge)) _sender.Flush();
+            if (message is not (Data or Acknowledge)) _paths.Flush();
         }
     }
 
@@ -106,9 +89,9 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             if (_closed) return;
             var now = Now;
-            if (now >= _former?.Until) Remember(null);
             _acknowledgements.ReleaseDue(now);
-            _sender.Flush();
+            _paths.Flush();
+            _paths.ForgetFormer(now);
         }
     }
 
@@ -121,7 +104,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             lock (_gate)
             {
                 lacking = _channel.AskForKey(isFormer);
-                if (!_closed) _sender.Flush();
+                _paths.Flush();
             }
 
             if (lacking.IsEmpty || tries == 0) return lacking;
@@ -143,41 +126,23 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
                 _channel.Replace(key);
     }
 
-    /// <summary>Binds the new address of this node, if it has one. Null if no node has another address.</summary>
-    /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    internal NodeAddresses? PrepareFor(IReadOnlyList<IPEndPoint?> endPoints)
+    /// <inheritdoc cref="NetworkPaths.PrepareFor"/>
+    internal NodeAddresses? PrepareFor(EndPoints endPoints)
     {
-        var own = OwnOf(endPoints);
-        lock (_gate)
-        {
-            if (endPoints.Select(each => each?.Serialize()).SequenceEqual(_addresses)) return null;
-            if (own.Serialize().Equals(_addresses[_self.Index])) return new NodeAddresses(endPoints, null);
-            // The last change is being undone.
-            if (own.Serialize().Equals(_former?.Addresses[_self.Index])) _former?.StopListening();
-            return new NodeAddresses(endPoints, NodeSocket.Bind(own));
-        }
+        lock (_gate) return _paths.PrepareFor(endPoints);
     }
 
     /// <summary>The sessions go on.</summary>
-    /// <param name="overlap">
-    /// For so long this node listens and sends at the former addresses too, because each node moves at its own moment.
-    /// </param>
+    /// <param name="overlap">For so long this node uses the former addresses too.</param>
     /// <param name="poller">Its thread calls this.</param>
     internal void Move(NodeAddresses next, TimeSpan overlap, Poller poller)
     {
         lock (_gate)
         {
-            _sender.Flush();
-            var last = _addresses;
-            _addresses = [.. next.EndPoints.Select(endPoint => endPoint?.Serialize())];
-            var former = FormerAddresses.Between(last, _addresses);
-            Remember(new FormerAddresses(former, Now + (long)overlap.TotalMilliseconds)
-            {
-                Listener = next.Socket is null ? null : (_socket, _received, _sender),
-            });
-            if (next.Socket is null) return;
-            poller.JoinFirst(next.Socket.SafeHandle);
-            (_socket, _received, _sender) = Use(next.Socket);
+            _paths.Flush();
+            _paths.Move(next, Now + (long)overlap.TotalMilliseconds);
+            _channel.TalkTo(next.EndPoints.Nodes);
+            foreach (var bound in next.Bound) poller.JoinFirst(bound.Socket.SafeHandle);
         }
     }
 
@@ -188,71 +153,46 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
         {
             if (_closed) return;
             _closed = true;
-            _former?.StopListening();
+            _paths.Dispose();
         }
 
-        _socket.Dispose();
         _channel.Dispose();
     }
 
-    private void Remember(FormerAddresses? former)
-    {
-        _former?.StopListening();
-        _former = former;
-        _channel.Move(_addresses, former?.Addresses);
-    }
-
-    private IPEndPoint OwnOf(IReadOnlyList<IPEndPoint?> endPoints)
-    {
-        var own = endPoints[_self.Index] ?? throw new ArgumentException("this node has no address", nameof(endPoints));
-        foreach (var endPoint in endPoints)
-            if (endPoint is not null && endPoint.AddressFamily != own.AddressFamily)
-                throw new ConfigurationFault($"{endPoint} and {own}: use IPv4 for all nodes, or IPv6 for all");
-        return own;
-    }
-
-    private (Socket, DatagramBatch, PacketSender) Use(Socket socket) => (
-        socket, new DatagramBatch(socket, BatchSize, BatchSize * MaxDatagram),
-        new PacketSender(socket, packets => Counters.TakeBack(packets)));
-
-    private void Transmit(SocketAddress to, ReadOnlySpan<byte> frames)
-    {
-        if (_former?.TrySend(to, frames) != true) _sender.Add(to, frames);
-    }
+    private void Transmit(NodeId to, int? network, ReadOnlySpan<byte> frames) =>
+        Counters.Sent += _paths.Add(to, network, frames) * ((frames.Length - 1) / FrameHeader.MaxFrame + 1);
 
     private void Seal(NodeSet to, Message message)
     {
         _writer.Clear();
         Codec.Encode(message, _writer);
         Invariant.That(_writer.Length <= WireWriter.MaxLength);
-        foreach (var node in to) _channel.Send(node, _writer.Written);
+        foreach (var node in to) _channel.Send(node, _writer.Written, (message as NetworkBeat)?.Network);
     }
 
-    private void TellClosed(Socket socket)
+    private void TellClosed(NodeSocket socket)
     {
-        var to = new SocketAddress(socket.AddressFamily);
+        var to = new SocketAddress(socket.Own.AddressFamily);
         var closed = NodeSet.Empty;
         // Anyone can forge such answers. The poller names the socket again for the rest.
-        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(socket, to); taken++)
-            // A node that is to move may not listen at its new address yet.
-            if (Array.IndexOf(_addresses, to) is >= 0 and var node && _former?.Addresses[node] is null)
-                closed += new NodeId((byte)node);
+        for (var taken = 0; taken < MaxInTurn && ClosedPorts.TryTake(socket.Socket, to); taken++)
+            if (_paths.NoteClosed(to) is { } node)
+                closed += node;
         foreach (var node in closed) FoundClosed?.Invoke(node);
     }
 
     private void Receive()
     {
         lock (_gate)
-        {
-            if (_former?.Listener is var (socket, received, _)) Receive(socket, received);
-            Receive(_socket, _received);
-        }
+            foreach (var socket in _paths.Sockets)
+                Receive(socket);
     }
 
-    private void Receive(Socket socket, DatagramBatch received)
+    private void Receive(NodeSocket socket)
     {
-        var (delivered, count) = (0, BatchSize);
-        for (var taken = 0; count == BatchSize && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
+        const int full = NodeSocket.BatchSize;
+        var (received, delivered, count) = (socket.Received, 0, full);
+        for (var taken = 0; count == full && delivered < MaxInTurn && taken < MaxWithRefused; taken += count)
         {
             count = received.Receive();
             // An error that an earlier packet of ours caused on its way; the socket goes on.
@@ -273,6 +213,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private bool TryDeliver(ReadOnlySpan<byte> frame)
     {
         if (_channel.Accept(frame, out var sender) is not { } bytes) return false;
+        _paths.NoteHeard(sender);
         if (_codec.DecodeMessage(bytes.Span) is { } message) _deliver(sender, message);
         else _channel.Refuse(FrameFault.Undecodable, sender);
         return true;

@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Nodes;
 using Ocf.Plugins;
@@ -109,7 +108,7 @@ internal sealed class ConfigurationFollower(
     }
 
     /// <returns>Whether the life goes on with the change, and where; null if nothing is left to do.</returns>
-    private (bool GoesOn, IPEndPoint?[]? EndPoints)? Announce(Change change, string which)
+    private (bool GoesOn, EndPoints? EndPoints)? Announce(Change change, string which)
     {
         lock (_lock)
         {
@@ -144,14 +143,14 @@ internal sealed class ConfigurationFollower(
 
     /// <summary>Whatever this machine may refuse is tried before the change takes the place of earlier ones.</summary>
     /// <returns>See <see cref="EndPointsOf"/>.</returns>
-    private IPEndPoint?[]? Try(Change change, bool isLive)
+    private EndPoints? Try(Change change, bool isLive)
     {
         try
         {
             node.Check(change.Cluster);
             var endPoints = EndPointsOf(change.Cluster);
             // An earlier change that waits may need the same address, so the socket is not kept.
-            if (isLive && endPoints is not null) node.Network.PrepareFor(endPoints)?.Socket?.Dispose();
+            if (isLive && endPoints is not null) node.Network.PrepareFor(endPoints)?.Dispose();
             return endPoints;
         }
         catch (ConfigurationFault)
@@ -161,7 +160,7 @@ internal sealed class ConfigurationFollower(
         }
     }
 
-    private void TakeUp(Change change, IPEndPoint?[]? endPoints)
+    private void TakeUp(Change change, EndPoints? endPoints)
     {
         // The plug-ins that run are those that the life has loaded.
         var next = change.Cluster with { Components = _runs.Components };
@@ -174,7 +173,7 @@ internal sealed class ConfigurationFollower(
         }
         catch
         {
-            addresses?.Socket?.Dispose();
+            addresses?.Dispose();
             _ = node.TryPrepareAsync(_runs, _kept);
             Refuse(change);
             throw;
@@ -202,9 +201,9 @@ internal sealed class ConfigurationFollower(
         Running = _refused > runs.Agreed.Number ? runs with { Agreed = new AgreedText(_refused, "") } : runs;
 
     /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
-    private IPEndPoint?[]? EndPointsOf(ClusterConfiguration next) =>
-        next.Nodes.Select(each => (each.Name, each.Address, each.Port))
-            .SequenceEqual(_runs.Nodes.Select(each => (each.Name, each.Address, each.Port)))
+    private EndPoints? EndPointsOf(ClusterConfiguration next) =>
+        next.Nodes.Select(each => (each.Name, each.Port, string.Join(' ', each.Addresses)))
+            .SequenceEqual(_runs.Nodes.Select(each => (each.Name, each.Port, string.Join(' ', each.Addresses))))
             ? null
             : EndPoints.Of(next);
 

@@ -18,7 +18,7 @@ internal static class Identity
         var found = new List<NodeId>();
         var own = LocalAddresses();
         foreach (var node in configuration.AllNodes)
-            if (own.Contains(configuration.Nodes[node.Index].Address))
+            if (own.Overlaps(configuration.Nodes[node.Index].Addresses))
                 found.Add(node);
         if (found.Count == 1) return found[0];
         throw new ConfigurationFault(

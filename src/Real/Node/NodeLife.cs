@@ -68,8 +68,8 @@ internal sealed class NodeLife(
             if (count == 1) Stop(log, commands);
             else GiveUp(log);
         });
-        var own = configuration.Nodes[self.Index];
-        log.Notice("start", $"node {name} of cluster {configuration.Name} at {own.Address}, data in {data.Location}");
+        var own = string.Join(" and ", configuration.Nodes[self.Index].Addresses);
+        log.Notice("start", $"node {name} of cluster {configuration.Name} at {own}, data in {data.Location}");
         SystemdNotifier.Ready($"node {name} of cluster {configuration.Name}");
         TellFaults(node, log);
         var said = await _ended.Task.ConfigureAwait(false);

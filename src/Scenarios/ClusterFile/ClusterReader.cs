@@ -36,7 +36,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         }
 
         var revision = values.Number(cluster.Take("revision"), "'revision'", 0, 0, 1_000_000_000);
-        var nodes = new NodesReader(values).Read(cluster.Require("nodes"), addressesNeeded);
+        var networks = NetworksText.ReadNames(values, cluster.Take("networks"));
+        var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
         if (nodes is null) return null;
 
         var names = new NodeNames(nodes, values.Diagnostics);
@@ -65,6 +66,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             groups)
         {
             Revision = revision,
+            Networks = networks,
             Locations = constraints.Locations,
             Tickets = constraints.Tickets,
             Colocations = constraints.Colocations,

@@ -1,24 +1,31 @@
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
 /// <summary>A node as a file has it.</summary>
-internal sealed record NodeEntry(string Name, Place Place, int Votes, string Address, int Port, ClockModel Clock)
+internal sealed record NodeEntry(string Name, Place Place, int Votes, int Port, ClockModel Clock)
 {
     public required NodeId Id { get; init; }
+
+    /// <summary>By network; none if the file gives none.</summary>
+    public IReadOnlyList<string> Addresses { get; init; } = [];
 
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 
     public bool IsRemote { get; init; }
 
-    public NodeConfiguration Configuration =>
-        new(Name, Votes, Address, Port) { Utilization = Utilization, IsRemote = IsRemote };
+    public NodeConfiguration Configuration => new(Name, Votes, Addresses.FirstOrDefault(""), Port)
+    {
+        FurtherAddresses = Addresses.Skip(1).ToArray(),
+        Utilization = Utilization,
+        IsRemote = IsRemote,
+    };
 }
 
 /// <summary>Reads <c>nodes</c> in its three forms: a list of names, a mapping by name, and a count.</summary>
-internal sealed class NodesReader(ValueReader values)
+/// <param name="networks">Their names; none for a single one.</param>
+internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> networks)
 {
     private bool _addressesNeeded;
 
@@ -100,7 +107,7 @@ internal sealed class NodesReader(ValueReader values)
     }
 
     private static NodeEntry Plain(string name, Place place, int position) =>
-        new(name, place, 1, "", 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
+        new(name, place, 1, 0, ClockModel.Right) { Id = new NodeId((byte)(position % NodeSet.Capacity)) };
 
     private NodeEntry ReadNode(YamlScalar name, MappingReader node, int position)
     {
@@ -111,19 +118,15 @@ internal sealed class NodesReader(ValueReader values)
         if (isRemote && votes > 0)
             values.Diagnostics.Error(
                 name.Place, Codes.Contradiction, $"the remote node '{name.Value}' cannot vote; remove 'votes'");
-        var address = values.Scalar(node.Take("address"), "'address'");
+        var addresses = NetworksText.ReadAddresses(values, node.Take("address"), networks);
         var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, 1, 65535);
-        if (address is not null && !IPAddress.TryParse(address.Value, out _))
-            values.Diagnostics.Error(
-                address.Place,
-                Codes.BadCluster,
-                $"'{address.Value}' is not an IP address; a cluster must not depend on DNS");
         var clock = ReadClock(node.Take("clock"));
         var utilization = UtilizationText.Read(values, node.Take("utilization"));
         node.NotYet("zone", "disk", "attributes");
         node.Finish();
-        return new NodeEntry(name.Value, name.Place, votes, address?.Value ?? "", address is null ? 0 : port, clock)
+        return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
         {
+            Addresses = addresses,
             Id = new NodeId((byte)number),
             Utilization = utilization,
             IsRemote = isRemote,
@@ -157,12 +160,15 @@ internal sealed class NodesReader(ValueReader values)
                 values.Diagnostics.Error(entry.Place, Codes.BadName, wrong);
             if (!seen.Add(entry.Name))
                 values.Diagnostics.Error(entry.Place, Codes.DuplicateName, $"node '{entry.Name}' is listed twice");
-            if (entry.Address == "" && _addressesNeeded)
+            if (entry.Addresses.Count == 0 && _addressesNeeded)
                 values.Diagnostics.Error(
                     entry.Place,
                     Codes.MissingKey,
                     $"node '{entry.Name}' lacks its address; write {entry.Name}: {{address: 10.0.0.1}}");
-            if (entry.Address != "" && !addresses.Add($"{entry.Address} {entry.Port}"))
+            if (entry.Addresses.Distinct().Count() < entry.Addresses.Count)
+                values.Diagnostics.Error(
+                    entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the same address in two networks");
+            else if (!entry.Addresses.All(address => addresses.Add($"{address} {entry.Port}")))
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the address and port of another node");
         }

@@ -9,6 +9,7 @@ public static class StandardTestbed
     public static IReadOnlyList<TestbedSlice> Slices { get; } =
     [
         HostingTestbed.Slice,
+        LivenessTestbed.Slice,
         MembershipTestbed.Slice,
         QuorumTestbed.Slice,
         MessagingTestbed.Slice,

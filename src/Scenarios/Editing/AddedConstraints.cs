@@ -18,7 +18,7 @@ public static class AddedConstraints
             if (wrong is not null) values.Diagnostics.Error(root.Place, Codes.UnknownWord, wrong);
             NodeEntry[] nodes =
             [
-                .. cluster.Names.Select(name => new NodeEntry(name, root.Place, 1, "", 0, ClockModel.Right)
+                .. cluster.Names.Select(name => new NodeEntry(name, root.Place, 1, 0, ClockModel.Right)
                 {
                     Id = cluster.FindNode(name) ?? default(NodeId),
                 }),

@@ -3,8 +3,10 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary>One direction between two nodes: its usual quality, and the faults that lie on it.</summary>
-internal sealed class LinkState(LinkQuality usual)
+/// <remarks>A packet travels on all networks, so it is lost only if each of them loses it.</remarks>
+internal sealed class LinkState(LinkQuality usual, int networks)
 {
+    private readonly Probability[] _losses = new Probability[networks];
     private readonly LinkQuality _usual = usual;
     private readonly List<LinkFault> _faults = [];
 
@@ -18,7 +20,14 @@ internal sealed class LinkState(LinkQuality usual)
     /// <summary>The machines whose cables a fault on this link has pulled.</summary>
     public NodeSet Unplugged { get; private set; }
 
-    public bool IsHealthy => _faults.Count == 0;
+    /// <summary>No fault lies on it, or some network has none.</summary>
+    public bool IsHealthy { get; private set; } = true;
+
+    /// <summary>By network: what is lost there by the faults of that network alone.</summary>
+    public ReadOnlySpan<Probability> Losses => _losses;
+
+    /// <summary>What is lost by the faults that are about all networks together.</summary>
+    public Probability CommonLoss { get; private set; } = usual.Loss;
 
     public bool Has(LinkFault fault) => _faults.Contains(fault);
 
@@ -49,14 +58,28 @@ internal sealed class LinkState(LinkQuality usual)
         IsCut = false;
         IsCutForGood = false;
         Unplugged = NodeSet.Empty;
+        Array.Clear(_losses);
         foreach (var fault in _faults)
         {
+            if (fault.OfOneNetwork is var (network, loss)) _losses[network] = Either(_losses[network], loss);
             Quality = Quality.With(fault.Change);
             IsCut |= fault.Cut;
             Unplugged |= fault.Unplugs;
             IsCutForGood |= fault.Cut && !fault.ComesAndGoes;
         }
+
+        var onAll = _losses.Aggregate(Both);
+        IsHealthy = onAll == Probability.Never && _faults.TrueForAll(fault => fault.OfOneNetwork is not null);
+        CommonLoss = Quality.Loss;
+        if (onAll == Probability.Always) IsCut = IsCutForGood = true;
+        else if (onAll != Probability.Never) Quality = Quality with { Loss = Either(CommonLoss, onAll) };
     }
+
+    private static Probability Both(Probability one, Probability other) =>
+        new((int)((long)one.PerMillion * other.PerMillion / Probability.Always.PerMillion));
+
+    private static Probability Either(Probability one, Probability other) =>
+        new(one.PerMillion + other.PerMillion - Both(one, other).PerMillion);
 }
 
 /// <summary>
@@ -73,6 +96,9 @@ internal sealed class LinkFault
 
     /// <summary>The machines that lose their carrier by it.</summary>
     public NodeSet Unplugs { get; init; }
+
+    /// <summary>The fault is only that one of several networks loses packets.</summary>
+    public (int Network, Probability Loss)? OfOneNetwork { get; init; }
 
     public LinkChange Change { get; init; } = LinkChange.None;
 }

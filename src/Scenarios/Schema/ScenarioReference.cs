@@ -117,6 +117,7 @@ public static class ScenarioReference
         ChaosNeeds.Switches => "a fencing device",
         ChaosNeeds.NoWatchdog => "no watchdog as a fencing device",
         ChaosNeeds.Resources => "a resource",
+        ChaosNeeds.Networks => "two networks",
         _ => "",
     };
 }

@@ -29,6 +29,7 @@ public sealed record ChaosKind(
         ChaosNeeds.Switches => cluster.Fencing.Count > 0,
         ChaosNeeds.NoWatchdog => !cluster.Fencing.Any(device => device.IsWatchdog),
         ChaosNeeds.Resources => cluster.Resources.Count > 0,
+        ChaosNeeds.Networks => cluster.Networks.Count > 1 && cluster.AllNodes.Count > 1,
         _ => true,
     };
 }
@@ -43,6 +44,7 @@ public enum ChaosNeeds
     /// <summary>A machine that stands still takes its watchdog with it, so no node can know that it is off.</summary>
     NoWatchdog,
     Resources,
+    Networks,
 }
 
 /// <summary>A drawn fault: an ordinary verb, and how long until it is undone; null if it undoes itself.</summary>

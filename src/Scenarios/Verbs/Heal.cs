@@ -6,7 +6,7 @@ public sealed record Heal(NodeSelector Nodes) : DirectVerb
     internal static VerbKind Word { get; } = new(
         "heal", VerbFamily.Network,
         """
-        description: Undoes every partition, drop, unplug, flap and change of links that touches these nodes.
+        description: Undoes every fault of links and networks that touches these nodes.
         $ref: "#/definitions/nodes"
         examples:
           - all

@@ -54,6 +54,7 @@ internal sealed class MixReader(VerbReading reading)
         ChaosNeeds.Switches => "no fencing device",
         ChaosNeeds.NoWatchdog => "a watchdog in the place of a power switch",
         ChaosNeeds.Resources => "no resource",
+        ChaosNeeds.Networks => "one network or one node only",
         _ => "one node only",
     };
 }

@@ -42,5 +42,6 @@ public static class StandardVerbs
         Chaos.Word,
         Stop.Word,
         Attribute.Word,
-        Reconfigure.Word);
+        Reconfigure.Word,
+        FailNetwork.Word);
 }

@@ -43,7 +43,8 @@ internal sealed class SimNetwork
             var name = $"{i / count}>{i % count}";
             var usual = model.QualityOf(new NodeId((byte)(i / count)), new NodeId((byte)(i % count)));
             _links[i] = new SimLink(
-                new LinkState(usual), new Dice(world.Choices, "link", name), new SimWire(world, name));
+                new LinkState(usual, world.Configuration.NetworkCount), new Dice(world.Choices, "link", name),
+                new SimWire(world, name));
         }
 
         Cables = new Cables(
@@ -67,11 +68,17 @@ internal sealed class SimNetwork
         foreach (var receiver in to) Send(from, receiver, last);
     }
 
-    /// <summary>The kernel of a machine answers a packet for which no program listens.</summary>
+    /// <summary>
+    /// The kernel of a machine answers a packet for which no program listens. The answer counts only if it comes on
+    /// every network.
+    /// </summary>
     public void AnswerClosed(NodeId machine, NodeId sender)
     {
         var link = _links[machine.Index * _world.Configuration.Nodes.Count + sender.Index];
         if (link.IsCut || link.Dice.Happens(link.Quality.Loss)) return;
+        foreach (var loss in link.State.Losses)
+            if (link.Dice.Happens(loss))
+                return;
         var delay = link.Dice.Draw(link.Quality.Latency);
         _world.Nodes[sender.Index].Schedule(delay, NodeInput.Command, 0, new PortClosed(machine));
     }
@@ -176,7 +183,9 @@ internal sealed class SimNetwork
         var (dice, quality) = (link.Dice, link.Quality);
         long waits = 0;
         if (link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits))
-            || dice.Happens(quality.Loss))
+            || (sent.Original is NetworkBeat beat
+                ? dice.Happens(link.State.CommonLoss) || dice.Happens(link.State.Losses[beat.Network])
+                : dice.Happens(quality.Loss)))
         {
             Lost++;
             _world.Simulation.Recorder?.Lost(from, to, sent.Copy, link.IsCut);

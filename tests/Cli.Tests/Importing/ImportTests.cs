@@ -72,7 +72,7 @@ public sealed class ImportTests
               <op_defaults><meta_attributes><nvpair name="timeout" value="70s"/>
                 <nvpair name="on-fail" value="block"/></meta_attributes></op_defaults>
             </configuration></cib>
-            """), ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring1_addr: ::2\n }\n}"));
+            """), ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring2_addr: ::2\n }\n}"));
         Assert.Equal(
             ["cib.xml:2", "cib.xml:4", "cib.xml:7", "cib.xml:8", "cib.xml:12", "cib.xml:15", "corosync.conf:5"],
             imported.Remarks.Select(each => $"{each.File}:{each.Line}"));
@@ -80,6 +80,20 @@ public sealed class ImportTests
         Assert.Equal(
             (90, 70, "s"),
             (resource.StartTimeout.TotalSeconds, resource.StopTimeout.TotalSeconds, resource.Parameters[0].Value));
+    }
+
+    [Theory]
+    [InlineData("ring1_addr: ::4", "::1 ::2", "ring0 ring1")]
+    [InlineData("", "::1", "")]
+    public void A_ring_that_joins_all_nodes_becomes_a_network(string secondRing, string addresses, string networks)
+    {
+        var imported = ImportedCluster.Read(
+            ("cib.xml", "<cib><configuration/></cib>"),
+            ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring1_addr: ::2\n }\n"
+                + $" node {{\n name: n2\n ring0_addr: ::3\n {secondRing}\n }}\n}}"));
+        Assert.Equal(networks, string.Join(' ', imported.Cluster.Networks));
+        Assert.Equal(addresses, string.Join(' ', imported.Cluster.Nodes[0].Addresses));
+        Assert.Equal(networks == "", imported.Remarks.Any(each => each.What.StartsWith("ring1_addr")));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -25,7 +24,7 @@ public sealed class PromotionTests
             ClusterProperties.Default with { FencingEnabled = false }, [],
             [new ResourceGroup(0, "db", [database], [0], 0, true)]);
         var place = new RealNodePlace(
-            folder.At("data"), [new(IPAddress.Loopback, 0)], ClusterKey.FromSecret(new byte[32], "c"));
+            folder.At("data"), LoopbackCluster.AnyPort, ClusterKey.FromSecret(new byte[32], "c"));
         using var node = new RealNode(cluster, new NodeId(0), place);
         node.Start();
         await UntilPromotedAsync(node).WaitAsync(span);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Text;
+using Ocf.Real;
 
 namespace Ocf.Tests;
 
@@ -21,7 +22,7 @@ public sealed class AddressChangeTests
             for (var i = 0; i < 3; i++)
             {
                 var node = cluster[i];
-                node.Take(node.Configuration, node.Network.PrepareFor(endPoints));
+                node.Take(node.Configuration, node.Network.PrepareFor(new EndPoints([endPoints])));
                 await Task.Delay(node.Configuration.Timing.Token * tokens);
             }
 

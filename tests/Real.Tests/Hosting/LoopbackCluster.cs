@@ -14,10 +14,10 @@ internal sealed class LoopbackCluster : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly ClusterConfiguration _configuration;
-    private readonly IPEndPoint[] _endPoints;
     private readonly RealNode?[] _nodes;
 
-    public LoopbackCluster(int nodes, IPAddress address)
+    /// <param name="addresses">One for each network.</param>
+    public LoopbackCluster(int nodes, params IPAddress[] addresses)
     {
         string[] names = [.. Enumerable.Range(0, nodes).Select(i => $"n{i}")];
         _configuration = new ClusterConfiguration(
@@ -27,10 +27,19 @@ internal sealed class LoopbackCluster : IDisposable
             TimingOptions.Default,
             ClusterProperties.Default with { FencingEnabled = false },
             [],
-            []);
-        _endPoints = FreeEndPoints(nodes, address);
+            [])
+        {
+            Networks = addresses.Length > 1 ? [.. addresses.Select((_, i) => $"net{i}")] : [],
+        };
+        Networks = [.. addresses.Select(address => FreeEndPoints(nodes, address))];
         _nodes = new RealNode?[nodes];
     }
+
+    /// <summary>For a node that is alone.</summary>
+    public static EndPoints AnyPort { get; } = new([[new IPEndPoint(IPAddress.Loopback, 0)]]);
+
+    /// <summary>By network and node, as the next node to start takes them.</summary>
+    public IPEndPoint[][] Networks { get; }
 
     public RealNode this[int node] => _nodes[node] ?? throw new InvalidOperationException($"n{node} is not running");
 
@@ -49,7 +58,7 @@ internal sealed class LoopbackCluster : IDisposable
     public void Start(int node, byte key = 3, Func<ClusterConfiguration, ClusterConfiguration>? change = null)
     {
         var secret = ClusterKey.FromSecret(Enumerable.Repeat(key, 32).ToArray(), "loopback");
-        var place = new RealNodePlace(_folder.At($"n{node}"), _endPoints, secret);
+        var place = new RealNodePlace(_folder.At($"n{node}"), new EndPoints(Networks), secret);
         var configuration = change?.Invoke(_configuration) ?? _configuration;
         var log = new NodeLog(Stream.Synchronized(Log), LogFormat.Text, $"n{node}");
         var started = new RealNode(configuration, new NodeId((byte)node), place, new NodeEvents(configuration, log));

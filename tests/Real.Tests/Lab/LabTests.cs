@@ -144,6 +144,16 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Empty(LeftBy(run));
     }
 
+    /// <summary>CM1, LV1.</summary>
+    [Fact]
+    public async Task Each_of_two_networks_fails_and_no_member_is_lost()
+    {
+        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("two-networks.yaml"));
+        output.WriteLine(run.Output);
+        Assert.Equal(0, await run.EndAsync(0));
+        Assert.Matches("held +sometimes +only-the-cable", run.Output);
+    }
+
     [Fact]
     public async Task A_node_whose_cable_is_pulled_knows_why_it_hears_nothing()
     {

@@ -18,14 +18,14 @@ public sealed class PacketTrainTests
         const int noChecksums = 11;
         using var peer = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
         using var network = new UdpNetwork(
-            new NodeId(0), [new(IPAddress.Loopback, 0), peer.Client.LocalEndPoint as IPEndPoint],
+            new NodeId(0), new EndPoints([[new(IPAddress.Loopback, 0), peer.Client.LocalEndPoint as IPEndPoint]]),
             ClusterKey.FromSecret(new byte[32], "c"), Composition.Codec, (_, _) => { });
-        SocketOf(network).SetRawSocketOption(socketLevel, noChecksums, BitConverter.GetBytes(1));
+        PathsOf(network).Sockets[0].Socket.SetRawSocketOption(socketLevel, noChecksums, BitConverter.GetBytes(1));
         using var poller = new Poller();
         network.Start(poller);
         Assert.NotEmpty((await peer.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(20))).Buffer);
     }
 
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_socket")]
-    private static extern ref Socket SocketOf(UdpNetwork network);
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_paths")]
+    private static extern ref NetworkPaths PathsOf(UdpNetwork network);
 }

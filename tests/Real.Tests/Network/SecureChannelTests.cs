@@ -1,4 +1,3 @@
-using System.Net;
 using CsCheck;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -27,14 +26,12 @@ public sealed class SecureChannelTests
     public void A_removed_peer_is_not_heard_and_goes_on_with_its_session_when_it_is_added_again()
     {
         var wire = new Wire(2);
-        SocketAddress?[] both =
-            [.. Enumerable.Range(9000, 2).Select(i => new IPEndPoint(IPAddress.Loopback, i).Serialize())];
         wire.Connect();
         wire.Send(0, 1, "before");
-        wire.Channels[0].Move(both[..1], null);
+        wire.Channels[0].TalkTo(NodeSet.FirstNodes(1));
         wire.Send(1, 0, "removed");
         wire.Settle();
-        wire.Channels[0].Move(both, null);
+        wire.Channels[0].TalkTo(NodeSet.FirstNodes(2));
         wire.Send(0, 1, "after");
         wire.Settle();
         Assert.Equal([(1, 0, "before"), (1, 0, "after")], wire.Arrived);

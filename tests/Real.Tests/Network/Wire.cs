@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -10,11 +9,11 @@ namespace Ocf.Tests;
 /// </summary>
 internal sealed class Wire
 {
-    private readonly IPEndPoint[] _endPoints;
+    private readonly NodeSet _nodes;
 
     public Wire(int nodes)
     {
-        _endPoints = [.. Enumerable.Range(0, nodes).Select(i => new IPEndPoint(IPAddress.Loopback, 9000 + i))];
+        _nodes = NodeSet.FirstNodes(nodes);
         Channels = [.. Enumerable.Range(0, nodes).Select(i => Open(i, Key()))];
     }
 
@@ -31,10 +30,10 @@ internal sealed class Wire
 
     /// <summary>A new life of a node.</summary>
     public SecureChannel Open(int node, ClusterKey key) => new(
-        new NodeId((byte)node), _endPoints, key, (to, frames) =>
+        new NodeId((byte)node), _nodes, key, (to, _, frames) =>
         {
             foreach (var frame in frames.ToArray().Chunk(FrameHeader.MaxFrame))
-                InFlight.Add((PortOf(to) - 9000, frame));
+                InFlight.Add((to.Index, frame));
         });
 
     public void Send(int from, int to, string text) =>
@@ -63,7 +62,4 @@ internal sealed class Wire
         foreach (var channel in Channels) channel.GreetAll();
         Settle();
     }
-
-    private static int PortOf(SocketAddress address) =>
-        ((IPEndPoint)new IPEndPoint(IPAddress.Any, 0).Create(address)).Port;
 }

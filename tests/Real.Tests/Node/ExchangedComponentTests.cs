@@ -33,7 +33,7 @@ public sealed class ExchangedComponentTests : IDisposable
             [], []) { Components = [other] };
         Composition.Check(cluster);
         var key = ClusterKey.FromSecret(new byte[32], "c");
-        var place = new RealNodePlace(_folder.At("data"), [new(System.Net.IPAddress.Loopback, 0)], key);
+        var place = new RealNodePlace(_folder.At("data"), LoopbackCluster.AnyPort, key);
         using var node = new RealNode(cluster, new NodeId(0), place);
         Assert.Equal("only", new StatusWriter(node).Take(node.Stack, isAsked: true).Node);
     }

@@ -39,6 +39,7 @@ public sealed class ScenarioReferenceTests
             ocf: 1
             name: example
             cluster:
+              networks: [lan, backup]
               nodes: [n1, n2, n3]
               fencing: [{"{"}id: pdu, agent: "sim:power-switch"{"}"}]
               resources: [{"{"}id: vip, agent: "ocf:heartbeat:Dummy"{"}"}]

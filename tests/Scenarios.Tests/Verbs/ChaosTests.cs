@@ -4,7 +4,8 @@ namespace Ocf.Tests;
 
 public sealed class ChaosTests
 {
-    private static IEnumerable<ChaosKind> Unasked => StandardVerbs.All.Faults.Where(kind => !kind.IsOnRequest);
+    private static IEnumerable<ChaosKind> Unasked =>
+        StandardVerbs.All.Faults.Where(kind => !kind.IsOnRequest && kind.Needs != ChaosNeeds.Networks);
 
     [Fact]
     public void Without_a_mix_every_safe_kind_is_in_it()

@@ -46,7 +46,7 @@ public sealed class FaultKindTests
 
     private static IEnumerable<ChaosDeed> Draw(ChaosKind kind)
     {
-        var cluster = Sample.Read(Sample.Text()).Cluster;
+        var cluster = Sample.Read(Sample.Text(cluster: "networks: [lan, backup]")).Cluster;
         var state = 1UL;
         for (var i = 0; i < Draws; i++) yield return kind.Draw(new ChaosDraw(cluster, Below, Left));
 

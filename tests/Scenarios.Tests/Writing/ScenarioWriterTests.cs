@@ -28,6 +28,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, link: {to: bob, corrupt: 3%, bandwidth: 9600bit, queue: 2kB, drop-larger: 1200B}}
         - {after: 1s, partition: bridge}
         - {after: 1s, unplug: bob, for: 2s}
+        - {after: 1s, fail-network: {network: lan, node: bob, loss: 40%}, for: 2s}
         - {after: 1s, flap: {from: alice, up: 1s..2s, down: 500ms, both-ways: false}, for: 5s}
         - {after: 1s, kill: {node: bob, process: agent}}
         - {after: 1s, crash: {node: bob, down-for: 100ms, boots-in: 1s..2s}}
@@ -75,7 +76,8 @@ public sealed class ScenarioWriterTests
     private static Scenario Full => Sample.Read(Sample.Text(
         expect: Claims.Replace("\n", "\n  "),
         steps: Everything.Replace("\n", "\n  "),
-        cluster: "timing: {token: 2s}\n  properties: {no-quorum-policy: freeze, resource-stickiness: INFINITY}",
+        cluster: "timing: {token: 2s}\n  properties: {no-quorum-policy: freeze, resource-stickiness: INFINITY}\n"
+            + "  networks: [lan, backup]",
         top: "summary: \"It's a \\\"test\\\": #1\"\ntags: [a, b]\nseeds: [1, 5..9]\nlimit: 90m\noutcome: unknown"));
 
     [Theory, MemberData(nameof(Files))]

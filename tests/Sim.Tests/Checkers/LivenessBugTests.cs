@@ -50,6 +50,18 @@ public sealed class LivenessBugTests
             "manager", changed => new ConnectivityChanged(changed.Connectivity with { Flapping = default })),
         "on-the-flapping-node");
 
+    [Fact]
+    public void Beats_that_count_for_every_network_are_noticed() => AssertFails(
+        "liveness/a-failed-network-is-reported-and-disturbs-no-member",
+        Planting.Hears<NetworkBeat>("liveness", beat => beat with { Network = (int)(beat.Number % 2) }),
+        "mended");
+
+    [Fact]
+    public void A_network_that_is_blamed_for_the_beats_of_an_earlier_life_is_noticed() => AssertFails(
+        "liveness/a-silent-node-is-not-blamed-on-a-network",
+        Planting.Does<NetworkBeat>("liveness", beat => beat.Network == 0 ? beat : beat with { Incarnation = 1 }),
+        "false-alarm");
+
     private static void AssertFails(string name, RunOptions planted, string claim)
     {
         var scenario = ScenarioTexts.File(Path.Combine(MuseumSwarm.Root, "scenarios", $"{name}.yaml"));

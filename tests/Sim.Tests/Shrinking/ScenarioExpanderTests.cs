@@ -11,6 +11,7 @@ public sealed class ScenarioExpanderTests
         seeds: 1..5
         limit: 10m
         cluster:
+          networks: [lan, backup]
           nodes: [n1, n2, n3, n4, n5]
           fencing:
             - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..3s}
@@ -37,6 +38,7 @@ public sealed class ScenarioExpanderTests
           - {at: 193s, suspend: {node: random, for: 100ms..900ms}}
           - {at: 195s, slow: {node: any, takes: 1ms..5ms}, for: 1s..2s}
           - {at: 196s, unplug: random, for: 100ms..200ms}
+          - {at: 196s, fail-network: {network: lan, node: random}, for: 1s..2s}
           - {at: 197s, clock-freeze: {node: random, for: 100ms..400ms}}
           - {at: 198s, kill: {node: any, process: agent}}
           - {at: 198s, move: {resource: vip, to: random}, for: 1s}

@@ -13,7 +13,8 @@ namespace Ocf.Nodes;
 /// <param name="detectors">Makes the detector for the link from a peer; null leaves it at a token.</param>
 public sealed class HeartbeatLiveness(
     NodeId self, NodeSet members, TimingOptions timing, ulong configuration, Func<NodeId, string> nameOf,
-    Func<NodeId, ILinkDetector?>? detectors = null) : IComponent, IDescribed, IReported
+    Func<NodeId, ILinkDetector?>? detectors = null, IReadOnlyList<string>? networks = null)
+    : IComponent, IDescribed, IReported
 {
     private readonly FailureDetector _peers = new(members - self, timing, detectors);
     private readonly DiskWatch _disk = new(timing);
@@ -39,11 +40,12 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
-    public IEnumerable<string> Warnings => _disk.IsSlow ? ["has a slow disk, so the others recover without it"] : [];
+    public IEnumerable<string> Warnings =>
+        _disk.IsSlow ? Reports.Warnings.Append("has a slow disk, so the others recover without it") : Reports.Warnings;
 
     public IEnumerable<StatusValue> Status => Reports.Status();
 
-    private PeerReports Reports => field ??= new PeerReports(self, _others, _peers, _trips, _heard, nameOf);
+    private PeerReports Reports => field ??= new(self, _others, _peers, _trips, _heard, nameOf, networks ?? []);
 
     public void Step(in Input input, Effects effects)
     {
@@ -54,6 +56,9 @@ public sealed class HeartbeatLiveness(
                 break;
             case BeatDue:
                 OnBeatDue(input.Now, effects);
+                break;
+            case NetworkBeat beat:
+                Reports.Hear(input.Now, input.From, beat);
                 break;
             case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
                 // A node whose own alarm is late judges with its next heartbeat, when it has read what waits for it.
@@ -102,12 +107,8 @@ public sealed class HeartbeatLiveness(
 
     public void Describe(StateText state)
     {
-        state.Add("hears", Hears);
-        foreach (var peer in Hears)
-            state.Add($"{state.NameOf(peer)} hears", _heard[peer.Index].Hears);
-        if (!(Doubts - self).IsEmpty) state.Add("loses many heartbeats of", Doubts - self);
+        Reports.Describe(state);
         if (_disk.IsSlow) state.Add("has a slow disk", true);
-        if (_peers.Processor.IsSlow) state.Add("has a slow processor", true);
         state.Add("departed", _farewell.HasBegun);
     }
 
@@ -119,7 +120,7 @@ public sealed class HeartbeatLiveness(
         _heard = Heartbeat.Among(_heard, next.AllNodes);
         _peers.Take(_others);
         _trips.Take(next.AllNodes);
-        Reports.Take(_others, _heard);
+        Reports.Take(_others, _heard, next.Networks);
         _peers.Pace.Take(now, next.Timing, _fitness.Take(now, next));
         _disk.Take(next.Timing);
         _farewell.Take(next.Timing);
@@ -199,6 +200,7 @@ public sealed class HeartbeatLiveness(
         Doubts = _disk.IsSlow ? _peers.Lossy + self : _peers.Lossy;
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (Doubts != doubts || _peers.Processor.IsSlow != wasSlow) Tell(effects);
+        if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
         ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
     }

@@ -12,7 +12,7 @@ public static class LivenessKinds
     {
         RunsOnRemoteNodes = true,
         Create = node => Make(node, null),
-        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire],
+        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire],
         Hears =
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
@@ -24,7 +24,7 @@ public static class LivenessKinds
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
             typeof(DiskAsked), typeof(PeerJudged),
         ],
-        Tells = [typeof(GoodbyeSaid)],
+        Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged)],
         HearsLate = true,
     };
 
@@ -39,7 +39,7 @@ public static class LivenessKinds
 
     private static HeartbeatLiveness Make(ComponentContext node, Func<NodeId, ILinkDetector?>? detectors) => new(
         node.Self, node.Configuration.AllNodes, node.Configuration.Timing, SettingList.Of(node.Configuration).Hash,
-        peer => node.Configuration.NameOf(peer), detectors)
+        peer => node.Configuration.NameOf(peer), detectors, node.Configuration.Networks)
     {
         MayActAlone = LetsActAlone(node.Configuration),
     };

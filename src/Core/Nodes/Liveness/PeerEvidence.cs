@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -35,6 +36,7 @@ public enum PeerCondition
 /// <param name="HasSlowProcessor">The peer says that many of its own alarms are late.</param>
 /// <param name="RoundTrip">The last time to the peer and back, if the peer is heard and has answered.</param>
 /// <param name="LacksCarrier">The peer is not heard, and the interface of this node has no carrier.</param>
+/// <param name="Networks">Each of several networks by itself, while the peer is heard; else none.</param>
 [Wire]
 public sealed partial record PeerEvidence(
     [Max(255)] string Node,
@@ -49,11 +51,13 @@ public sealed partial record PeerEvidence(
     bool HasSlowDisk,
     bool HasSlowProcessor,
     TimeSpan? RoundTrip,
-    bool LacksCarrier)
+    bool LacksCarrier,
+    [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NetworkEvidence> Networks)
 {
     /// <summary>The peer is alive, and neither end has a complaint.</summary>
     public bool IsWell =>
-        Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk || HasSlowProcessor);
+        Condition == PeerCondition.Alive && !(IsLossy || IsLossyThere || IsOneWay || HasSlowDisk || HasSlowProcessor)
+        && Networks.All(network => network.Complaint is null);
 
     /// <summary>The condition and its reasons for people, as in "dead: no heartbeat within 1000 ms".</summary>
     public string Verdict
@@ -68,6 +72,7 @@ public sealed partial record PeerEvidence(
             if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
             if (IsOneWay) reasons.Add("it does not hear this node");
+            reasons.AddRange(Networks.Select(network => network.Complaint).OfType<string>());
             if (HasSlowDisk) reasons.Add("its disk is slow");
             if (HasSlowProcessor) reasons.Add("its processor is slow");
             var word = Condition.ToString().ToLowerInvariant();

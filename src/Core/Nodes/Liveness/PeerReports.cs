@@ -7,21 +7,41 @@ namespace Ocf.Nodes;
 /// depends on these reports.
 /// </summary>
 /// <param name="heard">By node index: the last heartbeat of each peer.</param>
+/// <param name="networks">Their names; none for a single one.</param>
 internal sealed class PeerReports(
     NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, Heartbeat[] heard,
-    Func<NodeId, string> nameOf)
+    Func<NodeId, string> nameOf, IReadOnlyList<string> networks)
 {
     private Judgement[] _told = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
+    private NodeSet _withOtherNetworks;
 
     /// <summary>A heartbeat or a goodbye has brought news since the last report.</summary>
     public bool HasNews { get; set; }
 
-    public void Take(NodeSet peers, Heartbeat[] said)
+    /// <summary>Null with a single network.</summary>
+    public NetworkWatch? Networks { get; private set; } = networks.Count > 1 ? new(self, networks) : null;
+
+    public IEnumerable<string> Warnings =>
+        from network in (Networks?.Names ?? []).Index()
+        let peers = Networks?.ImpairedOn(network.Index, detector.Hears) ?? NodeSet.Empty
+        where !peers.IsEmpty
+        select $"finds the network {network.Item} lossy or down to {NamesOf(peers)}; check its cables and switches";
+
+    public void Take(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
     {
         Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
         (others, heard) = (peers, said);
         peers.MakeRoomIn(ref _told);
+        if (next.SequenceEqual(Networks?.Names ?? [])) return;
+        (Networks, HasNews, _withOtherNetworks) = (next.Count > 1 ? new(self, next) : null, true, detector.Hears);
+    }
+
+    public void Hear(Instant now, NodeId from, NetworkBeat beat)
+    {
+        Invariant.That(others.Contains(detector.Hears));
+        if (detector.Hears.Contains(from) && Networks?.Hear(now, from, beat) == true)
+            (HasNews, _withOtherNetworks) = (true, _withOtherNetworks + from);
     }
 
     /// <summary>
@@ -36,10 +56,13 @@ internal sealed class PeerReports(
         foreach (var peer in others)
         {
             var judgement = Judge(peer);
-            if (judgement == _told[peer.Index]) continue;
+            if (judgement == _told[peer.Index] && !_withOtherNetworks.Contains(peer)) continue;
             _told[peer.Index] = judgement;
             effects.Raise(new PeerJudged(peer, EvidenceOf(peer, now)));
+            if (Networks is not null) effects.Raise(new NetworksJudged(peer));
         }
+
+        _withOtherNetworks = NodeSet.Empty;
     }
 
     public LivenessTold All(Instant now)
@@ -55,21 +78,42 @@ internal sealed class PeerReports(
         Invariant.That(others.Contains(detector.Hears));
         var values = new List<StatusValue>();
         if (detector.Processor.IsSlow) values.Add(new("slow processor", Flag: true));
+        if (Networks is { } watch)
+            values.Add(new(
+                "impaired links", watch.Names.Select((_, i) => watch.ImpairedOn(i, detector.Hears).Count).Sum()));
         foreach (var peer in detector.Hears)
             if (trips.To(peer) is { } trip)
                 values.Add(new($"microseconds to {nameOf(peer)} and back", trip.Ticks / TimeSpan.TicksPerMicrosecond));
         return values;
     }
 
+    public void Describe(StateText state)
+    {
+        Invariant.That(!detector.Lossy.Contains(self));
+        state.Add("hears", detector.Hears);
+        foreach (var peer in detector.Hears) state.Add($"{state.NameOf(peer)} hears", heard[peer.Index].Hears);
+        if (!detector.Lossy.IsEmpty) state.Add("loses many heartbeats of", detector.Lossy);
+        if (detector.Processor.IsSlow) state.Add("has a slow processor", true);
+    }
+
+    private string NamesOf(NodeSet peers)
+    {
+        Invariant.That(others.Contains(peers));
+        var names = new List<string>();
+        foreach (var peer in peers) names.Add(nameOf(peer));
+        return string.Join(", ", names);
+    }
+
     private PeerEvidence EvidenceOf(NodeId peer, Instant now)
     {
-        var (state, judged) = (detector[peer], Judge(peer));
+        var (state, judged, isHeard) = (detector[peer], Judge(peer), detector.Hears.Contains(peer));
         Invariant.That(state.IsHeard == (judged.Condition != PeerCondition.Unknown));
         var silence = state.IsHeard && state.LastHeard < now ? now - state.LastHeard : TimeSpan.Zero;
         return new PeerEvidence(
             nameOf(peer), judged.Condition, silence, detector.SuspicionOf(peer, silence), state.Missed, state.IsClosed,
             judged.IsLossy, judged.IsLossyThere, judged.IsOneWay, judged.HasSlowDisk, judged.HasSlowProcessor,
-            detector.Hears.Contains(peer) ? trips.To(peer) : null, judged.LacksCarrier);
+            isHeard ? trips.To(peer) : null, judged.LacksCarrier,
+            isHeard && Networks is not null ? Networks.EvidenceOf(peer, now) : []);
     }
 
     /// <summary>What a silent peer said last is out of date, so it is left out.</summary>

@@ -1,0 +1,51 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Finds out which of several networks fail (paper 4.2.1 and 4.2.2). Every message travels on all networks, so no
+/// decision of the cluster rests on this. It shows an administrator a loss of redundancy that nothing else would show.
+/// </summary>
+/// <param name="names">Of the networks; at least two.</param>
+internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
+{
+    private readonly PeerNetworks?[] _peers = new PeerNetworks?[NodeSet.Capacity];
+
+    public IReadOnlyList<string> Names => names;
+
+    public void Beat(NodeSet peers, ulong incarnation, ulong number, Effects effects)
+    {
+        Invariant.That(names.Count > 1 && !peers.Contains(self));
+        var impaired = new NodeSet[names.Count];
+        for (var network = 0; network < names.Count; network++)
+            foreach (var peer in peers)
+                if (_peers[peer.Index]?.IsImpairedHere(network) == true)
+                    impaired[network] += peer;
+        for (var network = 0; network < names.Count; network++)
+            effects.Send(peers, new NetworkBeat(network, incarnation, number, impaired));
+    }
+
+    /// <inheritdoc cref="PeerNetworks.Hear"/>
+    public bool Hear(Instant now, NodeId from, NetworkBeat beat)
+    {
+        Invariant.That(from != self);
+        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Hear(now, beat);
+    }
+
+    /// <summary>Those of the peers for which the network is lossy or down in either direction.</summary>
+    public NodeSet ImpairedOn(int network, NodeSet peers)
+    {
+        Invariant.That(network < names.Count);
+        foreach (var peer in peers)
+            if (_peers[peer.Index]?.IsImpaired(network) != true)
+                peers -= peer;
+        return peers;
+    }
+
+    /// <summary>Empty before the first beat of the peer.</summary>
+    public NetworkEvidence[] EvidenceOf(NodeId peer, Instant now)
+    {
+        Invariant.That(peer != self);
+        return _peers[peer.Index] is { } known ? [.. names.Select((name, i) => known.EvidenceOf(i, name, now))] : [];
+    }
+}

@@ -1,0 +1,160 @@
+using System.Net;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The ways on which packets leave a node (paper 4.2.2): one for each network, and after a change those to the former
+/// addresses. A packet takes all of them, and its receiver keeps the first copy. So nothing has to notice that a
+/// network has failed, and no packet waits for that.
+/// </summary>
+/// <remarks>The caller keeps two threads from using it at once.</remarks>
+internal sealed class NetworkPaths : IDisposable
+{
+    private readonly NodeId _self;
+    private readonly Action<int> _refused;
+    private Path[] _current = [];
+    private Path[] _former = [];
+    private long _formerUntil;
+
+    /// <param name="refused">Is told how many packets the system did not take.</param>
+    /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
+    public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> refused)
+    {
+        (_self, _refused) = (self, refused);
+        // An interface that is down may have no address. The node must start on its other networks then.
+        var own = endPoints.Of(self);
+        var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
+        Move(Bind(endPoints, mayBeAbsent), 0);
+    }
+
+    /// <summary>Each socket once, also those at former addresses.</summary>
+    public NodeSocket[] Sockets { get; private set; } = [];
+
+    /// <param name="network">The only one to take; null for all.</param>
+    /// <returns>How many paths the packets take.</returns>
+    public int Add(NodeId to, int? network, ReadOnlySpan<byte> frames)
+    {
+        var taken = 0;
+        for (var i = 0; i < _current.Length; i++)
+            if ((network ?? i) == i && _current[i].TryAdd(to, frames))
+                taken++;
+        for (var i = 0; i < _former.Length; i++)
+            if ((network ?? i) == i && _former[i].TryAdd(to, frames))
+                taken++;
+        return taken;
+    }
+
+    public void Flush()
+    {
+        foreach (var socket in Sockets) socket.Sender.Flush();
+    }
+
+    /// <param name="now">In milliseconds, as all times here.</param>
+    public void ForgetFormer(long now)
+    {
+        if (_former.Length > 0 && now >= _formerUntil) Keep(_current, []);
+    }
+
+    /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
+    /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
+    public NodeAddresses? PrepareFor(EndPoints next)
+    {
+        if (next.Networks.Count == _current.Length
+            && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To)))
+            return null;
+        // The last change is being undone. The former socket could be closed before the next one is taken up.
+        if (next.Of(_self).Any(own => SocketAt(own, _current) is null && SocketAt(own, _former) is not null))
+            Keep(_current, []);
+        return Bind(next, mayBeAbsent: false);
+    }
+
+    /// <param name="until">
+    /// So long this node listens and sends at the former addresses too, because each node moves at its own moment.
+    /// </param>
+    public void Move(NodeAddresses next, long until)
+    {
+        NodeSocket[] sockets = [.. next.Bound, .. Sockets];
+        var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
+        Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
+        _formerUntil = until;
+        Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
+    }
+
+    /// <summary>
+    /// Notes that the machine at that address has no program for a packet. An answer on one of several networks may
+    /// come from a firewall or from another machine, and would shorten the patience with a node that is well.
+    /// </summary>
+    /// <returns>The node, once each network has said so since the node was heard.</returns>
+    public NodeId? NoteClosed(SocketAddress address)
+    {
+        foreach (var path in _current)
+        {
+            if (Array.IndexOf(path.To, address) is not (>= 0 and var index)) continue;
+            var node = new NodeId((byte)index);
+            path.Closed += node;
+            // A node that is to move may not listen at its new address yet.
+            if (_current.All(each => each.Closed.Contains(node)) && _former.All(each => each.AddressOf(node) is null))
+                return node;
+        }
+
+        return null;
+    }
+
+    public void NoteHeard(NodeId node)
+    {
+        foreach (var path in _current) path.Closed -= node;
+    }
+
+    public void Dispose() => Keep([], []);
+
+    private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
+        [.. network.Select(each => each?.Serialize())];
+
+    private static NodeSocket? SocketAt(IPEndPoint own, Path[] paths) =>
+        Array.Find(paths, path => path.From.Own.Equals(own))?.From;
+
+    private NodeAddresses Bind(EndPoints next, bool mayBeAbsent)
+    {
+        var bound = new List<NodeSocket>();
+        var addresses = new NodeAddresses(next, bound);
+        try
+        {
+            foreach (var own in next.Of(_self).Where(own => SocketAt(own, _current) is null))
+                bound.Add(new NodeSocket(own, _refused, mayBeAbsent));
+            return addresses;
+        }
+        catch (ConfigurationFault)
+        {
+            addresses.Dispose();
+            throw;
+        }
+    }
+
+    private void Keep(Path[] current, Path[] former)
+    {
+        NodeSocket[] used = [.. current.Concat(former).Select(path => path.From).Distinct()];
+        foreach (var socket in Sockets.Except(used)) socket.Dispose();
+        (_current, _former, Sockets) = (current, former, used);
+    }
+
+    /// <param name="To">By node; null where nothing is sent.</param>
+    private sealed record Path(NodeSocket From, SocketAddress?[] To)
+    {
+        /// <summary>The nodes whose port was found closed.</summary>
+        public NodeSet Closed { get; set; }
+
+        public SocketAddress? AddressOf(NodeId node) => node.Index < To.Length ? To[node.Index] : null;
+
+        public bool TryAdd(NodeId node, ReadOnlySpan<byte> frames)
+        {
+            if (AddressOf(node) is not { } address) return false;
+            From.Sender.Add(address, frames);
+            return true;
+        }
+
+        /// <summary>Keeps the former socket, since the new one may be of another family or subnet.</summary>
+        public Path Without(Path? next) =>
+            new(From, [.. To.Select((each, i) => Equals(each, next?.To.ElementAtOrDefault(i)) ? null : each)]);
+    }
+}

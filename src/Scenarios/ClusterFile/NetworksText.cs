@@ -1,0 +1,55 @@
+using System.Net;
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads the names of the networks of a cluster, and the addresses of a node in them.</summary>
+internal static class NetworksText
+{
+    public static IReadOnlyList<string> ReadNames(ValueReader values, YamlNode? networks)
+    {
+        var (names, items) = (new List<string>(), values.List(networks, "'networks'"));
+        foreach (var item in items)
+        {
+            if (values.Scalar(item, "a network's name") is not { } name) continue;
+            if (Names.Check(name.Value, "network's name") is { } wrong)
+                values.Diagnostics.Error(name.Place, Codes.BadName, wrong);
+            if (names.Contains(name.Value))
+                values.Diagnostics.Error(name.Place, Codes.DuplicateName, $"network '{name.Value}' is listed twice");
+            names.Add(name.Value);
+        }
+
+        if (networks is YamlSequence && items.Count is < 2 or > ClusterConfiguration.MaxNetworks)
+            values.Diagnostics.Error(
+                networks.Place, Codes.BadCluster,
+                $"'networks' names 2 to {ClusterConfiguration.MaxNetworks} networks; leave it out for a single one");
+        return names;
+    }
+
+    /// <param name="networks">Their names; none for a single network.</param>
+    /// <returns>One for each network; none if the node has no <c>address</c>.</returns>
+    public static IReadOnlyList<string> ReadAddresses(
+        ValueReader values, YamlNode? address, IReadOnlyList<string> networks)
+    {
+        if (address is null) return [];
+        var (addresses, items) = (new List<string>(), address is YamlSequence list ? list.Items : [address]);
+        foreach (var item in items)
+        {
+            if (values.Scalar(item, "'address'") is not { } text) continue;
+            if (!IPAddress.TryParse(text.Value, out _))
+                values.Diagnostics.Error(
+                    text.Place, Codes.BadCluster,
+                    $"'{text.Value}' is not an IP address; a cluster must not depend on DNS");
+            addresses.Add(text.Value);
+        }
+
+        if (items.Count != Math.Max(1, networks.Count))
+            values.Diagnostics.Error(
+                address.Place, Codes.BadCluster,
+                networks.Count == 0
+                    ? "a node has one address, unless the cluster names several networks: networks: [lan, backup]"
+                    : $"a node has one address in each network; write address: [{string.Join(", ", networks)}] with "
+                    + "the addresses in the place of the names");
+        return addresses;
+    }
+}
