@@ -65,7 +65,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
         _lossy = NodeSet.Empty;
-        var excluded = view?.Level >= DoubtsSince ? BadLinks(picture, view.Nodes, isSpent) : NodeSet.Empty;
+        var excluded = view?.Level >= DoubtsSince ? BadLinks(picture, view, isSpent) : NodeSet.Empty;
         excluded |= Refused(picture, refused, picture.Reachable - excluded);
         // What an excluded node says it hears may be long gone.
         var others = picture.HeardBy(picture.Reachable - excluded) - excluded;
@@ -252,16 +252,18 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// of losses, and delay each agreement. A member stays as long as no contact is lost, and where the others are no
     /// majority, these nodes are as good as any.
     /// </summary>
-    private NodeSet BadLinks(Connectivity picture, NodeSet members, bool isSpent)
+    private NodeSet BadLinks(Connectivity picture, View view, bool isSpent)
     {
+        var members = view.Nodes;
         // Where most votes are in a view without this node, its own view is over and the members there judge.
         if (!HaveMostVotes(members) || !(Members.IsEmpty || Members.Contains(self))) return NodeSet.Empty;
-        var bad = NodeSet.Empty;
+        // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
+        var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
         foreach (var node in picture.Reachable | members)
         {
             var inDoubt = picture.BadLinksOf(node, members, members & picture.Reachable);
             var unheard = NodeSet.Empty;
-            foreach (var member in members & picture.Reachable - node)
+            foreach (var member in staying & picture.Reachable - node)
                 if (!picture.Said[member.Index].Hears.Contains(node))
                     unheard += member;
             if (inDoubt.Count > 1) _lossy += node;
@@ -270,7 +272,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         }
 
         if (!HaveMostVotes(members - _lossy)) _lossy = NodeSet.Empty;
-        var others = (members & _heard) - bad;
+        var others = (staying & _heard) - bad;
         if (2 * _votes.Of(others) <= _votes.Of(members)) return NodeSet.Empty;
         if (isSpent) return bad;
         foreach (var node in bad & members)

@@ -115,6 +115,17 @@ public sealed partial record View(
         return 0;
     }
 
+    /// <summary>The members that are not known to have started again.</summary>
+    public NodeSet InSameLifeAs(Connectivity picture)
+    {
+        Invariant.That(Contains(picture.Self));
+        var same = NodeSet.Empty;
+        foreach (var member in _members)
+            if (picture.LifeOf(member.Node) <= member.Incarnation)
+                same += member.Node;
+        return same;
+    }
+
     /// <summary>How many members are older; the number of members if the node is none.</summary>
     public int PlaceOf(NodeId node)
     {
