@@ -75,12 +75,10 @@ internal sealed class LogLeader
         Invariant.That(report.View == _view.Id && from != _self);
         var common = _log.Contains(report.Last) ? report.Last : report.Applied;
         // What was agreed on is in the log of every leader, or in its snapshot, unless most disks were lost.
-        if (!_log.Contains(common) && common.Position >= _log.Snapshot.At.Position)
-        {
+        var isKnown = common.Position >= _log.Oldest;
+        if (common.Position > _log.Last.Position || (isKnown && _log.PointAt(common.Position) != common))
             Diverged += from;
-            return;
-        }
-
+        if (Diverged.Contains(from)) return;
         _followers[from.Index] = new Follower { Next = common.Position + 1 };
         Give(from, effects);
     }

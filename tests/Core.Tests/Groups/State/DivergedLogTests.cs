@@ -31,6 +31,19 @@ public sealed class DivergedLogTests
         Assert.Empty(Warnings(cluster));
     }
 
+    [Fact]
+    public void A_member_with_another_history_is_still_known_when_the_leader_has_folded_its_log()
+    {
+        var cluster = Diverged();
+        for (var i = 0; i < 100; i++) cluster.Nodes[4].Set("a", new string('x', 500));
+        cluster.RunSeconds(20);
+        cluster.Nodes[4].Restart();
+        cluster.RunSeconds(10);
+
+        Assert.Equal("a=old", cluster.Nodes[0].Read());
+        Assert.Single(Warnings(cluster));
+    }
+
     /// <summary>The second node misses a change, and then leads three nodes that have lost their disks.</summary>
     private static MiniCluster Diverged()
     {
