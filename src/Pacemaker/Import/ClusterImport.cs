@@ -93,7 +93,8 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
                 FurtherAddresses =
                 [
                     .. Enumerable.Range(1, ClusterConfiguration.MaxNetworks - 1)
-                        .Select(ring => section[$"ring{ring}_addr"] ?? "").TakeWhile(further => further != ""),
+                        .Select(ring => section[$"ring{ring}_addr"] ?? "")
+                        .TakeWhile(further => IPAddress.TryParse(further, out _)),
                 ],
             });
         }

@@ -26,8 +26,10 @@ internal static class Unimported
         where !CorosyncKeys.Contains($"{section.Name}.{key.Key}")
         where !networks.Any(network => key.Key == $"{network}_addr")
         orderby key.Value
-        select new ImportRemark(
-            file?.Name ?? "", key.Value, $"{key.Key} of '{section.Name}' is left out: Ocf has none like it");
+        let why = key.Key.StartsWith("ring", StringComparison.Ordinal) && section.Name == "node"
+            ? "each of up to four networks needs an IP address on every node, also on a remote one"
+            : "Ocf has none like it"
+        select new ImportRemark(file?.Name ?? "", key.Value, $"{key.Key} of '{section.Name}' is left out: {why}");
 
     public static void Name(string cib, ImportRemarks remarks)
     {

@@ -17,15 +17,15 @@ internal sealed class NetworkPaths : IDisposable
     private Path[] _former = [];
     private long _formerUntil;
 
+    // Changes that are prepared. One that undoes the last change needs the former sockets.
+    private int _prepared;
+
     /// <param name="refused">Is told how many packets the system did not take.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
     public NetworkPaths(NodeId self, EndPoints endPoints, Action<int> refused)
     {
         (_self, _refused) = (self, refused);
-        // An interface that is down may have no address. The node must start on its other networks then.
-        var own = endPoints.Of(self);
-        var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
-        Move(Bind(endPoints, mayBeAbsent), 0);
+        Move(Bind(endPoints), 0);
     }
 
     /// <summary>Each socket once, also those at former addresses.</summary>
@@ -53,21 +53,15 @@ internal sealed class NetworkPaths : IDisposable
     /// <param name="now">In milliseconds, as all times here.</param>
     public void ForgetFormer(long now)
     {
-        if (_former.Length > 0 && now >= _formerUntil) Keep(_current, []);
+        if (_former.Length > 0 && now >= _formerUntil && Volatile.Read(ref _prepared) == 0) Keep(_current, []);
     }
 
     /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NodeAddresses? PrepareFor(EndPoints next)
-    {
-        if (next.Networks.Count == _current.Length
-            && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To)))
-            return null;
-        // The last change is being undone. The former socket could be closed before the next one is taken up.
-        if (next.Of(_self).Any(own => SocketAt(own, _current) is null && SocketAt(own, _former) is not null))
-            Keep(_current, []);
-        return Bind(next, mayBeAbsent: false);
-    }
+    public NodeAddresses? PrepareFor(EndPoints next) => next.Networks.Count == _current.Length
+        && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To))
+            ? null
+            : Bind(next);
 
     /// <param name="until">
     /// So long this node listens and sends at the former addresses too, because each node moves at its own moment.
@@ -78,6 +72,7 @@ internal sealed class NetworkPaths : IDisposable
         var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
         Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
         _formerUntil = until;
+        next.Release();
         Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
     }
 
@@ -111,17 +106,17 @@ internal sealed class NetworkPaths : IDisposable
     private static SocketAddress?[] Serialized(IReadOnlyList<IPEndPoint?> network) =>
         [.. network.Select(each => each?.Serialize())];
 
-    private static NodeSocket? SocketAt(IPEndPoint own, Path[] paths) =>
-        Array.Find(paths, path => path.From.Own.Equals(own))?.From;
-
-    private NodeAddresses Bind(EndPoints next, bool mayBeAbsent)
+    private NodeAddresses Bind(EndPoints next)
     {
-        var bound = new List<NodeSocket>();
-        var addresses = new NodeAddresses(next, bound);
+        var (own, bound) = (next.Of(_self), new List<NodeSocket>());
+        // An interface that is down may have no address. The node must go on with its other networks then.
+        var mayBeAbsent = own.Length > 1 && own.Any(each => NodeSocket.IsLocal(each.Address));
+        Interlocked.Increment(ref _prepared);
+        var addresses = new NodeAddresses(next, bound, () => Interlocked.Decrement(ref _prepared));
         try
         {
-            foreach (var own in next.Of(_self).Where(own => SocketAt(own, _current) is null))
-                bound.Add(new NodeSocket(own, _refused, mayBeAbsent));
+            foreach (var each in own.Except(Sockets.Select(socket => socket.Own)))
+                bound.Add(new NodeSocket(each, _refused, mayBeAbsent));
             return addresses;
         }
         catch (ConfigurationFault)

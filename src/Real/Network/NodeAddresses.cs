@@ -2,10 +2,12 @@ namespace Ocf.Real;
 
 /// <summary>Where the nodes listen by another configuration. To dispose of it undoes its preparation.</summary>
 /// <param name="Bound">At those addresses of this node at which it does not listen yet.</param>
-internal sealed record NodeAddresses(EndPoints EndPoints, IReadOnlyList<NodeSocket> Bound) : IDisposable
+/// <param name="Release">Lets former sockets be closed again.</param>
+internal sealed record NodeAddresses(EndPoints EndPoints, IReadOnlyList<NodeSocket> Bound, Action Release) : IDisposable
 {
     public void Dispose()
     {
         foreach (var socket in Bound) socket.Dispose();
+        Release();
     }
 }

@@ -15,11 +15,12 @@ internal sealed class NodeSocket : IDisposable
     /// <param name="refused">Is told how many packets the system did not take.</param>
     /// <param name="mayBeAbsent">The machine need not have the address yet.</param>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NodeSocket(IPEndPoint own, Action<int> refused, bool mayBeAbsent = false)
+    public NodeSocket(IPEndPoint own, Action<int> refused, bool mayBeAbsent)
     {
-        (Own, Socket) = (own, new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp));
+        Own = own;
         try
         {
+            Socket = new Socket(own.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
             if (own.AddressFamily == AddressFamily.InterNetworkV6) Socket.DualMode = false;
             if (mayBeAbsent) Socket.SetRawSocketOption(0, FreeBind, BitConverter.GetBytes(1));
             SocketBuffers.Enlarge(Socket);
@@ -28,7 +29,7 @@ internal sealed class NodeSocket : IDisposable
         }
         catch (SocketException fault)
         {
-            Socket.Dispose();
+            Socket?.Dispose();
             throw new ConfigurationFault($"cannot listen on {own}: {fault.Message}; is it this node's own address?");
         }
 

@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 
@@ -165,10 +166,11 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                     entry.Place,
                     Codes.MissingKey,
                     $"node '{entry.Name}' lacks its address; write {entry.Name}: {{address: 10.0.0.1}}");
-            if (entry.Addresses.Distinct().Count() < entry.Addresses.Count)
+            string[] own = [.. entry.Addresses.Select(text => IPAddress.TryParse(text, out var ip) ? $"{ip}" : text)];
+            if (own.Distinct().Count() < own.Length)
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the same address in two networks");
-            else if (!entry.Addresses.All(address => addresses.Add($"{address} {entry.Port}")))
+            else if (!own.All(address => addresses.Add($"{address} {entry.Port}")))
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the address and port of another node");
         }

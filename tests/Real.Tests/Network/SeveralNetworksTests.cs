@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
+using System.Net.Sockets;
 using System.Text;
 using Ocf.Kernel;
 using Ocf.Real;
@@ -75,13 +76,33 @@ public sealed class SeveralNetworksTests
     }
 
     [Fact]
-    public void A_change_to_an_address_that_the_machine_lacks_is_refused_and_binds_nothing()
+    public void A_change_that_cannot_bind_all_its_ports_binds_none()
     {
+        using var other = new UdpClient(new IPEndPoint(Second, 0));
         var (kept, added) = (new IPEndPoint(IPAddress.Loopback, 0), LoopbackCluster.FreeEndPoints(1, Second));
         using var paths = new NetworkPaths(new NodeId(0), new EndPoints([[kept]]), _ => { });
-        Assert.Throws<ConfigurationFault>(() => paths.PrepareFor(new EndPoints([kept], added, [Absent])));
-        using var again = paths.PrepareFor(new EndPoints([kept], added));
-        Assert.Equal(added, again?.Bound.Select(socket => socket.Own));
+        var taken = other.Client.LocalEndPoint as IPEndPoint;
+        Assert.Throws<ConfigurationFault>(() => paths.PrepareFor(new EndPoints([kept], added, [taken])));
+        using var again = paths.PrepareFor(new EndPoints([kept], added, [Absent]));
+        Assert.Equal([added[0], Absent], again?.Bound.Select(socket => socket.Own));
+    }
+
+    [Fact]
+    public void Former_addresses_are_kept_while_a_change_that_goes_back_to_them_is_prepared()
+    {
+        var (first, second) = (Pair(IPAddress.Loopback), Pair(Second));
+        using var paths = new NetworkPaths(new NodeId(0), first, _ => { });
+        paths.Move(paths.PrepareFor(second)!, until: 10);
+        using (paths.PrepareFor(first))
+        {
+            paths.ForgetFormer(now: 20);
+            Assert.Equal(2, paths.Add(new NodeId(1), null, [0]));
+        }
+
+        paths.ForgetFormer(now: 20);
+        Assert.Equal(1, paths.Add(new NodeId(1), null, [0]));
+
+        static EndPoints Pair(IPAddress address) => new([LoopbackCluster.FreeEndPoints(2, address)]);
     }
 
     private static Task<long?> ImpairedAsync(RealNode node) =>

@@ -5,9 +5,14 @@ namespace Ocf.Sim.Tests;
 /// <summary>
 /// A component as it is, but that a test changes what it is told or what it does: a bug that could have been written.
 /// </summary>
-internal sealed class Altered(IComponent inner, Func<Event, Event?> hears, Func<Effect, Effect?> does) : IComponent
+internal sealed class Altered(IComponent inner, Func<Event, Event?> hears, Func<Effect, Effect?> does)
+    : IComponent, IReported
 {
     private readonly Effects _own = new();
+
+    public IEnumerable<StatusValue> Status => (inner as IReported)?.Status ?? [];
+
+    public IEnumerable<string> Warnings => (inner as IReported)?.Warnings ?? [];
 
     public void Step(in Input input, Effects effects)
     {

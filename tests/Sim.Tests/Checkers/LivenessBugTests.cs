@@ -51,10 +51,10 @@ public sealed class LivenessBugTests
         "on-the-flapping-node");
 
     [Fact]
-    public void Beats_that_count_for_every_network_are_noticed() => AssertFails(
+    public void Beats_that_are_counted_for_the_wrong_network_are_noticed() => AssertFails(
         "liveness/a-failed-network-is-reported-and-disturbs-no-member",
         Planting.Hears<NetworkBeat>("liveness", beat => beat with { Network = (int)(beat.Number % 2) }),
-        "mended");
+        "reported");
 
     [Fact]
     public void A_network_that_is_blamed_for_the_beats_of_an_earlier_life_is_noticed() => AssertFails(

@@ -1,4 +1,4 @@
-using Ocf.Resources;
+using Ocf.Hosting;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
@@ -44,10 +44,12 @@ public sealed class RepeatedFencingTests
         expect: {invariants: [no-needless-fencing]}
         """;
 
+    /// <summary>Every second call asks whether the cut before it has worked.</summary>
     [Fact]
-    public void A_proof_that_is_noted_for_the_wrong_life_is_caught()
+    public void A_fencer_that_never_believes_its_device_is_caught()
     {
-        var planted = Planting.Does<FenceExecute>("fencing", order => order with { Life = 0 });
+        var planted = Planting.Hears<PowerReply>(
+            "fencing", reply => reply.Id % 2 == 0 ? reply with { Outcome = PowerOutcome.On } : reply);
         var run = ScenarioRunner.Run(ScenarioTexts.Read(OneLoss), 1, planted);
         Assert.Contains(run.Promises, each => each.Violation?.Explanation.Contains("cut off again and again") == true);
     }

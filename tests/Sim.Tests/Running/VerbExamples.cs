@@ -15,6 +15,7 @@ internal static class VerbExamples
         name: examples
         limit: 4m
         cluster:
+          networks: [lan, backup]
           nodes: [n1, n2, n3]
           fencing: [{id: pdu, agent: "sim:power-switch", off-takes: 200ms..400ms}]
           resources: [{id: vip, agent: "ocf:heartbeat:Dummy", monitor: 5s}]

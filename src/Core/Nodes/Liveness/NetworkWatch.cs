@@ -26,10 +26,17 @@ internal sealed class NetworkWatch(NodeId self, IReadOnlyList<string> names)
     }
 
     /// <inheritdoc cref="PeerNetworks.Hear"/>
-    public bool Hear(Instant now, NodeId from, NetworkBeat beat)
+    public bool Hear(Instant now, NodeId from, NetworkBeat beat, TimeSpan heartbeat)
     {
         Invariant.That(from != self);
-        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Hear(now, beat);
+        return (_peers[from.Index] ??= new PeerNetworks(self, names.Count)).Hear(now, beat, heartbeat);
+    }
+
+    /// <summary>The number of a removed node may be given to another machine.</summary>
+    public void Forget(NodeSet removed)
+    {
+        Invariant.That(!removed.Contains(self));
+        foreach (var peer in removed) _peers[peer.Index] = null;
     }
 
     /// <summary>Those of the peers for which the network is lossy or down in either direction.</summary>

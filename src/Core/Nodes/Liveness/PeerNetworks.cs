@@ -5,7 +5,7 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Compares the networks on which the beats of one peer come (paper 4.2.1). A network is judged only by beats that came
-/// on some network, and never by a clock. So a dead peer, a pause and a partition are not taken for its fault.
+/// on some network. So a dead peer and a partition are not taken for its fault.
 /// </summary>
 internal sealed class PeerNetworks(NodeId self, int count)
 {
@@ -23,13 +23,14 @@ internal sealed class PeerNetworks(NodeId self, int count)
     public bool IsImpaired(int network) => IsImpairedHere(network) || _links[network].IsImpairedThere;
 
     /// <summary>A beat that the next one has overtaken is late, and counts as lost.</summary>
+    /// <param name="heartbeat">The time between two beats.</param>
     /// <returns>True if a network is judged otherwise now, at either end.</returns>
-    public bool Hear(Instant now, NetworkBeat beat)
+    public bool Hear(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
         var order = (beat.Incarnation, beat.Number).CompareTo(_newest);
         // Lives begin with one. And the peer may have taken up a further network before this node.
         if (order < 0 || beat.Incarnation == 0 || beat.Network >= count) return false;
-        var hasChanged = order > 0 && BeginBeat(now, beat);
+        var hasChanged = order > 0 && BeginBeat(now, beat, heartbeat);
         Invariant.That(_newestAt <= now);
         ref var link = ref _links[beat.Network];
         if (!link.HasNewest) (link.HasNewest, link.LastHeard, link.Lag) = (true, now, now - _newestAt);
@@ -45,7 +46,7 @@ internal sealed class PeerNetworks(NodeId self, int count)
             link.IsImpairedThere);
     }
 
-    /// <summary>A network that returns is lossy at first, so one that comes and goes is not called good each time.</summary>
+    /// <summary>A network that returns is lossy at first, because it may come and go.</summary>
     private static NetworkCondition Judge(NetworkCondition last, uint missed)
     {
         Invariant.That(missed <= Kept);
@@ -60,15 +61,17 @@ internal sealed class PeerNetworks(NodeId self, int count)
     }
 
     /// <summary>Closes the count of the last beat. What is known of a network outlasts a reboot of the peer.</summary>
-    private bool BeginBeat(Instant now, NetworkBeat beat)
+    private bool BeginBeat(Instant now, NetworkBeat beat, TimeSpan heartbeat)
     {
         Invariant.That(beat.Incarnation >= _newest.Incarnation);
+        // A node that has stood still reads all beats of one network, and only then those of the next.
+        var hadTime = _newest != default && 4 * (now - _newestAt).Ticks > heartbeat.Ticks;
         var hasChanged = false;
         for (var network = 0; network < count; network++)
         {
             ref var link = ref _links[network];
             var before = (link.Condition, link.IsImpairedThere);
-            if (_newest != default) link.Missed = (link.Missed << 1 | (link.HasNewest ? 0U : 1U)) & Kept;
+            if (hadTime) link.Missed = (link.Missed << 1 | (link.HasNewest ? 0U : 1U)) & Kept;
             (link.HasNewest, link.Condition) = (false, Judge(link.Condition, link.Missed));
             link.IsImpairedThere = network < beat.Impaired.Count && beat.Impaired[network].Contains(self);
             hasChanged |= before != (link.Condition, link.IsImpairedThere);

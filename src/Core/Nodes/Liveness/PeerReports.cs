@@ -31,6 +31,7 @@ internal sealed class PeerReports(
     public void Take(NodeSet peers, Heartbeat[] said, IReadOnlyList<string> next)
     {
         Invariant.That(said.Length >= peers.IndexLimit && !peers.Contains(self));
+        Networks?.Forget(others - peers);
         (others, heard) = (peers, said);
         peers.MakeRoomIn(ref _told);
         if (next.SequenceEqual(Networks?.Names ?? [])) return;
@@ -40,7 +41,7 @@ internal sealed class PeerReports(
     public void Hear(Instant now, NodeId from, NetworkBeat beat)
     {
         Invariant.That(others.Contains(detector.Hears));
-        if (detector.Hears.Contains(from) && Networks?.Hear(now, from, beat) == true)
+        if (detector.Hears.Contains(from) && Networks?.Hear(now, from, beat, detector.Pace.Heartbeat) == true)
             (HasNews, _withOtherNetworks) = (true, _withOtherNetworks + from);
     }
 

@@ -61,7 +61,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         ref var askedFor = ref _askedFor[entry.By.Index, entry.Target.Index];
         var life = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
         if (life > askedFor) _repeated[entry.By.Index] -= entry.Target;
-        askedFor = life;
+        askedFor = Math.Max(askedFor, life);
         if (_repeated[entry.By.Index].Contains(entry.Target))
             return $"{by} has {target} cut off again and again, though it was told that {target} is off";
         if (_heardOff[entry.By.Index].Contains(entry.Target)) _repeating[entry.By.Index] += entry.Target;

@@ -7,11 +7,12 @@ namespace Ocf.Tests.Nodes;
 /// <summary>LV1, LV2: each of several networks to a peer has a condition and evidence of its own.</summary>
 public sealed class PeerNetworksTests
 {
+    private static readonly TimeSpan Heartbeat = TimeSpan.FromMilliseconds(200);
     private readonly PeerNetworks _networks = new(new NodeId(0), 2);
     private readonly List<NetworkCondition> _told = [];
     private ulong _number;
 
-    private Instant Now => new(TimeSpan.FromMilliseconds(200 * (long)_number).Ticks);
+    private Instant Now => new(Heartbeat.Ticks * (long)_number);
 
     private NetworkEvidence Second => _networks.EvidenceOf(1, "backup", Now);
 
@@ -44,9 +45,9 @@ public sealed class PeerNetworksTests
     public void A_beat_is_late_by_its_time_behind_the_quickest_network_and_lost_once_it_is_overtaken()
     {
         Beats("-");
-        _networks.Hear(Now + TimeSpan.FromMilliseconds(30), new NetworkBeat(1, 1, 1, []));
+        _networks.Hear(Now + TimeSpan.FromMilliseconds(30), new NetworkBeat(1, 1, 1, []), Heartbeat);
         Beats("--");
-        _networks.Hear(Now, new NetworkBeat(1, 1, 2, []));
+        Hear(new NetworkBeat(1, 1, 2, []));
         Assert.Equal((1, TimeSpan.FromMilliseconds(30)), (Second.Missed, Second.Lag));
     }
 
@@ -54,14 +55,26 @@ public sealed class PeerNetworksTests
     public void A_reboot_of_the_peer_mends_no_network_and_its_earlier_life_is_not_heard()
     {
         Beats("--------");
-        _networks.Hear(Now, new NetworkBeat(0, 2, 1, []));
-        _networks.Hear(Now, new NetworkBeat(1, 1, 9, []));
+        Hear(new NetworkBeat(0, 2, 1, []));
+        Hear(new NetworkBeat(1, 1, 9, []));
         Assert.Equal((Down, null), (Second.Condition, Second.Silence));
     }
 
     [Fact]
+    public void Beats_that_have_waited_in_the_sockets_of_a_paused_node_are_not_lost()
+    {
+        Beats("++");
+        _number += 10;
+        foreach (var network in (int[])[0, 1])
+            for (var number = 3UL; number <= _number; number++)
+                Hear(new NetworkBeat(network, 1, number, []));
+        Beats("++");
+        Assert.Equal(0, Second.Missed);
+    }
+
+    [Fact]
     public void A_beat_of_an_unknown_network_is_ignored() =>
-        Assert.False(_networks.Hear(Now, new NetworkBeat(2, 1, 1, [NodeSet.FirstNodes(1)])));
+        Assert.False(Hear(new NetworkBeat(2, 1, 1, [NodeSet.FirstNodes(1)])));
 
     [Fact]
     public void Both_ends_report_a_network_that_fails_in_one_direction()
@@ -82,14 +95,16 @@ public sealed class PeerNetworksTests
             Assert.Single(cluster.Nodes[1].Stack!.StatusOf("liveness")!.Warnings));
     }
 
+    private bool Hear(NetworkBeat beat) => _networks.Hear(Now, beat, Heartbeat);
+
     /// <param name="second">For each beat, whether it comes on the second network too.</param>
     private void Beats(string second)
     {
         foreach (var comes in second)
         {
             _number++;
-            if (_networks.Hear(Now, new NetworkBeat(0, 1, _number, []))) _told.Add(Second.Condition);
-            if (comes == '+') _networks.Hear(Now, new NetworkBeat(1, 1, _number, []));
+            if (Hear(new NetworkBeat(0, 1, _number, []))) _told.Add(Second.Condition);
+            if (comes == '+') Hear(new NetworkBeat(1, 1, _number, []));
         }
     }
 }
