@@ -87,7 +87,7 @@ public sealed class ImportTests
     [InlineData("", "::1", "")]
     public void A_ring_that_joins_all_nodes_becomes_a_network(string secondRing, string addresses, string networks)
     {
-        var imported = ImportedCluster.Read(
+        var imported = Pacemaker.ImportedCluster.Read(
             ("cib.xml", "<cib><configuration/></cib>"),
             ("corosync.conf", "nodelist {\n node {\n name: n1\n ring0_addr: ::1\n ring1_addr: ::2\n }\n"
                 + $" node {{\n name: n2\n ring0_addr: ::3\n {secondRing}\n }}\n}}"));
