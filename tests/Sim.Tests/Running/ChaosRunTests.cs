@@ -38,7 +38,8 @@ public sealed class ChaosRunTests
         Assert.InRange(cores, 10, 59);
         foreach (var row in result.Coverage.Rows.Where(row => row.Group == "fault"))
             Assert.Equal(
-                StandardVerbs.All.Faults.First(kind => kind.Name == row.Name) is { IsSafe: true, IsOnRequest: false },
+                StandardVerbs.All.Faults.First(kind => kind.Name == row.Name)
+                    is { IsSafe: true, IsOnRequest: false, Needs: not ChaosNeeds.Networks },
                 row.Count > 0);
     }
 
