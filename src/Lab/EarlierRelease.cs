@@ -27,6 +27,11 @@ public static class EarlierRelease
             # Another run may have been faster.
             mv -T "$new" "$2" 2> /dev/null || [ -e "$2" ] || exit
         fi
+        # Its own script would start a compiler for each project, which takes twice as long as with the server.
+        programs=$2/artifacts/program
+        mkdir -p "$programs"
+        [ -e "$programs/current" ] ||
+            flock -o "$programs/lock" dotnet build "$2/src/Cli" -c Release -nodeReuse:false > /dev/null 2>&1
         "$2/ocf" --version > /dev/null
         """;
 
