@@ -37,7 +37,9 @@ internal static class CoreSource
         global using System.Threading.Tasks;
         """;
 
-    private static readonly CSharpParseOptions Language = new(LanguageVersion.Latest);
+    // The analysis of null gives only warnings, which nothing reads here.
+    private static readonly CSharpParseOptions Language =
+        new CSharpParseOptions(LanguageVersion.Latest).WithFeatures([new("run-nullable-analysis", "never")]);
 
     public static SyntaxTree Parse(string text) => CSharpSyntaxTree.ParseText(text, Language);
 

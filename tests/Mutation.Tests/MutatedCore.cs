@@ -5,13 +5,15 @@ using Microsoft.CodeAnalysis.CSharp;
 namespace Ocf.Tests;
 
 /// <summary>Core with all mutants of one folder in it, compiled in memory. What does not compile is left out.</summary>
-internal sealed partial class MutatedCore
+/// <param name="hasHandMade">Whether the mutants of <see cref="SwarmHunt"/> are in it too.</param>
+internal sealed partial class MutatedCore(bool hasHandMade = false)
 {
     private readonly HashSet<int> _refused = [];
 
     public IReadOnlyList<Mutant> Mutants { get; private set; } = [];
 
-    public byte[] Compile(string root, string folder)
+    /// <param name="folder">Null for none.</param>
+    public byte[] Compile(string root, string? folder)
     {
         for (var attempt = 0; attempt < 30; attempt++)
         {
@@ -33,13 +35,16 @@ internal sealed partial class MutatedCore
         throw new InvalidOperationException("too much does not compile");
     }
 
-    private CSharpCompilation Build(string root, string folder)
+    private CSharpCompilation Build(string root, string? folder)
     {
         var found = new List<Mutant>();
         var compilation = CoreSource.Compile(root, (name, text) =>
-            name.StartsWith($"src/Core/{folder}/", StringComparison.Ordinal)
+        {
+            if (hasHandMade) text = SwarmHunt.PutMutantsInto(name, text);
+            return folder is not null && name.StartsWith($"src/Core/{folder}/", StringComparison.Ordinal)
                 ? new Mutator(name, found, _refused).Visit(CoreSource.Parse(text).GetRoot()).ToFullString()
-                : text);
+                : text;
+        });
         Mutants = found;
         return compilation;
     }

@@ -9,7 +9,7 @@ public sealed class MutatorTests
     private const string File = "scenarios/quorum/a-minority-stops-its-resources.yaml";
 
     // With the mutant that has a node never say what it decided.
-    private static readonly Lazy<(MutatedWorld World, int Mute)> Quorum = new(Compile);
+    private static readonly Lazy<(MutatedWorld World, int Mute)> Quorum = new(Load);
 
     [Theory]
     [InlineData("if (a && b) return;", "a && b -> a || b")]
@@ -86,10 +86,7 @@ public sealed class MutatorTests
     private static Trial Try(MutatedWorld world, int mutant) =>
         world.Try(mutant, long.MaxValue, Program.Root, File, 0);
 
-    private static (MutatedWorld World, int Mute) Compile()
-    {
-        var core = new MutatedCore();
-        var world = new MutatedWorld(core.Compile(Program.Root, "Nodes/Quorum"));
-        return (world, Assert.Single(core.Mutants, mutant => mutant.Before == "effects.Raise(decided);").Id);
-    }
+    private static (MutatedWorld World, int Mute) Load() => (
+        new MutatedWorld(TestedCore.Image),
+        Assert.Single(TestedCore.Mutants, mutant => mutant.Before == "effects.Raise(decided);").Id);
 }

@@ -62,7 +62,9 @@ internal static class ProductCode
 
     private static CSharpCompilation Compile()
     {
-        var language = new CSharpParseOptions(LanguageVersion.Preview);
+        // What a name means does not depend on the analysis of null, which generated files turn on.
+        var language = new CSharpParseOptions(LanguageVersion.Preview)
+            .WithFeatures([new("run-nullable-analysis", "never")]);
         var trees = SourceTree.Product
             .Select(source => CSharpSyntaxTree.ParseText(string.Join('\n', source.Lines), language, source.Path))
             .Append(CSharpSyntaxTree.ParseText(Usings, language));

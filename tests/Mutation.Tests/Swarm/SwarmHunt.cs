@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis;
-
 namespace Ocf.Tests;
 
 /// <summary>Looks for hand-made mutants with the swarm that draws its clusters, and with nothing else.</summary>
@@ -12,27 +10,23 @@ internal sealed class SwarmHunt
 
     private const int None = -1;
 
+    /// <summary>The numbers below are those of the mutants that <see cref="Mutator"/> makes.</summary>
+    private const int FirstSwitch = 60_000;
+
     private readonly MutatedWorld _world;
 
-    /// <param name="core">From <see cref="Compile"/>. Two hunts at the same time need a world each.</param>
+    /// <param name="core">With the hand-made mutants. Two hunts at the same time need a world each.</param>
     public SwarmHunt(byte[] core) => _world = new MutatedWorld(core);
 
     public static IReadOnlyList<SwarmMutant> Mutants { get; } = [.. NodeMutants.All, .. ResourceMutants.All];
 
-    /// <summary>Core with all mutants in it, each behind its switch.</summary>
-    public static byte[] Compile(string root)
+    /// <summary>The text of a file with all its mutants in it, each behind its switch.</summary>
+    public static string PutMutantsInto(string name, string text)
     {
-        var compilation = CoreSource.Compile(root, (name, text) =>
-        {
-            for (var i = 0; i < Mutants.Count; i++)
-                if (name == $"src/Core/{Mutants[i].File}")
-                    text = Mutants[i].PutInto(text, i);
-            return text;
-        });
-        using var image = new MemoryStream();
-        var emitted = compilation.Emit(image);
-        var errors = emitted.Diagnostics.Where(each => each.Severity == DiagnosticSeverity.Error);
-        return emitted.Success ? image.ToArray() : throw new InvalidOperationException(string.Join('\n', errors));
+        for (var i = 0; i < Mutants.Count; i++)
+            if (name == $"src/Core/{Mutants[i].File}")
+                text = Mutants[i].PutInto(text, FirstSwitch + i);
+        return text;
     }
 
     /// <summary>The first of the seeds with which the mutant fails and the sound code does not.</summary>
@@ -46,7 +40,7 @@ internal sealed class SwarmHunt
 
     private string? Try(SwarmMutant mutant, int seed)
     {
-        var said = Run(Mutants.Index().First(each => each.Item == mutant).Index, seed);
+        var said = Run(FirstSwitch + Mutants.Index().First(each => each.Item == mutant).Index, seed);
         return said != Trial.Held && Run(None, seed) == Trial.Held ? said : null;
     }
 

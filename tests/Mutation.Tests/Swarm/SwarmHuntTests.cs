@@ -4,11 +4,11 @@ namespace Ocf.Tests;
 /// The swarm finds most of the hand-made mutants. The search begins with the seed in <c>reports/swarm.csv</c>; a change
 /// of the swarm or of a protocol makes it stale, and the search then goes on from the first seed.
 /// </summary>
-public sealed class SwarmHuntTests
+public sealed class SwarmHuntTests(ITestOutputHelper output)
 {
     private const int Seeds = 3000;
 
-    private static readonly Lazy<SwarmHunt> Hunt = new(() => new SwarmHunt(SwarmHunt.Compile(Program.Root)));
+    private static readonly Lazy<SwarmHunt> Hunt = new(() => new SwarmHunt(TestedCore.Image));
 
     public static TheoryData<string> Found => [.. SwarmTable.Read().Where(row => row.IsFound).Select(row => row.Id)];
 
@@ -17,7 +17,9 @@ public sealed class SwarmHuntTests
     {
         var row = SwarmTable.Read().Single(row => row.Id == id);
         var mutant = SwarmHunt.Mutants.Single(mutant => mutant.Id == id);
-        Assert.NotNull(Hunt.Value.Find(mutant, Enumerable.Range(1, Seeds).Prepend(row.Runs)));
+        var found = Hunt.Value.Find(mutant, Enumerable.Range(1, Seeds).Prepend(row.Runs));
+        Assert.NotNull(found);
+        if (found.Seed != row.Runs) output.WriteLine($"stale seed: it took {found.Seed} runs to find {id}");
     }
 
     [Fact]

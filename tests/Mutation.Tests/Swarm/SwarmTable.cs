@@ -37,7 +37,7 @@ internal static class SwarmTable
     /// <summary>Searches for the named mutants, or goes on with all searches that were given up earlier.</summary>
     public static void Measure(int runs, IReadOnlyCollection<string> ids)
     {
-        var core = SwarmHunt.Compile(Program.Root);
+        var core = new MutatedCore(hasHandMade: true).Compile(Program.Root, folder: null);
         var known = Read().ToDictionary(row => row.Id);
         var open = new ConcurrentQueue<SwarmMutant>(SwarmHunt.Mutants.Where(mutant => ids.Count > 0
             ? ids.Contains(mutant.Id)
