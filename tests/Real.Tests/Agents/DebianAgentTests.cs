@@ -132,7 +132,7 @@ public sealed class DebianAgentTests : IDisposable
         var arguments = _folder.At(agent.Type + ".arguments");
         await File.WriteAllTextAsync(arguments, parameters.Replace(' ', '\n'));
         var machine = "mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; ip link set lo up; " +
-            $"{agent.Setup}; exec {Path.Combine(AppContext.BaseDirectory, "ocf")} agent {verb} " +
+            $"{agent.Setup}; exec {OcfProgram.Tested} agent {verb} " +
             $"{(agent.Type.Contains(':') ? "" : "ocf:heartbeat:")}{agent.Type} @{arguments} {options}";
         var program = new OcfProgram(
             "/usr/bin/unshare", new DirectoryInfo("/"), "--net", "--pid", "--mount", "--fork", "--kill-child",

@@ -192,7 +192,7 @@ public sealed class LockTests : IDisposable
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)
     {
         var start = new ProcessStartInfo(
-            Path.Combine(AppContext.BaseDirectory, "ocf"), ["lock", verb, "--socket", _local.Socket, .. arguments])
+            OcfProgram.Tested, ["lock", verb, "--socket", _local.Socket, .. arguments])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -21,7 +21,7 @@ public sealed class WaitTests : IDisposable
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)
     {
         var start = new ProcessStartInfo(
-            Path.Combine(AppContext.BaseDirectory, "ocf"), [verb, .. arguments, "--socket", _local.Socket])
+            OcfProgram.Tested, [verb, .. arguments, "--socket", _local.Socket])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -18,7 +18,7 @@ public sealed class DatabaseTests(ITestOutputHelper output) : IDisposable
     {
         var failovers = ScriptedLab.Failovers(UsualFailovers);
         output.WriteLine(
-            await ScriptedLab.RunAsync(Beside.Me("postgres.sh"), OcfProgram.Managed, _folder.Path, failovers));
+            await ScriptedLab.RunAsync(Beside.Me("postgres.sh"), OcfProgram.Tested, _folder.Path, failovers));
         using var check = await OcfProgram.RunAsync(120, "sim", "check", _folder.At("history"));
         Assert.StartsWith("linearizable: ", check.Output);
         output.WriteLine(check.Output);

@@ -15,7 +15,7 @@ cluster:
 
 steps:
   - {when: "active_on(edge, ip) == 2 and quorate(edge) and stable", id: loss, power-off: dc}
-  - {when: "fenced(any) and quorate(edge) and stable", id: hang, pause: {node: edge, for: 1m}}
+  - {when: "fenced(any) and quorate(edge) and stable", id: hang, pause: {node: edge, for: 20s}}
 
 expect:
   always:

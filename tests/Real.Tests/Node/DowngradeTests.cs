@@ -15,7 +15,7 @@ public sealed class DowngradeTests : IDisposable
     public async Task A_store_of_a_newer_level_is_refused_and_left_as_it_is()
     {
         await PrepareAsync("only");
-        using (var newer = Start(Path.Combine(AppContext.BaseDirectory, "ocf")))
+        using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, Risen);
             newer.Interrupt();
@@ -33,7 +33,7 @@ public sealed class DowngradeTests : IDisposable
     public async Task An_upgrade_can_be_taken_back_while_another_node_lacks_it()
     {
         await PrepareAsync("only", "another");
-        using (var newer = Start(Path.Combine(AppContext.BaseDirectory, "ocf")))
+        using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, "only coordinates");
             Assert.DoesNotContain(Risen, newer.Error);
