@@ -22,11 +22,16 @@ public sealed class CounterSampleTests : IDisposable
         string[] hive = ["--debug:custom-hive", Path.Combine(_folder.FullName, "hive")];
         Dotnet(["new", "install", template, .. hive]);
         Dotnet(["new", "ocf-service", "-n", "Orders", "-o", "services/Orders", .. hive]);
+        if (!Sweep.IsWhole) TakeFewerSeeds(Directory.GetFiles(Path.Combine(services, "Orders"), "*Tests.cs").Single());
         var said = Dotnet("run", "-c", "Release", "--project", "services/Orders", "--", "-noColor");
         Assert.Contains("COUNTER fails", said);
         Assert.Contains("The smallest scenario that fails", said);
         Assert.Contains("Total: 2, Errors: 0, Failed: 0", said);
     }
+
+    /// <summary>The sample expects its planted bug within so many.</summary>
+    private static void TakeFewerSeeds(string file) =>
+        File.WriteAllText(file, File.ReadAllText(file).Replace("seeds: 1..1000", "seeds: 1..200"));
 
     private string Dotnet(params string[] arguments)
     {

@@ -39,7 +39,7 @@ public sealed class DocumentedCommandTests
             if (command.StartsWith("./ocf ")) AssertParses(command);
             if (Elsewhere.ContainsKey(command) || NeedsCluster(command)) continue;
             Assert.StartsWith("./ocf ", command);
-            var run = await ProgramRun.Of(Arguments(command));
+            var run = await ProgramRun.Of(Arguments(Sweep.IsWhole ? command : WithFewerSeeds(command)));
             var expected = Failing.Contains(command) ? ExitCode.ClaimFailed : ExitCode.Success;
             Assert.True(run.ExitCode == expected, $"{command}: {run}");
         }
@@ -49,6 +49,9 @@ public sealed class DocumentedCommandTests
     public void The_readme_begins_with_a_rehearsal() => Assert.Equal(
         "./ocf rehearse samples/clusters/postgresql.yaml",
         DocumentedPage.CommandsOf(Path.Combine(ProgramRun.Root, "README.md")).First());
+
+    private static string WithFewerSeeds(string command) =>
+        command.StartsWith("./ocf rehearse ") && !command.Contains("--seeds") ? $"{command} --seeds 1..2" : command;
 
     /// <summary>AdministratorTests in tests/Real.Tests runs these commands of all pages.</summary>
     private static bool NeedsCluster(string command) =>

@@ -78,6 +78,10 @@ public sealed partial class TutorialTests : IDisposable
         start.ArgumentList.Add(command);
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("GIT_")).ToArray())
             start.Environment.Remove(name);
+        start.Environment["CustomAfterMicrosoftCommonTargets"] =
+            Path.Combine(ProgramRun.Root, "tests/Cli.Tests/unchanged-projects.targets");
+        start.Environment["OriginalTree"] = ProgramRun.Root;
+        start.Environment["OriginalConfiguration"] = new DirectoryInfo(AppContext.BaseDirectory).Parent?.Name;
         start.Environment["GIT_CONFIG_GLOBAL"] = "/dev/null";
         start.Environment["GIT_CEILING_DIRECTORIES"] = Path.GetTempPath();
         foreach (var role in (string[])["AUTHOR", "COMMITTER"])

@@ -34,6 +34,9 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     /// <summary>Effects carried out over all lives.</summary>
     public long Effects { get; private set; }
 
+    /// <summary>The numbers of those effects that were neither an alarm nor a heartbeat.</summary>
+    public List<long> Deeds { get; } = [];
+
     /// <summary>What the power switch answers; set to change it.</summary>
     public Func<PowerCall, PowerOutcome>? Switch { get; set; }
 
@@ -127,7 +130,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     void IClock.WakeAfter(TimeSpan delay, int component, Alarm alarm)
     {
         WhileAlive(delay, host => host.OnAlarm(component, alarm));
-        CountEffect();
+        CountEffect(isRoutine: true);
     }
 
     void INetwork.Send(NodeSet to, Message message)
@@ -137,7 +140,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         var read = Composition.Codec.DecodeMessage(_writer.Written);
         Assert.NotNull(read);
         foreach (var node in to) cluster.Deliver(id, node, read);
-        CountEffect();
+        CountEffect(isRoutine: message is Heartbeat);
     }
 
     void IDisk.Write(long sequence, Record record)
@@ -199,8 +202,9 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         if (raised is ViewInstalled installed) cluster.Views.Add((node, installed.View));
     }
 
-    private void CountEffect()
+    private void CountEffect(bool isRoutine = false)
     {
+        if (!isRoutine) Deeds.Add(Effects + 1);
         if (++Effects == _strikeAfter) _strike?.Invoke();
     }
 

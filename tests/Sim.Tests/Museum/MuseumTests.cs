@@ -7,7 +7,7 @@ namespace Ocf.Sim.Tests;
 /// knows of it. The search begins with the seed in <c>reports/museum.csv</c>, which a change of the swarm or of a
 /// protocol makes stale. <c>OCF_FIGURES=1</c> searches from the first seed, shrinks what it finds and writes that file.
 /// </summary>
-public sealed class MuseumTests
+public sealed class MuseumTests(ITestOutputHelper output)
 {
     private const int Seeds = 5000;
 
@@ -28,6 +28,7 @@ public sealed class MuseumTests
         var bug = Bugs.Single(each => each.Id == id);
         var found = Found(bug).FirstOrDefault();
         Assert.True(found > 0, $"none of {Seeds} seeds shows it");
+        if (found != MuseumFigures.Of(id)?.Seed) output.WriteLine($"stale seed: it took {found} runs to find {id}");
         Assert.Null(Failure.FirstOf(ScenarioRunner.Run(MuseumSwarm.For(bug), found)));
     }
 

@@ -9,10 +9,14 @@ namespace Ocf.Tests.Resources;
 /// <summary>
 /// RM4, RM10. Between any two effects of a node its process dies, its power fails or its cable is pulled, while the
 /// cluster comes up, loses a node and obeys an operator. Whatever the moment, nothing may ever be active on two nodes,
-/// and afterwards everything must run again.
+/// and afterwards everything must run again. Each build strikes after every write, agent call and message, but only
+/// after a sample of the alarms and heartbeats (<see cref="Sweep"/>).
 /// </summary>
 public sealed class CrashEverywhereTests
 {
+    /// <summary>A prime, so that the sample does not keep step with the heartbeats.</summary>
+    private const int Stride = 23;
+
     public enum Blow
     {
         ProcessDies,
@@ -119,13 +123,16 @@ public sealed class CrashEverywhereTests
     private static void StrikeEverywhere(
         ClusterConfiguration configuration, int victim, Blow blow, bool movesLate = false)
     {
-        var effects = Story(configuration, victim, long.MaxValue, blow, movesLate);
+        var (effects, deeds) = Story(configuration, victim, long.MaxValue, blow, movesLate);
         Assert.InRange(effects, 100, 10_000);
-        for (var at = 1L; at < effects; at++) Story(configuration, victim, at, blow, movesLate);
+        for (var at = 1L; at < effects; at++)
+            if (Sweep.IsWhole || at % Stride == 0 || deeds.Contains(at))
+                Story(configuration, victim, at, blow, movesLate);
     }
 
-    /// <returns>How many effects the victim has when nothing strikes it.</returns>
-    private static long Story(ClusterConfiguration configuration, int victim, long at, Blow blow, bool movesLate)
+    /// <returns>How many effects the victim has when nothing strikes it, and which of them are no routine.</returns>
+    private static (long Effects, List<long> Deeds) Story(
+        ClusterConfiguration configuration, int victim, long at, Blow blow, bool movesLate)
     {
         var cluster = new ResourceCluster(configuration);
         cluster.Agents.MovesLate = movesLate;
@@ -145,7 +152,7 @@ public sealed class CrashEverywhereTests
         BootAll(cluster);
         cluster.Run(8).AssertAllRun();
         if (configuration.Groups[0].CloneOptions is { Notifies: true }) AssertToldBeforePromotions(cluster.Agents);
-        return effects;
+        return (effects, node.Deeds);
     }
 
     /// <summary>A database prepares for its promotion when it is told, whichever coordinator goes on with it.</summary>
