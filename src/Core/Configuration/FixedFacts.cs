@@ -19,7 +19,7 @@ public static class FixedFacts
     });
 
     internal static Values Of(NodeConfiguration node) =>
-        new() { All = { new(Kind, node.IsRemote ? "remote" : "cluster"), new(Name, node.Name) } };
+        Values.Of(new(Kind, node.IsRemote ? "remote" : "cluster"), new(Name, node.Name));
 
     /// <summary>Whether the location is about the node, by its name or by a rule over these facts.</summary>
     internal static bool Fit(LocationConstraint location, NodeConfiguration node) => location.Rules is [var rule]

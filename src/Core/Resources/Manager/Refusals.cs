@@ -100,7 +100,7 @@ public static class Refusals
     {
         var configuration = situation.Configuration;
         var said = FixedFacts.Of(configuration.Nodes[node.Index]);
-        foreach (var (name, value) in facts) said.Add(name, value);
+        foreach (var (name, value) in facts) said = said.And([new(name, value)]);
         Invariant.That(said["#uname"] == configuration.NameOf(node)); // No attribute overrides what is fixed.
         var context = new RuleContext(situation.Date) { NodeAttributes = said };
         if (configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None)

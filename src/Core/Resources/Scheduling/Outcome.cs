@@ -30,13 +30,13 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
 
     private static bool IsLeftBehind(Instance instance) =>
-        instance.IsActive && !Placement.IsManaged(instance) && instance.RunningOn.TrueForAll(node => !node.IsOnline);
+        instance.IsActive && !Placement.IsManaged(instance) && Array.TrueForAll(instance.RunningOn, node => !node.IsOnline);
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>
     private IEnumerable<PlacedResource> Replicas(Instance bundle)
     {
         Invariant.That(bundle.Kind == ResourceKind.Bundle);
-        var inner = bundle.Children.Count > 1 ? bundle.Children[1].Primitives.ToList() : [];
+        var inner = bundle.Children.Length > 1 ? bundle.Children[1].Primitives.ToList() : [];
         foreach (var (number, replica) in bundle.Children[0].Children.Index())
         {
             var name = replica.Children[^1].Id;

@@ -11,10 +11,10 @@ public static class Scheduler
     public static Schedule Plan(SchedulerInput input)
     {
         var state = new ClusterState(input);
-        var expansion = new Expansion(input);
-        new NodeReader(state).Read(expansion.Nodes);
+        var (nodes, resources) = Expansion.Of(input);
+        new NodeReader(state).Read(nodes);
         var tree = new ResourceTree(state);
-        tree.Build(expansion.Resources);
+        tree.Build(resources);
         RemoteNodes.Connect(state);
         new HistoryReader(state, tree).Read();
         new Preferences(state).Apply();

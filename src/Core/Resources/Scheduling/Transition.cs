@@ -8,15 +8,15 @@ internal sealed class Transition
     private readonly ClusterState _state;
     private readonly ActionGraph _graph;
     private readonly StepTable _steps;
+    private ClusterAction[] _ordered = [];
 
-    private List<ClusterAction> _ordered = [];
 
     public Transition(ClusterState state)
     {
         Invariant.That(state.Resources.TrueForAll(resource => resource.Phase == PlacingPhase.Placed));
         _state = state;
         _steps = new StepTable(state.InstanceCount);
-        _graph = new ActionGraph(3 * state.InstanceCount);
+        _graph = new ActionGraph(2 * state.InstanceCount);
         Fencing = new FencingSteps(state, _graph);
     }
 
@@ -53,9 +53,10 @@ internal sealed class Transition
 
     public IReadOnlyList<PlannedAction> Planned()
     {
+        if (_ordered.Length == 0) return [];
         // Zero for a step that is not part of the plan.
         var places = new int[_graph.Actions.Count];
-        var planned = new PlannedAction[_ordered.Count];
+        var planned = new PlannedAction[_ordered.Length];
         for (var place = 0; place < planned.Length; place++)
         {
             var action = _ordered[place];
@@ -82,7 +83,10 @@ internal sealed class Transition
                 before[--count] = places[first.Index] - 1;
         Invariant.That(count == 0);
         Array.Sort(before);
-        return before.Length == 1 ? before : [.. before.Distinct()];
+        for (var i = 1; i < before.Length; i++)
+            if (before[i] == before[i - 1])
+                return [.. before.Distinct()];
+        return before;
     }
 
     /// <summary>A restart would bring the new parameters too.</summary>

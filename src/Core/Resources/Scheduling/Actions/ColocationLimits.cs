@@ -8,13 +8,18 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, StepTable table)
 {
-    private readonly ColocationScores _colocations = new(state);
-
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
-        if (state.Resources.Count(ForbidUnmet) > 0) graph.Settle();
-        while (state.Primitives.Count(Limit) > 0) graph.Settle();
+        var isNew = false;
+        foreach (var resource in state.Resources) isNew |= ForbidUnmet(resource);
+        do
+        {
+            if (isNew) graph.Settle();
+            isNew = false;
+            foreach (var instance in state.Primitives) isNew |= Limit(instance);
+        }
+        while (isNew);
     }
 
     /// <summary>
@@ -31,7 +36,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
             // Members of one group, and a guest with its container, are ordered too.
             if (Math.Abs(colocation.Score) < Score.Infinity || colocation.DependentRole == Role.Promoted
                 || colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
-            var hosts = _colocations.HostsFor(colocation).ToList();
+            var hosts = new ColocationScores(state).HostsFor(colocation).ToList();
             foreach (var each in resource.Primitives)
                 if (each is { Target: not null, RemoteNode: null } && IsKept(colocation, each)
                     && hosts.Exists(host => IsBeside(each, host, colocation)) != colocation.Score > 0)

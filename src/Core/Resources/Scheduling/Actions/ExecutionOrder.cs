@@ -9,11 +9,13 @@ internal static class ExecutionOrder
     /// Of all steps that are ready the first one comes next. Steps that wait for each other in a circle never begin,
     /// nor does what comes after them.
     /// </summary>
-    public static List<ClusterAction> Of(ActionGraph graph)
+    public static ClusterAction[] Of(ActionGraph graph)
     {
+        var count = graph.Actions.Count(IsInPlan);
+        if (count == 0) return [];
         var isIn = new bool[graph.Actions.Count];
         var waits = new int[graph.Actions.Count];
-        var ordered = new List<ClusterAction>(waits.Length);
+        var (ordered, done) = (new ClusterAction[count], 0);
         // Those that were passed by before they were ready.
         var passed = new PriorityQueue<ClusterAction, int>();
         foreach (var action in graph.Actions) isIn[action.Index] = IsInPlan(action);
@@ -32,12 +34,13 @@ internal static class ExecutionOrder
         foreach (var action in graph.Actions)
             if (isIn[action.Index] && waits[action.Index] > 0)
                 graph.Forbid(action, "it would have to wait for itself");
-        Invariant.That(ordered.TrueForAll(action => isIn[action.Index]));
+        Array.Resize(ref ordered, done);
         return ordered;
 
         void Append(ClusterAction next, int place)
         {
-            ordered.Add(next);
+            Invariant.That(isIn[next.Index]);
+            ordered[done++] = next;
             foreach (var (then, _) in next.After)
                 if (isIn[then.Index] && --waits[then.Index] == 0 && then.Index < place)
                     passed.Enqueue(then, then.Index);

@@ -18,7 +18,7 @@ internal sealed class MigrationSteps(ActionGraph graph)
         return instance.RunningOn is [var source] && source != target && source is { IsOnline: true, IsUnclean: false };
     }
 
-    public void Add(IEnumerable<ResourceSteps> all)
+    public void Add(List<ResourceSteps> all)
     {
         foreach (var steps in all)
         {

@@ -106,8 +106,10 @@ internal sealed class MonitorSteps(ClusterState state, ActionGraph graph)
         Invariant.That(instance.RunningOn.Contains(node));
         var operations = instance.Definition.Operations;
         var since = LastChange(instance, node, role == Role.Unknown);
-        foreach (var old in instance.Records[node.Index]?.Operations ?? [])
+        var recorded = instance.Records[node.Index]?.Operations ?? [];
+        for (var i = 0; i < recorded.Count; i++)
         {
+            var old = recorded[i];
             if (!IsRunning(old, since)) continue;
             var isConfigured = false;
             var isWanted = false;

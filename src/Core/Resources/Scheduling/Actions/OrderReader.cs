@@ -51,7 +51,7 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         foreach (var child in instance.Children) ReadGroups(child);
         if (instance.Kind != ResourceKind.Group || !instance.Meta.Flag("ordered", true)) return;
         Invariant.That(instance.Clone is null);
-        for (var index = 1; index < instance.Children.Count; index++)
+        for (var index = 1; index < instance.Children.Length; index++)
         {
             // A container goes on while its address is brought back.
             Pair(instance.Children[index - 1], "start", instance.Children[index], "start",
@@ -145,7 +145,8 @@ internal sealed class OrderReader(ClusterState state, ActionGraph graph, StepTab
         foreach (var follower in then.Children)
         {
             var node = StepsOf(follower.Primitives[0]).Node;
-            var leader = first.Children.Find(
+            var leader = Array.Find(
+                first.Children,
                 each => node is not null && StepsOf(each.Primitives[0]).Node == node);
             if (leader is not null) Pair(leader, firstTask, follower, thenTask, link);
             // Without symmetry Pacemaker starts an instance that has none to follow.

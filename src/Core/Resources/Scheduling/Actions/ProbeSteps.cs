@@ -35,14 +35,14 @@ internal sealed class ProbeSteps(ClusterState state, ActionGraph graph, StepTabl
 
         foreach (var child in resource.Children) Add(child, node);
         if (!resource.IsPrimitive || resource.Records[node.Index] is not null) return;
-        Invariant.That(resource.Children.Count == 0);
+        Invariant.That(resource.Children.Length == 0);
         Probe(resource, node);
     }
 
     /// <summary>One instance is as good as any other, so one question a node is enough.</summary>
     private void AddAnonymous(Instance clone, Node node)
     {
-        Invariant.That(clone.Children.Count > 0);
+        Invariant.That(clone.Children.Length > 0);
         foreach (var part in clone.Children[0].Primitives)
         {
             Instance? there = null;

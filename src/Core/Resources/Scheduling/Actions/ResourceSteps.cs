@@ -49,6 +49,6 @@ internal sealed class ResourceSteps(Instance instance)
     public void Check()
     {
         Invariant.That(Instance.IsPrimitive);
-        Invariant.That(Stops.Length <= Instance.RunningOn.Count + Instance.Leftovers.Length);
+        Invariant.That(Stops.Length <= Instance.RunningOn.Length + Instance.Leftovers.Length);
     }
 }

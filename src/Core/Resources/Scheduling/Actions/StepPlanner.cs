@@ -46,7 +46,7 @@ internal sealed class StepPlanner(ClusterState state, ActionGraph graph, Fencing
             else steps.Stays = [.. steps.Stays, stop];
         }
 
-        Invariant.That(steps.Stops.Length + steps.Stays.Length == instance.RunningOn.Count);
+        Invariant.That(steps.Stops.Length + steps.Stays.Length == instance.RunningOn.Length);
     }
 
     private void PlanManaged(Instance instance, ResourceSteps steps)

@@ -9,13 +9,13 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class UnfencingSteps
 {
     private readonly ActionGraph _graph;
-    private readonly ClusterAction?[] _admissions;
+    private readonly ClusterAction?[] _admissions = [];
 
     public UnfencingSteps(ClusterState state, ActionGraph graph)
     {
         _graph = graph;
-        _admissions = new ClusterAction?[state.Nodes.Count];
         if (!state.Options.FencingEnabled || !Array.Exists(state.Primitives, IsDevice)) return;
+        _admissions = new ClusterAction?[state.Nodes.Count];
         foreach (var node in state.Nodes)
             if (node is { IsOnline: true, IsUnclean: false, Kind: not NodeKind.Guest }
                 && node.Attributes["#node-unfenced"] is null or "0")

@@ -86,8 +86,8 @@ internal sealed class ClusterOptions(Values values)
         var defaults = new Values();
         foreach (var (name, old, older) in OldNames)
             if ((values[old] ?? values[older]) is { } value)
-                defaults.Add(name, value);
-        Invariant.That(defaults.All.Count <= values.All.Count);
+                defaults = defaults.And([new(name, value)]);
+        Invariant.That(defaults.All.Length <= values.All.Length);
         return defaults;
     }
 }

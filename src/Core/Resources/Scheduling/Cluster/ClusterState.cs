@@ -5,13 +5,14 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>The whole cluster while a plan is made.</summary>
 internal sealed class ClusterState
 {
-    private readonly InstanceIndex _instances = new();
+    private readonly InstanceIndex _instances;
     private bool? _hasFenceDevice;
     private Instance[]? _primitives;
 
     public ClusterState(SchedulerInput input)
     {
         Input = input;
+        _instances = new InstanceIndex(input.Resources.Count);
         Rules = new RuleContext(input.Now);
         Options = new ClusterOptions(Rules.Evaluate(input.Options));
         Nodes = new List<Node>(input.Nodes.Count);
@@ -50,7 +51,7 @@ internal sealed class ClusterState
     public bool CanFence(Node node) => Options.FencingEnabled && (Options.HasWatchdogFencing || HasFenceDevice)
         && (HasQuorum || Options.QuorumPolicy == QuorumPolicy.Ignore || node.IsOnline);
 
-    public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf(Resources);
+    public Instance[] Primitives => _primitives ??= Instance.PrimitivesOf([.. Resources]);
 
     /// <summary>How many instances there are, of all kinds.</summary>
     public int InstanceCount { get; private set; }

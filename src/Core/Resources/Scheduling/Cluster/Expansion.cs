@@ -10,15 +10,16 @@ namespace Ocf.Resources.Scheduling;
 internal sealed class Expansion
 {
     private readonly List<NodeDefinition> _nodes;
+    private readonly List<ResourceDefinition> _resources;
 
-    public Expansion(SchedulerInput input)
+    private Expansion(SchedulerInput input)
     {
         _nodes = [.. input.Nodes];
         _nodes.RemoveAll(node => node.Kind != NodeKind.Member);
-        Resources = new List<ResourceDefinition>(input.Resources.Count);
+        _resources = new List<ResourceDefinition>(input.Resources.Count);
         foreach (var definition in input.Resources)
         {
-            Resources.Add(definition.Kind == ResourceKind.Bundle ? Expand(definition) : definition);
+            _resources.Add(definition.Kind == ResourceKind.Bundle ? Expand(definition) : definition);
             FindNodes(definition);
         }
 
@@ -30,14 +31,28 @@ internal sealed class Expansion
             _nodes[index] = node with { Kind = _nodes[index].Kind, Id = _nodes[index].Id };
         }
 
-        Nodes = _nodes.TrueForAll(node => node.Kind == NodeKind.Member) ? _nodes
-            : [.. _nodes.OrderBy(node => node.Kind)];
-        Invariant.That(Resources.Count >= input.Resources.Count);
+        Invariant.That(_resources.Count >= input.Resources.Count);
     }
 
-    public List<ResourceDefinition> Resources { get; }
+    /// <summary>All nodes and resources. Most configurations imply nothing, and keep their lists.</summary>
+    public static (IReadOnlyList<NodeDefinition> Nodes, IReadOnlyList<ResourceDefinition> Resources) Of(
+        SchedulerInput input)
+    {
+        if (input.Nodes.All(node => node.Kind == NodeKind.Member) && !input.Resources.Any(Implies))
+            return (input.Nodes, input.Resources);
+        var all = new Expansion(input);
+        Invariant.That(all._nodes.Count(node => node.Kind == NodeKind.Member) <= input.Nodes.Count);
+        return ([.. all._nodes.OrderBy(node => node.Kind)], all._resources);
+    }
 
-    public IReadOnlyList<NodeDefinition> Nodes { get; }
+    private static bool Implies(ResourceDefinition definition) =>
+        definition.Kind == ResourceKind.Bundle || IsConnection(definition) || GuestOf(definition) is not null
+        || definition.Children.Any(Implies);
+
+    private static bool IsConnection(ResourceDefinition definition) =>
+        definition is { Class: "ocf", Provider: "pacemaker", Type: "remote" };
+
+    private static string? GuestOf(ResourceDefinition definition) => MetaOf(definition, "remote-node");
 
     private static string? MetaOf(ResourceDefinition definition, string name)
     {
@@ -53,12 +68,11 @@ internal sealed class Expansion
     {
         for (var index = 0; index < definition.Children.Count; index++) FindNodes(definition.Children[index]);
         if (definition.Kind != ResourceKind.Primitive) return;
-        if (definition is { Class: "ocf", Provider: "pacemaker", Type: "remote" })
-            AddNode(definition.Id, NodeKind.Remote);
-        if (MetaOf(definition, "remote-node") is not { } guest) return;
+        if (IsConnection(definition)) AddNode(definition.Id, NodeKind.Remote);
+        if (GuestOf(definition) is not { } guest) return;
         AddNode(guest, NodeKind.Guest);
-        Resources.Add(Connection(guest, definition.Id));
-        Invariant.That(Resources[^1].Id == guest);
+        _resources.Add(Connection(guest, definition.Id));
+        Invariant.That(_resources[^1].Id == guest);
     }
 
     private void AddNode(string name, NodeKind kind)

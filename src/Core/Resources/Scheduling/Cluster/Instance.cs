@@ -27,7 +27,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>Its place among all instances, in the order in which they were made.</summary>
     public required int Index { get; init; }
 
-    public List<Instance> Children { get; } = [];
+    public Instance[] Children { get; private set; } = [];
 
     /// <summary>The instances of a clone as they were given their places.</summary>
     public IReadOnlyList<Instance> PlacingOrder { get => field ?? Children; set; }
@@ -74,7 +74,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public Role NextRole { get; set; } = Role.Unknown;
 
     /// <summary>The nodes on which it is active.</summary>
-    public List<Node> RunningOn { get; } = [];
+    public Node[] RunningOn { get; set; } = [];
 
     /// <summary>Those of them on which it is promoted.</summary>
     public Node[] PromotedOn { get; set; } = [];
@@ -149,7 +149,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>Half of a live migration is done: the source and the target.</summary>
     public (Node Source, Node Target)? PartialMigration { get; set; }
 
-    public bool IsActive => RunningOn.Count > 0;
+    public bool IsActive => RunningOn.Length > 0;
 
     /// <summary>The outermost clone, group or bundle; itself if it stands alone.</summary>
     public Instance Top => Parent?.Top ?? this;
@@ -163,14 +163,11 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     /// <summary>A list of this resource and nothing else.</summary>
     public Instance[] Alone => IsPrimitive ? Primitives : [this];
 
-    public static Instance[] PrimitivesOf(List<Instance> resources)
-    {
-        if (resources.TrueForAll(each => each.IsPrimitive)) return [.. resources];
-        var all = new List<Instance>(resources.Count);
-        foreach (var resource in resources) all.AddRange(resource.Primitives);
-        Invariant.That(all.TrueForAll(each => each.IsPrimitive));
-        return [.. all];
-    }
+    /// <summary>The array itself, if it has nothing but primitives.</summary>
+    public static Instance[] PrimitivesOf(Instance[] resources) =>
+        Array.TrueForAll(resources, each => each.IsPrimitive)
+            ? resources
+            : [.. resources.SelectMany(each => each.Primitives)];
 
     public void PreferPromotion(Node node, int score) =>
         PromotionPreferences = [.. PromotionPreferences, (node, score)];
@@ -178,7 +175,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public void Add(Instance child)
     {
         Invariant.That(child.Parent == this);
-        Children.Add(child);
+        Children = [.. Children, child];
         for (var outer = this; outer is not null; outer = outer.Parent) outer._primitives = null;
     }
 
@@ -202,7 +199,7 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public override string ToString() => Id;
 }
 
-internal enum PlacingPhase
+internal enum PlacingPhase : byte
 {
     Open,
     Placing,

@@ -6,9 +6,9 @@ namespace Ocf.Resources.Scheduling;
 /// Finds instances by their ids, and by those that nodes may use instead. Nodes record most resources in the order of
 /// the configuration, so the next one that is asked for is usually the next one in the list.
 /// </summary>
-internal sealed class InstanceIndex
+internal sealed class InstanceIndex(int capacity)
 {
-    private readonly List<(string Id, Instance Instance)> _all = [];
+    private readonly List<(string Id, Instance Instance)> _all = new(capacity);
     private readonly SortedDictionary<string, int> _places = new(StringComparer.Ordinal);
     private int _next;
 

@@ -9,9 +9,9 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public int Index { get; } = index;
 
-    public string Id { get; } = definition.Id;
+    public string Id => Definition.Id;
 
-    public string Name { get; } = definition.Name;
+    public string Name => Definition.Name;
 
     public NodeDefinition Definition { get; } = definition;
 
@@ -40,7 +40,7 @@ internal sealed class Node(int index, NodeDefinition definition)
 
     public bool IsUnderMaintenance { get; set; }
 
-    public Values Attributes { get; } = new(4);
+    public Values Attributes { get; set; }
 
     /// <summary>What its health adds to the score of every resource here.</summary>
     public int Health { get; set; }

@@ -51,8 +51,6 @@ internal static class Operations
             Operation = task,
             OperationIntervalMs = interval,
         };
-        var settings = rules.Evaluate(operation?.Meta ?? []);
-        settings.Add(rules.Evaluate(state.Input.OperationDefaults));
-        return settings;
+        return rules.Evaluate(state.Input.OperationDefaults, rules.Evaluate(operation?.Meta ?? []));
     }
 }

@@ -8,10 +8,10 @@ internal sealed class ResourceTree(ClusterState state)
 {
     private int NodeCount => state.Nodes.Count;
 
-    public void Build(IEnumerable<ResourceDefinition> definitions)
+    public void Build(IReadOnlyList<ResourceDefinition> definitions)
     {
         Invariant.That(state.Resources.Count == 0);
-        foreach (var definition in definitions) state.Resources.Add(Build(definition, null, -1));
+        for (var i = 0; i < definitions.Count; i++) state.Resources.Add(Build(definitions[i], null, -1));
         if (state.Resources.TrueForAll(resource => resource.Priority == 0)) return;
         // What an agent needs more urgently comes first; the order of the configuration decides between equals.
         var sorted = state.Resources.OrderByDescending(resource => resource.Priority).ToList();
@@ -88,13 +88,9 @@ internal sealed class ResourceTree(ClusterState state)
     private Values MetaOf(ResourceDefinition definition, Instance? parent)
     {
         Invariant.That(parent?.Definition != definition);
-        var rules = state.Input.ResourceDefaults.Count == 0 && definition.Meta.Count == 0 ? state.Rules
-            : state.Rules with { Resource = definition };
-        var meta = rules.Evaluate(definition.Meta);
-        if (parent is not null) meta.Add(parent.Meta);
-        rules.Evaluate(state.Input.ResourceDefaults, meta);
-        meta.Add(state.Options.ResourceDefaults);
-        return meta;
+        var rules = state.Rules with { Resource = definition };
+        var meta = rules.Evaluate(definition.Meta).And(parent?.Meta.All ?? []);
+        return rules.Evaluate(state.Input.ResourceDefaults, meta).And(state.Options.ResourceDefaults.All);
     }
 
     private bool IsManaged(Values meta) =>

@@ -114,7 +114,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         // A failure on a node that is switched off says nothing of the copy that runs here.
         if (instance.RunningOn is [{ IsUnclean: true } lost] && state.CanFence(lost) && !node.IsUnclean)
             instance.IsFailed = false;
-        instance.RunningOn.Add(node);
+        instance.RunningOn = [.. instance.RunningOn, node];
         instance.MustRestart |= state.Obsolete.Contains((record.Id, node));
         instance.IsStarting = replay.IsStarting;
         if (replay.Role == Role.Promoted) instance.PromotedOn = [.. instance.PromotedOn, node];
@@ -157,7 +157,7 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
         Invariant.That(instance.RunningOn.Contains(node));
         if (response == FailureResponse.Ignore) return;
         // A node that is switched off leaves nothing to recover, and nothing to protect.
-        if (node.IsUnclean && response <= FailureResponse.Restart && instance.RunningOn.Count > 1) return;
+        if (node.IsUnclean && response <= FailureResponse.Restart && instance.RunningOn.Length > 1) return;
         instance.IsFailed = true;
         if (node.IsUnclean && response == FailureResponse.Block) return;
         switch (response)
@@ -237,14 +237,14 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
     private Instance? MatchAnonymous(Instance clone, string plain, Node node, bool isActive)
     {
         Invariant.That(clone.Clone is { IsUnique: false });
-        var here = clone.Children.Find(child => child.Primitives.Any(each => each.Home == node))
-            ?? clone.Children.Find(child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
+        var here = Array.Find(clone.Children, child => child.Primitives.Any(each => each.Home == node))
+            ?? Array.Find(clone.Children, child => child.Primitives.Any(each => each.RunningOn.Contains(node)));
         if (here is not null && !Part(here, plain).RunningOn.Contains(node)) return Part(here, plain);
         var free = here is null || !isActive
-            ? clone.Children.Find(child => child.Primitives.All(each => !each.IsActive))
+            ? Array.Find(clone.Children, child => child.Primitives.All(each => !each.IsActive))
             : null;
         if (free is not null) return Part(free, plain);
-        return isActive ? Part(tree.AddOrphan(clone, clone.Children.Count), plain) : null;
+        return isActive ? Part(tree.AddOrphan(clone, clone.Children.Length), plain) : null;
     }
 
     /// <summary>The id belongs to something else now: another agent, or a clone instead of a primitive.</summary>

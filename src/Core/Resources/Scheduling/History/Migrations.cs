@@ -28,15 +28,16 @@ internal sealed class Migrations(ClusterState state)
         {
             // It is not known how far the migration came.
             if (!isActiveThere && target.IsOnline && !StoppedSince(instance, target, departure))
-                instance.RunningOn.Insert(0, target);
+                instance.RunningOn = [target, .. instance.RunningOn];
             return;
         }
 
         if (arrival is not null && !Replay.Failed(arrival) && arrival.Status != OperationStatus.Pending)
         {
             // It has arrived; what is left on the source is only to be stopped.
-            if (isActiveThere && instance.RunningOn.Remove(source))
-                instance.Leftovers = [.. instance.Leftovers, source];
+            if (!isActiveThere || Array.IndexOf(instance.RunningOn, source) is not (>= 0 and var place)) return;
+            instance.RunningOn = [.. instance.RunningOn[..place], .. instance.RunningOn[(place + 1)..]];
+            instance.Leftovers = [.. instance.Leftovers, source];
             return;
         }
 
@@ -55,7 +56,7 @@ internal sealed class Migrations(ClusterState state)
         }
 
         if (isActiveThere || StoppedSince(instance, target, departure)) return;
-        instance.RunningOn.Insert(0, target);
+        instance.RunningOn = [target, .. instance.RunningOn];
         if (instance.Role < Role.Started) instance.Role = Role.Started;
         if (instance.RunningOn.Contains(source)) instance.PartialMigration = (source, target);
         else instance.IsOnlyInferred = true;

@@ -10,7 +10,7 @@ internal static class MultipleActive
         Invariant.That(state.Nodes.Count >= 0);
         foreach (var instance in state.Primitives)
         {
-            if (instance.RunningOn.Count < 2 || instance.PartialMigration is not null) continue;
+            if (instance.RunningOn.Length < 2 || instance.PartialMigration is not null) continue;
             switch (instance.Meta["multiple-active"])
             {
                 case "block" when instance.IsManaged:

@@ -5,19 +5,20 @@ namespace Ocf.Resources.Scheduling;
 /// <summary>Which nodes there are, and what the cluster knows of each: online, lost, leaving, resting.</summary>
 internal sealed class NodeReader(ClusterState state)
 {
-    public void Read(IEnumerable<NodeDefinition> definitions)
+    public void Read(IReadOnlyList<NodeDefinition> definitions)
     {
         Invariant.That(state.Nodes.Count == 0);
-        foreach (var definition in definitions)
-            if (state.NodeWithId(definition.Id) is null)
-                state.Add(new Node(state.Nodes.Count, definition));
+        for (var i = 0; i < definitions.Count; i++)
+            if (state.NodeWithId(definitions[i].Id) is null)
+                state.Add(new Node(state.Nodes.Count, definitions[i]));
+        var records = state.Input.Status;
         // A remote node whose connection was taken out of the configuration may still run something.
-        foreach (var record in state.Input.Status)
-            if (record is { IsRemote: true, Resources.Count: > 0 } && state.NodeNamed(record.Name) is null)
+        for (var i = 0; i < records.Count; i++)
+            if (records[i] is { IsRemote: true, Resources.Count: > 0 } record && state.NodeNamed(record.Name) is null)
                 state.Add(new Node(state.Nodes.Count, new NodeDefinition(record.Id, record.Name, NodeKind.Remote)));
-        foreach (var record in state.Input.Status)
-            if ((state.NodeWithId(record.Id) ?? state.NodeNamed(record.Name)) is { } node)
-                node.Record ??= record;
+        for (var i = 0; i < records.Count; i++)
+            if ((state.NodeWithId(records[i].Id) ?? state.NodeNamed(records[i].Name)) is { } node)
+                node.Record ??= records[i];
         foreach (var node in state.Nodes) Read(node);
         GiveUp();
     }
@@ -35,8 +36,9 @@ internal sealed class NodeReader(ClusterState state)
     private void Read(Node node)
     {
         Invariant.That(!node.IsOnline);
-        ReadAttributes(node);
-        if (node.Attributes.All.Exists(IsOfFailure)) node.Failures = node.Attributes.All.FindAll(IsOfFailure);
+        node.Attributes = AttributesOf(node);
+        if (Array.Exists(node.Attributes.All, IsOfFailure))
+            node.Failures = Array.FindAll(node.Attributes.All, IsOfFailure);
         if (state.Options.HealthStrategy != "none")
             node.Health = new NodeHealth(state.Options).ScoreOf(node.Attributes);
         if (node.Definition.Utilization.Count > 0)
@@ -58,31 +60,25 @@ internal sealed class NodeReader(ClusterState state)
         attribute.Key.StartsWith("fail-count-", StringComparison.Ordinal)
         || attribute.Key.StartsWith("last-failure-", StringComparison.Ordinal);
 
-    private void ReadAttributes(Node node)
+    /// <summary>Rules of a node's blocks may ask for the attributes that are known before them.</summary>
+    private Values AttributesOf(Node node)
     {
-        var attributes = node.Attributes;
-        attributes.Set("#uname", node.Name);
-        attributes.Set("#id", node.Id);
-        attributes.Set("#kind", node.Kind switch
+        var kind = node.Kind switch
         {
             NodeKind.Guest => "container",
             NodeKind.Remote => "remote",
             _ => node.Definition.IsAttached ? "remote" : "cluster",
-        });
-        attributes.Set("#is_dc", node.Id == state.Input.Coordinator ? "true" : "false");
-        if (state.Options.ClusterName is { } cluster) attributes.Set("#cluster-name", cluster);
-        Add(node.Definition.Attributes, attributes);
-        if (node.Record is { } record) Add(record.Attributes, attributes);
-        if ((attributes["site-name"] ?? state.Options.ClusterName) is { } site) attributes.Set("#site-name", site);
-        Invariant.That(attributes["#uname"] == node.Name);
-    }
-
-    /// <summary>Rules of these blocks may ask for the attributes that are known before them.</summary>
-    private void Add(IReadOnlyList<AttributeBlock> blocks, Values attributes)
-    {
-        if (blocks is [] or [{ Values: [] }]) return;
-        attributes.Add((state.Rules with { NodeAttributes = attributes }).Evaluate(blocks));
-        Invariant.That(attributes.All.Count > 0);
+        };
+        var known = Values.Of(
+            new("#id", node.Id), new("#is_dc", node.Id == state.Input.Coordinator ? "true" : "false"),
+            new("#kind", kind), new("#uname", node.Name));
+        if (state.Options.ClusterName is { } cluster) known = known.And([new("#cluster-name", cluster)]);
+        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Definition.Attributes, known);
+        known = (state.Rules with { NodeAttributes = known }).Evaluate(node.Record?.Attributes ?? [], known);
+        Invariant.That(known["#uname"] == node.Name);
+        return (known["site-name"] ?? state.Options.ClusterName) is { } site
+            ? Values.Of(KeyValuePair.Create("#site-name", site)).And(known.All)
+            : known;
     }
 
     private void ReadWithFencing(Node node)

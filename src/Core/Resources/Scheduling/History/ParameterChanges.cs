@@ -27,6 +27,12 @@ internal sealed class ParameterChanges(ClusterState state)
                 && operation.Task is "start" or "migrate_from" or "promote" or "demote" or "monitor")
             .MaxBy(operation => operation.Call);
         if (last?.Digest is null || last.Status != OperationStatus.Done) return Change.None;
+        return Since(last, instance, node);
+    }
+
+    private Change Since(OperationRecord last, Instance instance, Node node)
+    {
+        Invariant.That(last.Digest is not null);
         var parameters = Parameters(instance, node, last);
         if (IsSame(parameters, last.Digest) || IsSameWithoutSecrets(parameters, last)) return Change.None;
         if (Operations.Find(instance, last.Task, 0) is { Parameters.Count: > 0 }) return Change.Restart;
@@ -108,9 +114,9 @@ internal sealed class ParameterChanges(ClusterState state)
         };
         var values = rules.Evaluate(instance.Definition.Parameters);
         for (var outer = instance.Parent; outer is not null; outer = outer.Parent)
-            values.Add(rules.Evaluate(outer.Definition.Parameters));
+            values = rules.Evaluate(outer.Definition.Parameters, values);
         if (Operations.Find(instance, operation.Task, operation.IntervalMs) is { } definition)
-            values.Add(rules.Evaluate(definition.Parameters));
+            values = rules.Evaluate(definition.Parameters, values);
         return values.All.ToList();
     }
 }

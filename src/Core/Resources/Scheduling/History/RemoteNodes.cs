@@ -66,7 +66,7 @@ internal static class RemoteNodes
         {
             // A container that failed, or was on a lost host, takes its guest with it.
             if (connection.IsFailed) container.IsFailed = true;
-            var isLost = container.IsFailed || container.RunningOn.Exists(at => at.IsUnclean);
+            var isLost = container.IsFailed || Array.Exists(container.RunningOn, at => at.IsUnclean);
             if (isLost) node.IsOnline = false;
             if (isLost && container.IsActive) container.MustRestart = true;
             if (container.IsActive && !node.IsOnline && (isLost || connection.IsActive)) node.Fence("guest is unclean");

@@ -206,7 +206,7 @@ internal sealed class ClonePlacement(
         if ((instance.Primitives[0].Target ?? (instance.IsPrimitive ? null : held)) is not { } target) return;
         _onNode[target.Index]++;
         _placed++;
-        Invariant.That(_placed <= clone.Children.Count);
+        Invariant.That(_placed <= clone.Children.Length);
     }
 
     private void AddPromotionScores()
@@ -268,7 +268,7 @@ internal sealed class ClonePlacement(
             foreach (var each in instance.Primitives) each.NextRole = Role.Promoted;
         }
 
-        Invariant.That(promoted <= clone.Children.Count);
+        Invariant.That(promoted <= clone.Children.Length);
     }
 
     /// <summary>The role of an instance that stays. Pacemaker also counts that of an instance that moves.</summary>

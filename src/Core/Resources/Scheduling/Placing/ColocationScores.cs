@@ -185,7 +185,7 @@ internal sealed class ColocationScores(ClusterState state)
         dependent.IsHeard = true;
         next.CopyTo(scores, 0);
         // Those that follow a group as a whole are heard when the group is placed, unless it has one member.
-        if (dependent != colocation.Dependent && colocation.Dependent.Children.Count > 1) group = colocation.Dependent;
+        if (dependent != colocation.Dependent && colocation.Dependent.Children.Length > 1) group = colocation.Dependent;
         var more = dependent.IsPrimitive && (group is null || dependent.Parent != group) ? DependentsOf(dependent)
             : dependent.Dependents;
         foreach (var further in more)
@@ -209,7 +209,7 @@ internal sealed class ColocationScores(ClusterState state)
 
     /// <summary>The part of a resource that is placed first.</summary>
     private static Instance First(Instance instance) =>
-        instance.Kind == ResourceKind.Group && instance.Children.Count > 0 ? First(instance.Children[0]) : instance;
+        instance.Kind == ResourceKind.Group && instance.Children.Length > 0 ? First(instance.Children[0]) : instance;
 
     public static int Scale(int wish, int score)
     {

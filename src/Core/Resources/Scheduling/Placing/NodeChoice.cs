@@ -35,7 +35,7 @@ internal sealed class NodeChoice(ClusterState state)
     /// <summary>The first copy counts. What needs no fencing ignores those on nodes to be fenced.</summary>
     private static Node? HomeOf(Instance instance) => instance.NeedsFencing
         ? instance.RunningOn.FirstOrDefault()
-        : instance.RunningOn.Find(node => !node.IsUnclean);
+        : Array.Find(instance.RunningOn, node => !node.IsUnclean);
 
     private bool IsBest(Node home, int[] scores)
     {

@@ -23,7 +23,7 @@ internal sealed class Placement(ClusterState state)
             Place(connection);
             node.ReadConnection();
             // Nobody can stop what runs there any more.
-            if (connection is { Target: null, IsActive: true } && connection.RunningOn.TrueForAll(at => at.IsUnclean)
+            if (connection is { Target: null, IsActive: true } && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean)
                 && state.Options.FencingEnabled && RunsAnything(node))
                 node.Fence("resources are active but connection is unrecoverable");
         }
@@ -78,7 +78,7 @@ internal sealed class Placement(ClusterState state)
         Invariant.That(instance.Phase == PlacingPhase.Placing);
         var mustStop = instance.NextRole == Role.Stopped || state.Options.StopAll || instance.IsOrphan
             || instance.Meta["target-role"]?.ToLowerInvariant() == "stopped";
-        instance.MustStop |= mustStop || instance.RunningOn.Exists(node => node.IsStandby);
+        instance.MustStop |= mustStop || Array.Exists(instance.RunningOn, node => node.IsStandby);
         if (!IsManaged(instance)) return instance.RunningOn.FirstOrDefault();
         if (mustStop) return null;
         // What is inside a container has no choice; if that does not run, nothing in it can be started.
@@ -86,5 +86,5 @@ internal sealed class Placement(ClusterState state)
     }
 
     public static bool IsManaged(Instance instance) =>
-        instance.IsManaged && !instance.RunningOn.Exists(node => node.IsUnderMaintenance);
+        instance.IsManaged && !Array.Exists(instance.RunningOn, node => node.IsUnderMaintenance);
 }

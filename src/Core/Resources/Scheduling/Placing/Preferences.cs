@@ -148,7 +148,7 @@ internal sealed class Preferences(ClusterState state)
     {
         Invariant.That(instance.IsPrimitive);
         // What the cluster does not manage sticks to every node on which it runs.
-        if (instance.RunningOn.Count > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
+        if (instance.RunningOn.Length > 1 && (instance.IsBlocked || Placement.IsManaged(instance))) return;
         var stickiness = !Placement.IsManaged(instance) ? Score.Infinity
             : instance.Meta.Score("resource-stickiness", instance.EnclosingClone is null ? 0 : 1);
         foreach (var node in instance.RunningOn)

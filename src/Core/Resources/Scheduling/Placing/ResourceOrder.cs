@@ -44,7 +44,7 @@ internal static class ResourceOrder
             .Select(each => (each.Primary, each.Score))
             .Concat(instance.Dependents.Where(each => each.Dependent.Clone is null)
                 .Select(each => (each.Dependent, each.Score)));
-        if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Count: > 1 })
+        if (!node.IsAvailable && instance is { Kind: ResourceKind.Group, Children.Length: > 1 })
             return Score.MinusInfinity;
         var sum = OwnScore(instance, node);
         foreach (var (other, score) in company)

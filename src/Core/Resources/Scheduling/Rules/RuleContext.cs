@@ -3,14 +3,14 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>That about which a rule may ask. What is null makes its conditions false.</summary>
+/// <summary>That about which a rule may ask. What is not given makes its conditions false.</summary>
 internal readonly record struct RuleContext(long Now)
 {
-    public Values? NodeAttributes { get; init; }
+    public Values NodeAttributes { get; init; }
 
-    public Values? Parameters { get; init; }
+    public Values Parameters { get; init; }
 
-    public Values? Meta { get; init; }
+    public Values Meta { get; init; }
 
     public ResourceDefinition? Resource { get; init; }
 
@@ -19,31 +19,18 @@ internal readonly record struct RuleContext(long Now)
     public long OperationIntervalMs { get; init; }
 
     /// <summary>The values of all blocks whose rule holds; of two the higher score, then the first, wins.</summary>
-    public Values Evaluate(IReadOnlyList<AttributeBlock> blocks)
-    {
-        var values = new Values();
-        Evaluate(blocks, values);
-        Invariant.That(blocks.Count > 0 || values.All.Count == 0);
-        return values;
-    }
-
-    /// <summary>The same, for what these values do not say yet.</summary>
-    public void Evaluate(IReadOnlyList<AttributeBlock> blocks, Values values)
+    /// <param name="known">Values that come before those of the blocks.</param>
+    public Values Evaluate(IReadOnlyList<AttributeBlock> blocks, Values known = default)
     {
         var sorted = blocks;
         for (var index = 1; index < blocks.Count; index++)
             if (blocks[index].Score > blocks[index - 1].Score)
                 sorted = [.. blocks.OrderByDescending(block => block.Score)];
         for (var index = 0; index < sorted.Count; index++)
-        {
-            var block = sorted[index];
-            if (block.Rule is not null && !Holds(block.Rule)) continue;
-            values.All.Capacity = Math.Max(values.All.Capacity, values.All.Count + block.Values.Count);
-            for (var pair = 0; pair < block.Values.Count; pair++)
-                values.Add(block.Values[pair].Key, block.Values[pair].Value);
-        }
-
+            if (sorted[index].Rule is not { } rule || Holds(rule))
+                known = known.And(sorted[index].Values);
         Invariant.That(sorted.Count == blocks.Count);
+        return known;
     }
 
     public bool Holds(Rule rule) => rule.Any ? rule.Conditions.Any(Holds) : rule.Conditions.All(Holds);
@@ -72,11 +59,11 @@ internal readonly record struct RuleContext(long Now)
 
     private bool Holds(AttributeCondition condition)
     {
-        var actual = NodeAttributes?[condition.Attribute];
+        var actual = NodeAttributes[condition.Attribute];
         var wanted = condition.Source switch
         {
-            "param" => condition.Value is null ? null : Parameters?[condition.Value],
-            "meta" => condition.Value is null ? null : Meta?[condition.Value],
+            "param" => condition.Value is null ? null : Parameters[condition.Value],
+            "meta" => condition.Value is null ? null : Meta[condition.Value],
             _ => condition.Value,
         };
         switch (condition.Operation)

@@ -4,37 +4,35 @@ using Ocf.Kernel;
 namespace Ocf.Resources.Scheduling;
 
 /// <summary>Names and their values, as written, with Pacemaker's reading of scores, truths and times.</summary>
-internal sealed class Values
+/// <remarks>Values never change, so most resources share theirs with the block of their definition.</remarks>
+internal readonly struct Values
 {
+    private Values(KeyValuePair<string, string>[] all) => All = all;
+
     /// <summary>In the order of the names. There are few, and most are looked up more often than added.</summary>
-    private readonly List<KeyValuePair<string, string>> _values;
+    public KeyValuePair<string, string>[] All => field ?? [];
 
-    public Values(int capacity = 0) => _values = new List<KeyValuePair<string, string>>(capacity);
+    public string? this[string name] => Find(All, name) is >= 0 and var index ? All[index].Value : null;
 
-    public List<KeyValuePair<string, string>> All => _values;
+    public static Values Of(params KeyValuePair<string, string>[] pairs) => default(Values).And(pairs);
 
-    public string? this[string name] => Find(name) is >= 0 and var index ? _values[index].Value : null;
-
-    /// <summary>The first value of a name stays: what is more specific is added first.</summary>
-    public void Add(string name, string value)
+    /// <summary>The first value of a name stays: what is more specific comes first.</summary>
+    public Values And(IReadOnlyList<KeyValuePair<string, string>> more)
     {
-        Invariant.That(name.Length > 0);
-        var index = Find(name);
-        if (index < 0) _values.Insert(~index, KeyValuePair.Create(name, value));
-    }
+        if (more.Count == 0) return this;
+        if (All.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
+        var (all, count) = (new KeyValuePair<string, string>[All.Length + more.Count], All.Length);
+        All.CopyTo(all, 0);
+        for (var i = 0; i < more.Count; i++)
+        {
+            Invariant.That(more[i].Key.Length > 0);
+            if (~Find(all.AsSpan(0, count), more[i].Key) is not (>= 0 and var place)) continue;
+            Array.Copy(all, place, all, place + 1, count++ - place);
+            all[place] = more[i];
+        }
 
-    public void Set(string name, string value)
-    {
-        Invariant.That(name.Length > 0);
-        var index = Find(name);
-        if (index < 0) _values.Insert(~index, KeyValuePair.Create(name, value));
-        else _values[index] = KeyValuePair.Create(name, value);
-    }
-
-    public void Add(Values more)
-    {
-        Invariant.That(more != this);
-        foreach (var (name, value) in more._values) Add(name, value);
+        Array.Resize(ref all, count);
+        return new Values(all);
     }
 
     public bool Flag(string name, bool otherwise = false) => this[name] is { } text ? Written.IsTrue(text) : otherwise;
@@ -49,21 +47,30 @@ internal sealed class Values
     public long Milliseconds(string name, long otherwise = 0) =>
         this[name] is { } text ? Written.Milliseconds(text) : otherwise;
 
+    private static bool IsInOrder(KeyValuePair<string, string>[] pairs)
+    {
+        Invariant.That(pairs[0].Key.Length > 0);
+        for (var i = 1; i < pairs.Length; i++)
+            if (string.CompareOrdinal(pairs[i - 1].Key, pairs[i].Key) >= 0)
+                return false;
+        return true;
+    }
+
     /// <summary>The place of a name, or the complement of the place where it belongs.</summary>
-    private int Find(string name)
+    private static int Find(ReadOnlySpan<KeyValuePair<string, string>> pairs, string name)
     {
         var low = 0;
-        var high = _values.Count - 1;
+        var high = pairs.Length - 1;
         while (low <= high)
         {
             var middle = (low + high) / 2;
-            var order = string.CompareOrdinal(_values[middle].Key, name);
+            var order = string.CompareOrdinal(pairs[middle].Key, name);
             if (order == 0) return middle;
             if (order < 0) low = middle + 1;
             else high = middle - 1;
         }
 
-        Invariant.That(low <= _values.Count);
+        Invariant.That(low <= pairs.Length);
         return ~low;
     }
 }
