@@ -12,8 +12,8 @@ internal sealed class FenceRate(int nodes)
 
     public static readonly TimeSpan Window = TimeSpan.FromHours(1);
 
-    private Queue<Instant>[] _times = [.. Enumerable.Range(0, nodes).Select(_ => new Queue<Instant>())];
-
+    // Null for a node of which no life has been ended.
+    private Queue<Instant>?[] _times = new Queue<Instant>?[nodes];
     private ulong[] _lives = new ulong[nodes];
 
     /// <summary>The nodes of which there were too many.</summary>
@@ -24,8 +24,8 @@ internal sealed class FenceRate(int nodes)
         configured.MakeRoomIn(ref _lives);
         configured.MakeRoomIn(ref _times);
         for (var i = 0; i < _times.Length; i++)
-            if (_times[i] is null || !configured.Contains(new NodeId((byte)i)))
-                _times[i] = new Queue<Instant>();
+            if (!configured.Contains(new NodeId((byte)i)))
+                _times[i] = null;
         Unsteady &= configured;
         Invariant.That(_times.Length == _lives.Length);
     }
@@ -36,7 +36,7 @@ internal sealed class FenceRate(int nodes)
     {
         if (_lives[node.Index] == life) return false; // Another attempt.
         _lives[node.Index] = life;
-        var times = _times[node.Index];
+        var times = _times[node.Index] ??= new Queue<Instant>();
         times.Enqueue(now);
         if (times.Count > Most) times.Dequeue();
         if (times.Count == Most && now - times.Peek() <= Window) Unsteady += node;
@@ -47,11 +47,11 @@ internal sealed class FenceRate(int nodes)
     /// <summary>It has left in good order, perhaps to be repaired, or has not been cut off for long.</summary>
     public void Forgive(NodeId node)
     {
-        _times[node.Index].Clear();
+        _times[node.Index] = null;
         Unsteady -= node;
     }
 
     /// <summary>False if it has been cut off since.</summary>
     public bool HasPassed(Instant now, NodeId node) =>
-        _times[node.Index].Count > 0 && now - _times[node.Index].Last() >= Window;
+        _times[node.Index] is { } times && now - times.Last() >= Window;
 }

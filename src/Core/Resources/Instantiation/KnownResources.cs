@@ -22,10 +22,15 @@ internal abstract class KnownResources
     protected KnownResources(ClusterConfiguration configuration, NodeId self)
     {
         (Configuration, Self) = (configuration, self);
-        Arrange([.. configuration.Resources.Select(resource => new LocalResource(resource, self, _numbers++))]);
-        foreach (var group in configuration.Groups.Where(each => configuration.UnprobedBy(each).Contains(self)))
-            foreach (var member in group.Members)
-                (_all[member.Index].IsUnprobed, _all[member.Index].State) = (true, ResourceState.Stopped);
+        var all = new LocalResource[configuration.Resources.Count];
+        foreach (var group in configuration.Groups)
+        {
+            var isUnprobed = configuration.UnprobedBy(group).Contains(self);
+            for (var i = 0; i < group.Members.Count; i++)
+                all[group.Members[i].Index] = Create(group.Members[i], isUnprobed);
+        }
+
+        Arrange(all);
         Invariant.That(_numbers == Count);
     }
 
@@ -97,13 +102,16 @@ internal abstract class KnownResources
         }
 
         // A resource of that name may have been on its way here when it was deleted.
-        return new LocalResource(next, Self, _numbers++)
+        return Create(next, isUnprobed, mayBeForgotten: next.AllowsMigration && !isUnprobed);
+    }
+
+    private LocalResource Create(Resource definition, bool isUnprobed, bool mayBeForgotten = false) =>
+        new(definition, Self, _numbers++)
         {
             IsUnprobed = isUnprobed,
             State = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown,
-            MayBeForgotten = next.AllowsMigration && !isUnprobed,
+            MayBeForgotten = mayBeForgotten,
         };
-    }
 
     private LocalResource? FindCaller(long call)
     {

@@ -25,7 +25,9 @@ internal sealed class NodeFacts
         _configuration = configuration;
         _all = new SortedDictionary<(string, string), string>?[configuration.Nodes.Count];
         All = Array.ConvertAll(_all, Listed);
-        foreach (var rule in configuration.Locations.SelectMany(location => location.Rules)) Ask(rule);
+        foreach (var location in configuration.Locations)
+            if (location.Rules is [var rule])
+                Ask(rule);
         for (var i = 0; i < configuration.Colocations.Count; i++)
             if (configuration.Colocations[i].NodeAttribute is { } attribute)
                 _askedFor.Add(attribute);

@@ -75,10 +75,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                     if (gate.Access == StorageAccess.Open)
                         Ask(gate, PowerAction.Check, effects);
                 break;
-            case PowerReply reply when _gates.Find(gate => gate.Call == reply.Id) is { } gate:
+            case PowerReply reply when GateOf(reply.Id) is { } gate:
                 OnReply(gate, reply, effects);
                 break;
-            case AccessDue due when _gates.Find(gate => gate.Call == due.Call) is { } gate:
+            case AccessDue due when GateOf(due.Call) is { } gate:
                 Ask(gate, _isUnused && gate.Access == StorageAccess.Cut ? PowerAction.On : PowerAction.Check, effects);
                 break;
             case StorageUnused:
@@ -88,6 +88,8 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
         Tell(effects);
     }
+
+    private Gate? GateOf(long call) => _gates.Find(gate => gate.Call == call);
 
     private void OnStorageUnused(Effects effects)
     {
