@@ -68,11 +68,14 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<ResourceGroup> Groups
     {
         get;
-        init => (field, Resources) = (value, MembersOf(value));
+        init => (field, Resources, ResourcesById) = (value, MembersOf(value), IndexesOf(value));
     } = Groups;
 
     /// <summary>Every primitive of every group, so that <c>Resources[i].Index == i</c>.</summary>
     public IReadOnlyList<Resource> Resources { get; private init; } = MembersOf(Groups);
+
+    /// <summary>Each report and each order names a resource, and there may be thousands.</summary>
+    private SortedDictionary<string, int> ResourcesById { get; init; } = IndexesOf(Groups);
 
     public NodeId? FindNode(string name)
     {
@@ -91,15 +94,8 @@ public sealed record ClusterConfiguration(
 
     /// <summary>The index of a resource, or -1. Other nodes and records know it by its id only.</summary>
     /// <param name="likely">Where to look first: other nodes mostly list resources in the same order.</param>
-    public int FindResource(string id, int likely = 0)
-    {
-        var (resources, count) = (Resources, Resources.Count);
-        if (likely < count && resources[likely].Id == id) return likely;
-        for (var i = 0; i < count; i++)
-            if (resources[i].Id == id)
-                return i;
-        return -1;
-    }
+    public int FindResource(string id, int likely = 0) =>
+        likely < Resources.Count && Resources[likely].Id == id ? likely : ResourcesById.GetValueOrDefault(id, -1);
 
     /// <summary>The index of a group, or -1.</summary>
     public int FindGroup(string id)
@@ -171,6 +167,14 @@ public sealed record ClusterConfiguration(
 
     private static Resource[] MembersOf(IReadOnlyList<ResourceGroup> groups) =>
         [.. groups.SelectMany(group => group.Members)];
+
+    /// <summary>Of two resources with one id, as a faulty file may have them, the first one is found.</summary>
+    private static SortedDictionary<string, int> IndexesOf(IReadOnlyList<ResourceGroup> groups)
+    {
+        var indexes = new SortedDictionary<string, int>(StringComparer.Ordinal);
+        foreach (var (index, resource) in MembersOf(groups).Index()) indexes.TryAdd(resource.Id, index);
+        return indexes;
+    }
 }
 
 /// <summary>One node: its name, its votes, and where its packets go ("" where the world is simulated).</summary>

@@ -78,11 +78,12 @@ public static class FencingNeed
     {
         Invariant.That(situation.Members.Contains(situation.Condemned));
         var nodes = situation.Condemned - situation.Reported;
-        foreach (var group in situation.Configuration.Groups)
+        for (var group = 0; group < situation.Configuration.Groups.Count; group++)
         {
-            if (!situation.IsManaged[group.Index]) continue;
-            for (var i = 0; i < group.Members.Count; i++)
-                nodes |= situation.Table.BeyondRepair(group.Members[i].Index) - situation.Maintenance;
+            if (!situation.IsManaged[group]) continue;
+            var members = situation.Configuration.Groups[group].Members;
+            for (var i = 0; i < members.Count; i++)
+                nodes |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
         foreach (var ticket in situation.Configuration.Tickets) nodes |= LeftWithout(ticket, situation);

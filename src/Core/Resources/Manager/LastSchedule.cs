@@ -7,39 +7,51 @@ namespace Ocf.Resources;
 /// The last schedule, which holds as long as nothing changes that the scheduler is told (paper 4.4.5). Most reports
 /// change nothing of it: of the plans of a cluster under faults two thirds are the last one again.
 /// </summary>
-internal sealed class LastSchedule
+internal sealed class LastSchedule(SchedulerModel model)
 {
+    private readonly NodeSet[] _active = new NodeSet[model.Related.Length];
     private List<ulong> _facts = [];
     private List<ulong> _lastFacts = [];
     private (object? Facts, object Tickets, object Locks) _said;
-    private Schedule? _schedule;
-    private StepsAhead? _steps;
 
-    public Schedule For(SchedulerModel model, in Situation situation, Plan plan)
+    public StepsAhead Steps { get; } = new(model);
+
+    /// <summary>Where the scheduler wants the resource active.</summary>
+    public NodeSet ActiveOn(int resource) => _active[resource];
+
+    /// <summary>Takes the schedule for the situation, with none of its steps done.</summary>
+    public void Take(in Situation situation, Plan plan)
     {
-        Invariant.That(plan.LastSchedule == this); // The steps of a schedule belong to one plan.
         _facts.Clear();
         _facts.EnsureCapacity(_lastFacts.Count);
         AddFacts(situation, plan, _facts);
-        var isSaid = _said == (situation.Facts, situation.Tickets, situation.Locks);
-        if (_schedule is { } last && isSaid && _facts.SequenceEqual(_lastFacts)) return last;
-        (_facts, _lastFacts) = (_lastFacts, _facts);
-        _said = (situation.Facts, situation.Tickets, situation.Locks);
-        _steps = null;
-        return _schedule = MigrationDeadlock.Avoid(model, SchedulerStatus.Describe(model, situation, plan));
+        if (_said != (situation.Facts, situation.Tickets, situation.Locks) || !_facts.SequenceEqual(_lastFacts))
+        {
+            (_facts, _lastFacts) = (_lastFacts, _facts);
+            _said = (situation.Facts, situation.Tickets, situation.Locks);
+            Take(MigrationDeadlock.Avoid(model, SchedulerStatus.Describe(model, situation, plan)));
+        }
+
+        Steps.Reopen();
+        foreach (var nodes in _active) Invariant.That(situation.Members.Contains(nodes));
     }
 
-    /// <summary>The steps of the last schedule, none of them done. An earlier plan must not go on with them.</summary>
-    public StepsAhead StepsOf(SchedulerModel model)
+    private void Take(Schedule schedule)
     {
-        Invariant.That(_schedule is not null);
-        if (_steps is null) _steps = new StepsAhead(model, _schedule.Actions);
-        else _steps.Reopen();
-        return _steps;
+        Invariant.That(schedule.Resources.Count >= _active.Length);
+        Array.Clear(_active);
+        for (var i = 0; i < schedule.Resources.Count; i++)
+        {
+            var placed = schedule.Resources[i];
+            for (var node = 0; node < placed.Nodes.Count; node++)
+                _active[model.ResourceNamed(placed.Definition)] += model.NodeNamed(placed.Nodes[node]);
+        }
+
+        Steps.Take(schedule.Actions);
     }
 
     /// <summary>All that <see cref="SchedulerStatus"/> reads.</summary>
-    internal static void AddFacts(in Situation situation, Plan plan, List<ulong> facts)
+    private void AddFacts(in Situation situation, Plan plan, List<ulong> facts)
     {
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
         facts.Add(situation.Members.Bits);
@@ -53,15 +65,14 @@ internal sealed class LastSchedule
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
         facts.Add(situation.LacksAttributes ? 1UL : 0);
         facts.Add((ulong)situation.Date);
-        for (var index = 0; index < situation.Configuration.Groups.Count; index++)
+        foreach (var group in model.Groups)
         {
-            var group = situation.Configuration.Groups[index];
             facts.Add(situation.IsWanted[group.Index] && situation.KeptDownOn(group).IsEmpty ? 1UL : 0);
             facts.Add(situation.IsManaged[group.Index] ? 1UL : 0);
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);
             if (group.CloneOptions is null) facts.Add(Of(SchedulerStatus.PlaceOf(situation, group)));
-            facts.Add(SchedulerStatus.NeedsPlace(situation, group) ? situation.Flapping.Bits : 0);
+            facts.Add(SchedulerStatus.ShunnedBy(situation, group).Bits);
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);
             if (group.IsPromotable && situation.PromotionScores is { } scores)

@@ -50,12 +50,10 @@ internal static class LiveMigration
                 next[i] = step with { Peer = SourceOf(step.Resource, situation) };
         }
 
-        foreach (var resource in situation.Configuration.Resources)
-        {
-            var forgotten = situation.Table.In(resource.Index, ResourceState.Expected) & situation.Members;
-            foreach (var node in forgotten - steps.ArrivalsOf(resource.Index))
-                next.Add(new PlannedAction(resource.Index, node, AgentAction.Monitor));
-        }
+        for (int resource = 0, count = situation.Configuration.Resources.Count; resource < count; resource++)
+            foreach (var node in situation.Table.In(resource, ResourceState.Expected) & situation.Members)
+                if (!steps.ArrivalsOf(resource).Contains(node))
+                    next.Add(new PlannedAction(resource, node, AgentAction.Monitor));
     }
 
     public static bool IsOfClone(int resource, in Situation situation) =>

@@ -19,7 +19,8 @@ internal static class MigrationDeadlock
             Invariant.That(round < input.Resources.Count); // Each round forbids the migration of another group.
             var resources = input.Resources.ToArray();
             // The instances of a unique clone with roles share one place in that list.
-            var place = Array.FindIndex(resources, each => each.Id == model.Definitions[group.Index].Id);
+            var id = model.Definitions[group.Index].Id;
+            var place = Array.FindIndex(resources, each => each.Id == id);
             resources[place] = SchedulerModel.With(resources[place], "allow-migrate", "false");
             input = input with { Resources = resources };
             schedule = Scheduler.Plan(input);

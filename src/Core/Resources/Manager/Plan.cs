@@ -34,6 +34,9 @@ public sealed record PendingAction(long ActionId, NodeId Node, AgentAction Actio
 /// <summary>What the coordinator should do in a situation, and for each group what keeps it from running.</summary>
 public sealed class Plan(int groups)
 {
+    // Outlasts Clear, because its schedule may hold for the next plan too.
+    private ScheduledPlan? _lastScheduled;
+
     public List<PlannedAction> Actions { get; } = [];
 
     /// <summary>Nodes to be fenced.</summary>
@@ -52,9 +55,7 @@ public sealed class Plan(int groups)
     public NodeId?[] Targets { get; } = new NodeId?[groups];
 
     /// <summary>Null where there is nothing to schedule yet.</summary>
-    internal ScheduledPlan? Scheduled { get; set; }
-
-    internal LastSchedule LastSchedule { get; } = new();
+    internal ScheduledPlan? Scheduled { get; private set; }
 
     /// <summary>Begins anew: a coordinator has one plan for its life.</summary>
     public void Clear()
@@ -64,6 +65,13 @@ public sealed class Plan(int groups)
         Fence = NotKnownOff = AwaitedUnseen = NodeSet.Empty;
         Array.Clear(Obstacles);
         Array.Clear(Targets);
+    }
+
+    internal void Schedule(in Situation situation)
+    {
+        Invariant.That(Scheduled is null && Actions.Count == 0);
+        Scheduled = _lastScheduled ??= new ScheduledPlan(situation, this);
+        Scheduled.Begin(situation);
     }
 
     public void Block(Obstacle obstacle) => Array.Fill(Obstacles, obstacle);

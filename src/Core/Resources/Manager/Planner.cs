@@ -36,7 +36,7 @@ public static class Planner
         FencingNeed.Find(situation, plan);
         Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
         var silent = situation.Members - situation.Reported;
-        if (silent.IsEmpty) plan.Scheduled = new ScheduledPlan(situation, plan);
+        if (silent.IsEmpty) plan.Schedule(situation);
         else plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, silent));
     }
 }

@@ -52,6 +52,12 @@ public sealed class ResourceTable
     public NodeSet RunningOn(int resource) =>
         In(resource, ResourceState.Started) | In(resource, ResourceState.Promoted);
 
+    /// <summary>The nodes on which an agent is at work on it.</summary>
+    public NodeSet ChangingOn(int resource) =>
+        In(resource, ResourceState.Starting) | In(resource, ResourceState.Stopping)
+        | In(resource, ResourceState.Promoting) | In(resource, ResourceState.Demoting)
+        | In(resource, ResourceState.Departing);
+
     /// <summary>The nodes that count failures of the resource.</summary>
     public NodeSet FailedOn(int resource)
     {

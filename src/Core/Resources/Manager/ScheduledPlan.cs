@@ -1,6 +1,5 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -10,52 +9,50 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class ScheduledPlan
 {
-    private readonly Situation _situation;
     private readonly Plan _plan;
     private readonly SchedulerModel _model;
+    private readonly LastSchedule _schedule;
     private readonly StepRules _rules;
     private readonly StepsAhead _steps;
-    private readonly NodeSet _awaited;
-
-    // By resource: where the scheduler wants it active.
-    private readonly NodeSet[] _active;
+    private readonly Predicate<PlannedAction> _isUnderWay;
+    private readonly Predicate<PlannedAction> _mustWait;
 
     // By the first of related resources: an action is under way that the schedule does not contain.
     private readonly bool[] _isOvertaken;
 
     // The same: nothing is known yet of one of them.
     private readonly bool[] _isUnclear;
-
-    // The same: their groups.
-    private ILookup<int, ResourceGroup>? _relatedGroups;
+    private Situation _situation;
+    private NodeSet _awaited;
 
     public ScheduledPlan(in Situation situation, Plan plan)
     {
+        (_situation, _plan, _model) = (situation, plan, SchedulerModel.Of(situation.Configuration));
+        _schedule = new LastSchedule(_model);
+        (_rules, _steps) = (new StepRules(_model, situation, plan), _schedule.Steps);
+        _isUnderWay = step => _situation.UnderWay(step.Resource, step.Node) is not null;
+        _mustWait = step => !MayOrder(step);
+        (_isOvertaken, _isUnclear) = (new bool[_model.Related.Length], new bool[_model.Related.Length]);
+        Invariant.That(plan.Targets.Length == _model.Groups.Length);
+    }
+
+    /// <summary>Fills the plan anew. Nothing of the last one remains but its schedule, if that still holds.</summary>
+    public void Begin(in Situation situation)
+    {
         // Of a member that has not reported nothing can be planned, and without quorum nothing may be.
         Invariant.That(situation.Quorate && situation.Reported == situation.Members);
-        _situation = situation;
-        _plan = plan;
-        _model = SchedulerModel.Of(situation.Configuration);
-        _rules = new StepRules(_model, situation, plan);
-        _awaited = LastTargets.Awaited(situation);
-        var count = situation.Configuration.Resources.Count;
-        _active = new NodeSet[count];
-        _isOvertaken = new bool[count];
-        _isUnclear = new bool[count];
-        var schedule = plan.LastSchedule.For(_model, situation, plan);
-        foreach (var placed in schedule.Resources)
-        for (var i = 0; i < placed.Nodes.Count; i++)
-            _active[_model.ResourceNamed(placed.Definition)] += _model.NodeNamed(placed.Nodes[i]);
-        foreach (var nodes in _active) Invariant.That(situation.Members.Contains(nodes));
-        _steps = plan.LastSchedule.StepsOf(_model);
+        Invariant.That(ReferenceEquals(situation.Configuration, _situation.Configuration));
+        (_situation, _awaited) = (situation, LastTargets.Awaited(situation));
+        _rules.Take(situation);
+        _schedule.Take(situation, _plan);
         FindOvertaken();
-        foreach (var group in situation.Configuration.Groups)
-            if (group.CloneOptions is null && _active[group.Members[0].Index] is { IsEmpty: false } places)
-                plan.Targets[group.Index] = places.Lowest;
+        foreach (var group in _model.Groups)
+            if (group.CloneOptions is null && _schedule.ActiveOn(group.Members[0].Index) is { IsEmpty: false } places)
+                _plan.Targets[group.Index] = places.Lowest;
         AddNext();
-        foreach (var group in situation.Configuration.Groups) Explain(group);
+        foreach (var group in _model.Groups) Explain(group);
         // What an operator takes for done must be so.
-        Invariant.That(!plan.IsSettled || plan.Actions.Count == 0);
+        Invariant.That(!_plan.IsSettled || _plan.Actions.Count == 0);
     }
 
     /// <summary>Whether its steps wait for an action outside the schedule, such as a notification.</summary>
@@ -75,9 +72,8 @@ internal sealed class ScheduledPlan
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
         if (MayFreeSteps(resource, before.State, now.State)) AddNext();
-        else _plan.Actions.RemoveAll(step => _situation.UnderWay(step.Resource, step.Node) is not null);
-        _relatedGroups ??= _situation.Configuration.Groups.ToLookup(group => _model.Related[group.Members[0].Index]);
-        foreach (var group in _relatedGroups[_model.Related[resource]]) Explain(group);
+        else _plan.Actions.RemoveAll(_isUnderWay);
+        foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
         Invariant.That(_situation.Members.Contains(node));
         return true;
     }
@@ -88,12 +84,17 @@ internal sealed class ScheduledPlan
     /// </summary>
     private void FindOvertaken()
     {
+        Array.Clear(_isOvertaken);
         for (var i = 0; i < _isOvertaken.Length; i++)
-            foreach (var node in _situation.Members)
+            foreach (var node in BusyWith(i))
                 if (_situation.UnderWay(i, node) is { } action && !_steps.Contain(action, i, node))
                     _isOvertaken[_model.Related[i]] = true;
-        Invariant.That(_model.Related.Count == _isOvertaken.Length);
+        Invariant.That(_model.Related.Length == _isOvertaken.Length);
     }
+
+    /// <summary>The members on which an action for the resource has been ordered, or is under way.</summary>
+    private NodeSet BusyWith(int resource) =>
+        _rules.Pending(resource) | (_situation.Table.ChangingOn(resource) & _situation.Members);
 
     /// <summary>
     /// Most reports say that an action has begun, or that one of several probes has ended. A look at all steps for each
@@ -117,7 +118,7 @@ internal sealed class ScheduledPlan
         Invariant.That(!_steps.AreDone || _plan.Actions.Count == 0);
         LiveMigration.Complete(_plan.Actions, _situation, _steps);
         _rules.BeginBatch();
-        _plan.Actions.RemoveAll(step => !MayOrder(step));
+        _plan.Actions.RemoveAll(_mustWait);
     }
 
     private bool MayOrder(in PlannedAction step)
@@ -162,11 +163,10 @@ internal sealed class ScheduledPlan
         for (var i = 0; i < members.Count; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
                 return After(ObstacleKind.Invalid, says, members[i].Index);
-        if (_active[group.Members[^1].Index].IsEmpty && Refusals.MissingTicket(_situation, group) is { } ticket)
-            return Obstacle.Of(ObstacleKind.NoTicket, detail: ticket);
-        return _active[group.Members[^1].Index].IsEmpty
-            ? Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members)
-            : Obstacle.Of(ObstacleKind.None);
+        if (!_schedule.ActiveOn(members[^1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
+        return Refusals.MissingTicket(_situation, group) is { } ticket
+            ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
+            : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
     }
 
     private NodeSet Demanding(int resource, OnFail demand) =>
@@ -179,7 +179,7 @@ internal sealed class ScheduledPlan
     {
         Invariant.That(group.Members.Count > 0);
         foreach (var member in group.Members)
-            if (_active[member.Index].IsEmpty)
+            if (_schedule.ActiveOn(member.Index).IsEmpty)
                 return false;
         return true;
     }
@@ -187,13 +187,13 @@ internal sealed class ScheduledPlan
     /// <summary>What keeps the resource from being as the schedule wants it.</summary>
     private Obstacle ObstacleOf(int resource)
     {
-        Invariant.That(resource >= 0 && resource < _active.Length);
+        Invariant.That(resource >= 0 && resource < _isUnclear.Length);
         // One of them has to do it.
         Invariant.That(_situation.Members.IsEmpty || !_plan.Fence.Contains(_situation.Members));
         var table = _situation.Table;
         var unknown = table.In(resource, ResourceState.Unknown) & _situation.Members;
         if (!unknown.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForProbe, unknown, resource);
-        var toFence = _rules.NotStopped(resource) & _plan.Fence;
+        var toFence = _plan.Fence.Overlaps(_situation.Members) ? _rules.NotStopped(resource) & _plan.Fence : default;
         if (!toFence.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, toFence, resource);
         var blocked = Demanding(resource, OnFail.Block);
         if (!blocked.IsEmpty) return After(ObstacleKind.Blocked, blocked, resource);
@@ -203,10 +203,7 @@ internal sealed class ScheduledPlan
         if (heldBack.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & heldBack);
         if (!heldBack.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, heldBack);
-        var changing = _rules.Pending(resource) | _steps.NodesOf(resource);
-        foreach (var node in _situation.Members)
-            if (table[node, resource].State.IsChanging())
-                changing += node;
+        var changing = BusyWith(resource) | _steps.NodesOf(resource);
         return changing.IsEmpty
             ? Obstacle.Of(ObstacleKind.None)
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);

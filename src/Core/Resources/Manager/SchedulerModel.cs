@@ -20,15 +20,19 @@ internal sealed class SchedulerModel
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, SchedulerModel> Made = [];
 
-    private readonly SortedDictionary<string, int> _resources = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, NodeId> _nodes = new(StringComparer.Ordinal);
     private readonly ResourceGroup[] _groupOf;
+    private readonly ClusterConfiguration _configuration;
+
+    // By group: how a constraint names it.
+    private readonly string[][] _names;
 
     private SchedulerModel(ClusterConfiguration configuration)
     {
         foreach (var node in configuration.AllNodes) _nodes.Add(configuration.NameOf(node), node);
-        foreach (var resource in configuration.Resources) _resources.Add(resource.Id, resource.Index);
-        Invariant.That(_resources.Count == configuration.Resources.Count);
+        Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
+        (_configuration, Groups) = (configuration, [.. configuration.Groups]);
+        _names = [.. Groups.Select(group => new[] { NameOf(group) })];
         Definitions =
         [
             .. configuration.Groups.Select(group => group.Priority == 0
@@ -37,57 +41,33 @@ internal sealed class SchedulerModel
         ];
         Records =
             [.. configuration.Resources.Select(each => Record(each) with { Operations = SchedulerStatus.Stopped })];
-        Related = Relate(configuration);
-        KeptApart = KeepApart(configuration);
+        StartedRecords = [.. Records.Select(each => each with { Operations = SchedulerStatus.Started })];
+        DownRecords =
+        [
+            .. configuration.Nodes.Select(
+                at => new NodeRecord(at.Name, at.Name, false, false, "down", "down", false, false, false, [], [])),
+        ];
+        Related = Relations.Relate(configuration);
+        var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
+        RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
+        KeptApart = Relations.KeepApart(configuration);
         HasMigratingRivals = configuration.Resources.Any(each => each.AllowsMigration)
             && KeptApart.Any(rivals => rivals.Count > 0);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
-        var locations = new List<LocationConstraint>();
-        foreach (var group in configuration.Groups)
-        foreach (var node in configuration.AllNodes)
-            if (group.Scores[node.Index] is not 0 and var score)
-                locations.Add(Location(group, configuration.NameOf(node), score));
-        locations.AddRange(configuration.Locations.Select(
-            each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));
-        Input = new SchedulerInput
-        {
-            Now = 0,
-            Options = [OptionsOf(configuration.Properties)],
-            Nodes =
-            [
-                .. _nodes.Select(node => new NodeDefinition(node.Key, node.Key, NodeKind.Member)
-                {
-                    IsAttached = configuration.RemoteNodes.Contains(node.Value),
-                    Utilization = Amounts(configuration.Nodes[node.Value.Index].Utilization),
-                }),
-            ],
-            Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
-            Locations = locations,
-            TicketConstraints = [.. configuration.Tickets.Select(each => each with
-            {
-                LossPolicy = each.LossPolicy == TicketConstraint.Fences ? "stop" : each.LossPolicy,
-                Resource = NameOf(configuration, each.Resource),
-            })],
-            Colocations = [.. configuration.Colocations.Select(each => each with
-            {
-                Dependent = NameOf(configuration, each.Dependent, each.DependentRole > Role.Started),
-                Primary = NameOf(configuration, each.Primary, each.PrimaryRole > Role.Started),
-                Influence = InstanceLimits.InfluenceOf(each, configuration),
-            })],
-            Orders =
-            [
-                .. configuration.Orders.SelectMany(each => OrdersOf(configuration, each)),
-                .. InstanceLimits.Orders(configuration.Groups),
-            ],
-        };
+        Input = InputOf(configuration);
     }
 
     public SchedulerInput Input { get; }
 
+    public ResourceGroup[] Groups { get; }
+
     /// <summary>
     /// By resource: the first of those with which it is related by a group or a constraint, perhaps through others.
     /// </summary>
-    public IReadOnlyList<int> Related { get; }
+    public int[] Related { get; }
+
+    /// <summary>By the first of related resources: their groups.</summary>
+    public IReadOnlyList<ResourceGroup[]> RelatedGroups { get; }
 
     /// <summary>By resource: those that must never share a node with it.</summary>
     public IReadOnlyList<IReadOnlyList<int>> KeptApart { get; }
@@ -100,6 +80,12 @@ internal sealed class SchedulerModel
 
     /// <summary>By resource: what nodes record of it where it is stopped, as it is on most.</summary>
     public IReadOnlyList<ResourceRecord> Records { get; }
+
+    /// <summary>The same where it runs well.</summary>
+    public IReadOnlyList<ResourceRecord> StartedRecords { get; }
+
+    /// <summary>By node: its record while it is no member.</summary>
+    public IReadOnlyList<NodeRecord> DownRecords { get; }
 
     public static SchedulerModel Of(ClusterConfiguration configuration) =>
         Made.GetValue(configuration, static each => new SchedulerModel(each));
@@ -114,9 +100,10 @@ internal sealed class SchedulerModel
     public static ResourceDefinition With(ResourceDefinition definition, string name, string value) =>
         definition with { Meta = [Block((name, value)), .. definition.Meta] };
 
-    public static LocationConstraint Location(
-        ResourceGroup group, string node, int score, string discovery = LocationConstraint.Always) =>
-        new("", [NameOf(group)], node, score, Role.Unknown, discovery, []);
+    /// <summary>A score that admits the group to no node of an opt-in cluster.</summary>
+    public LocationConstraint Wish(ResourceGroup group, NodeId node, int score, Role role = Role.Unknown) => new(
+        "", _names[group.Index], _configuration.NameOf(node), score, role,
+        _configuration.Properties.SymmetricCluster ? LocationConstraint.Always : LocationConstraint.ScoreOnly, []);
 
     public static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 
@@ -137,9 +124,50 @@ internal sealed class SchedulerModel
     /// </summary>
     public int ResourceNamed(string name)
     {
-        Invariant.That(name.Length > 0);
         var colon = name.LastIndexOf(':');
-        return _resources[colon < 0 ? name : name[..colon]];
+        var resource = _configuration.FindResource(colon < 0 ? name : name[..colon]);
+        Invariant.That(resource >= 0);
+        return resource;
+    }
+
+    private SchedulerInput InputOf(ClusterConfiguration configuration)
+    {
+        Invariant.That(Definitions.Count == Groups.Length);
+        var locations = new List<LocationConstraint>();
+        foreach (var group in configuration.Groups)
+        foreach (var node in configuration.AllNodes)
+            if (group.Scores[node.Index] is not 0 and var score)
+                locations.Add(Wish(group, node, score) with { Discovery = LocationConstraint.Always });
+        locations.AddRange(configuration.Locations.Select(
+            each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));
+        return new SchedulerInput
+        {
+            Now = 0,
+            Options = [OptionsOf(configuration.Properties)],
+            Nodes = _nodes.Select(node => new NodeDefinition(node.Key, node.Key, NodeKind.Member)
+            {
+                IsAttached = configuration.RemoteNodes.Contains(node.Value),
+                Utilization = Amounts(configuration.Nodes[node.Value.Index].Utilization),
+            }).ToArray(),
+            Resources = InstanceRoles.Gather(configuration.Groups, Definitions),
+            Locations = locations,
+            TicketConstraints = [.. configuration.Tickets.Select(each => each with
+            {
+                LossPolicy = each.LossPolicy == TicketConstraint.Fences ? "stop" : each.LossPolicy,
+                Resource = NameOf(configuration, each.Resource),
+            })],
+            Colocations = [.. configuration.Colocations.Select(each => each with
+            {
+                Dependent = NameOf(configuration, each.Dependent, each.DependentRole > Role.Started),
+                Primary = NameOf(configuration, each.Primary, each.PrimaryRole > Role.Started),
+                Influence = InstanceLimits.InfluenceOf(each, configuration),
+            })],
+            Orders =
+            [
+                .. configuration.Orders.SelectMany(each => OrdersOf(configuration, each)),
+                .. InstanceLimits.Orders(configuration.Groups),
+            ],
+        };
     }
 
     private static AttributeBlock OptionsOf(ClusterProperties properties) => Block(((string, string)[])
@@ -176,59 +204,6 @@ internal sealed class SchedulerModel
                 ? configuration.Groups[group].Members[order.FirstAction == "stop" ? 0 : ^1].Id
                 : NameOf(configuration, id, isOfRole);
     }
-
-    private static int[] Relate(ClusterConfiguration configuration)
-    {
-        var related = Enumerable.Range(0, configuration.Resources.Count).ToArray();
-        foreach (var group in configuration.Groups)
-            foreach (var member in group.Members)
-                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
-                    ? related[group.Members[0].Index - 1]
-                    : group.Members[0].Index;
-        foreach (var each in configuration.Colocations) Join(each.Dependent, each.Primary);
-        foreach (var each in configuration.Orders)
-            foreach (var first in each.Firsts)
-                Join(first, each.Then);
-        Invariant.That(related.Index().All(each => each.Item <= each.Index));
-        return related;
-
-        void Join(string one, string other)
-        {
-            var (left, right) = (related[FirstOf(configuration, one)], related[FirstOf(configuration, other)]);
-            for (var i = 0; i < related.Length; i++)
-                if (related[i] == Math.Max(left, right))
-                    related[i] = Math.Min(left, right);
-        }
-    }
-
-    private static List<int>[] KeepApart(ClusterConfiguration configuration)
-    {
-        var apart = configuration.Resources.Select(_ => new List<int>()).ToArray();
-        foreach (var each in configuration.Colocations)
-        {
-            if (each is not { Score: <= Score.MinusInfinity, DependentRole: Role.Unknown, PrimaryRole: Role.Unknown })
-                continue;
-            foreach (var one in MembersOf(configuration, each.Dependent))
-            foreach (var other in MembersOf(configuration, each.Primary))
-            {
-                apart[one].Add(other);
-                apart[other].Add(one);
-            }
-        }
-
-        Invariant.That(apart.Length == configuration.Resources.Count);
-        return apart;
-    }
-
-    private static IEnumerable<int> MembersOf(ClusterConfiguration configuration, string id) =>
-        configuration.FindGroup(id) is >= 0 and var group
-            ? configuration.Groups[group].Members.Select(member => member.Index)
-            : [configuration.FindResource(id)];
-
-    private static int FirstOf(ClusterConfiguration configuration, string id) =>
-        configuration.FindGroup(id) is >= 0 and var group
-            ? configuration.Groups[group].Members[0].Index
-            : configuration.FindResource(id);
 
     private static string NameOf(ResourceGroup group) => group.CloneOptions is null ? group.Id : group.Id + CloneEnding;
 

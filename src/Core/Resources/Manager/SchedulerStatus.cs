@@ -16,7 +16,7 @@ internal static class SchedulerStatus
     private static readonly OperationRecord Probed = Done("monitor", 7, expected: 7, call: 1);
     private static readonly OperationRecord HasStarted = Done("start", 0, expected: 0, call: 2);
     public static readonly IReadOnlyList<OperationRecord> Stopped = [Probed];
-    private static readonly IReadOnlyList<OperationRecord> Started = [HasStarted];
+    public static readonly IReadOnlyList<OperationRecord> Started = [HasStarted];
 
     private static readonly IReadOnlyList<OperationRecord> Promoted = [HasStarted, Done("promote", 0, 0, call: 3)];
 
@@ -33,17 +33,20 @@ internal static class SchedulerStatus
 
     private static readonly IReadOnlyList<OperationRecord> StopFailed = [HasStarted, Done("stop", 1, 0, call: 3)];
 
+    private static readonly IReadOnlyList<AttributeBlock> NoAttributes = [SchedulerModel.Block()];
+
     /// <summary>More than any usual preference, and less than what an operator or a constraint demands.</summary>
     private const int Steady = Score.Infinity / 2;
 
     public static SchedulerInput Describe(SchedulerModel model, in Situation situation, Plan plan)
     {
         Invariant.That(situation.Quorate && situation.Members.Contains(situation.Reported));
-        var resources = model.Definitions.ToArray();
-        var locations = new List<LocationConstraint>(model.Input.Locations);
-        foreach (var group in situation.Configuration.Groups)
+        ResourceDefinition[]? changed = null;
+        var locations = new List<LocationConstraint>(model.Input.Locations.Count + model.Groups.Length);
+        locations.AddRange(model.Input.Locations);
+        foreach (var group in model.Groups)
         {
-            ref var definition = ref resources[group.Index];
+            var definition = model.Definitions[group.Index];
             if (!situation.IsWanted[group.Index] || !situation.KeptDownOn(group).IsEmpty)
                 definition = SchedulerModel.With(definition, "target-role", "Stopped");
             if (!situation.IsManaged[group.Index]
@@ -51,33 +54,33 @@ internal static class SchedulerStatus
                 definition = SchedulerModel.With(definition, "is-managed", "false");
             if (LiveMigration.IsAllowed(group, situation))
                 definition = SchedulerModel.With(definition, "allow-migrate", "true");
+            if (!ReferenceEquals(definition, model.Definitions[group.Index]))
+                (changed ??= [.. model.Definitions])[group.Index] = definition;
             foreach (var node in BannedFor(model, situation, group))
-                locations.Add(Location(situation, group, node, Score.MinusInfinity));
+                locations.Add(model.Wish(group, node, Score.MinusInfinity));
             if (situation.Unsteady.Overlaps(situation.Members))
                 foreach (var node in situation.Members - situation.Unsteady)
                     if (group.Scores[node.Index] >= 0)
-                        locations.Add(Location(situation, group, node, Steady));
-            if (!situation.Flapping.IsEmpty && NeedsPlace(situation, group))
-                foreach (var node in situation.Members - situation.Flapping)
+                        locations.Add(model.Wish(group, node, Steady));
+            if (ShunnedBy(situation, group) is { IsEmpty: false } shunned)
+                foreach (var node in situation.Members - shunned)
                     if (group.Scores[node.Index] >= 0)
-                        locations.Add(Location(situation, group, node, 1));
+                        locations.Add(model.Wish(group, node, 1));
+            // Of a promotable clone an operator moves the promoted role.
+            var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
             if (WishOf(situation, plan, group) is (var place, var score))
-                locations.Add(Location(situation, group, place, score) with
-                {
-                    // Of a promotable clone an operator moves the promoted role.
-                    Role = group.CloneOptions is null ? Role.Unknown : Role.Promoted,
-                });
+                locations.Add(model.Wish(group, place, score, role));
         }
 
         // Nothing is begun on a node that rests, leaves or is to be fenced.
         var resting = situation.Standby | situation.StandbyByFailure | situation.Leaving | plan.Fence;
-        var records = new List<NodeRecord>();
+        var records = new List<NodeRecord>(model.Input.Nodes.Count);
         foreach (var node in situation.Configuration.AllNodes)
             records.Add(Describe(model, situation, node, resting.Contains(node), plan.Fence.Contains(node)));
         return model.Input with
         {
-            Now = situation.Date, Resources = InstanceRoles.Gather(situation.Configuration.Groups, resources),
-            Locations = locations, Status = records, Tickets = situation.Tickets,
+            Resources = changed is null ? model.Input.Resources : InstanceRoles.Gather(model.Groups, changed),
+            Now = situation.Date, Locations = locations, Status = records, Tickets = situation.Tickets,
             TicketConstraints = situation.AreTicketsKnown
                 ? model.Input.TicketConstraints
                 : [.. model.Input.TicketConstraints.Select(each => each with { LossPolicy = "freeze" })],
@@ -86,11 +89,6 @@ internal static class SchedulerStatus
 
     private static OperationRecord Done(string task, int code, int expected, int call) => new(
         task, task, 0, code, expected, OperationStatus.Done, call, 0, null, null, null, null, null);
-
-    private static LocationConstraint Location(in Situation situation, ResourceGroup group, NodeId node, int score) =>
-        SchedulerModel.Location(
-            group, situation.Configuration.NameOf(node), score,
-            situation.Configuration.Properties.SymmetricCluster ? "always" : LocationConstraint.ScoreOnly);
 
     /// <summary>
     /// A group runs as a whole, so it keeps off each node that cannot run one of its members. Where no node can, none
@@ -135,10 +133,10 @@ internal static class SchedulerStatus
         return place is { } last && !IsActive(situation, group) ? (last, Math.Max(1, group.Stickiness)) : null;
     }
 
-    /// <summary>The group runs on no member, and no member has been chosen for it.</summary>
-    public static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
-        group.CloneOptions is null && !IsActive(situation, group)
-        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
+    /// <summary>The flapping nodes, if the group runs on no member and no member has been chosen for it.</summary>
+    public static NodeSet ShunnedBy(in Situation situation, ResourceGroup group) =>
+        !situation.Flapping.IsEmpty && group.CloneOptions is null && !IsActive(situation, group)
+        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last)) ? situation.Flapping : default;
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
     public static NodeId? PlaceOf(in Situation situation, ResourceGroup group)
@@ -168,20 +166,18 @@ internal static class SchedulerStatus
         SchedulerModel model, in Situation situation, NodeId node, bool isResting, bool isToFence)
     {
         Invariant.That(!isToFence || situation.Configuration.Properties.FencingEnabled);
-        var name = situation.Configuration.NameOf(node);
-        if (!situation.Members.Contains(node))
-            return new NodeRecord(name, name, false, false, "down", "down", false, false, false, [], []);
-        var attributes = new List<(string Name, string Value)>();
-        if (isResting) attributes.Add(("standby", "on"));
-        if (situation.Facts is { } facts) attributes.AddRange(facts[node.Index]);
-        var records = new List<ResourceRecord>(situation.Configuration.Resources.Count);
-        foreach (var resource in situation.Configuration.Resources)
+        if (!situation.Members.Contains(node)) return model.DownRecords[node.Index];
+        var (name, resources) = (situation.Configuration.NameOf(node), situation.Configuration.Resources);
+        List<(string Name, string Value)>? attributes = isResting ? new() { ("standby", "on") } : null;
+        if (situation.Facts?[node.Index] is { Count: > 0 } facts) (attributes ??= []).AddRange(facts);
+        var records = new List<ResourceRecord>(resources.Count);
+        for (var i = 0; i < resources.Count; i++)
         {
-            var status = situation.Table[node, resource.Index];
+            var (resource, status) = (resources[i], situation.Table[node, i]);
             // What was said of an instance that has ended says nothing of the next one.
             var isOver = status.State is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
             if (!isOver && situation.PromotionScores?[resource.Index, node.Index] is { } score)
-                attributes.Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
+                (attributes ??= []).Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
             // What cannot be stopped ends with its node.
             var operations = isToFence && status.State == ResourceState.StopFailed
                 ? Failed
@@ -189,17 +185,17 @@ internal static class SchedulerStatus
             if (operations is not null) records.Add(RecordOf(model, resource, operations));
         }
 
-        Invariant.That(records.Count <= situation.Configuration.Resources.Count);
+        Invariant.That(records.Count <= resources.Count);
         return new NodeRecord(
             name, name, true, true, "member", "member", false, false, situation.Maintenance.Contains(node),
-            [SchedulerModel.Block(attributes)], records);
+            attributes is null ? NoAttributes : [SchedulerModel.Block(attributes)], records);
     }
 
     private static ResourceRecord RecordOf(
         SchedulerModel model, Resource resource, IReadOnlyList<OperationRecord> operations) =>
-        model.Records[resource.Index] is var stopped && operations == Stopped
-            ? stopped
-            : stopped with { Operations = operations };
+        operations == Stopped ? model.Records[resource.Index]
+        : operations == Started ? model.StartedRecords[resource.Index]
+        : model.Records[resource.Index] with { Operations = operations };
 
     /// <summary>Null if nothing is known of the resource there yet.</summary>
     private static IReadOnlyList<OperationRecord>? Operations(in Situation situation, Resource resource, NodeId node)

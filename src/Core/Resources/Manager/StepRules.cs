@@ -10,13 +10,21 @@ namespace Ocf.Resources;
 internal sealed class StepRules(SchedulerModel model, Situation situation, Plan plan)
 {
     // By resource: the nodes that a step of the schedule waits for, until they are off.
-    private readonly NodeSet[] _heldBack = new NodeSet[situation.Configuration.Resources.Count];
+    private readonly NodeSet[] _heldBack = new NodeSet[model.Related.Length];
 
     // For clones, by resource and by start or promotion: the nodes that get an order together with this step.
     private NodeSet[]? _admitted;
 
     // The same for instances of globally unique clones.
     private List<(int Group, NodeId Node)>? _instances;
+
+    /// <summary>A new plan has held nothing back yet.</summary>
+    public void Take(in Situation next)
+    {
+        Invariant.That(next.Configuration.Resources.Count == _heldBack.Length);
+        situation = next;
+        Array.Clear(_heldBack);
+    }
 
     /// <summary>The steps that are judged from now on are ordered together.</summary>
     public void BeginBatch() => (_admitted, _instances) = (null, null);
@@ -93,9 +101,10 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
 
     public NodeSet Pending(int resource)
     {
+        var (pending, first) = (situation.Pending, resource * situation.Configuration.Nodes.Count);
         var nodes = NodeSet.Empty;
         foreach (var node in situation.Members)
-            if (situation.IsPending(resource, node))
+            if (pending[first + node.Index] is not null)
                 nodes += node;
         Invariant.That(!nodes.Overlaps(plan.NotKnownOff)); // No lost node is given an order.
         return nodes;

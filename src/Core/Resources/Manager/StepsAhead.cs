@@ -7,32 +7,26 @@ namespace Ocf.Resources;
 /// The steps from what is to what the scheduler wants, each with those that come first (paper 4.4.5). While every step
 /// ends as planned, the next ones follow from here; whatever else happens needs a new schedule.
 /// </summary>
-internal sealed class StepsAhead
+internal sealed class StepsAhead(SchedulerModel model)
 {
-    private readonly Step[] _steps;
-
-    // Whether a step waits for another one, as of the last look.
-    private readonly bool[] _waits;
-
     // By action and resource: where such a step is still to be done.
-    private readonly NodeSet[,] _open;
+    private readonly NodeSet[,] _open = new NodeSet[(int)AgentAction.Expect + 1, model.Related.Length];
+    private Step[] _steps = [];
     private int _count;
 
-    public StepsAhead(SchedulerModel model, IReadOnlyList<Scheduling.PlannedAction> steps)
+    /// <summary>Takes the steps of another schedule. <see cref="Reopen"/> begins with them.</summary>
+    public void Take(IReadOnlyList<Scheduling.PlannedAction> steps)
     {
-        _steps = new Step[steps.Count];
-        _waits = new bool[steps.Count];
-        _open = new NodeSet[(int)AgentAction.Expect + 1, model.Related.Count];
+        _steps = steps.Count == 0 ? [] : new Step[steps.Count];
         for (var i = 0; i < _steps.Length; i++)
         {
             var (resource, node) = (steps[i].Resource, steps[i].Node);
             var after = steps[i].After as int[] ?? [.. steps[i].After];
+            foreach (var before in after) Invariant.That(before < i);
             _steps[i] = resource is null || node is null || ActionOf(steps[i]) is not { } action
                 ? new Step(-1, default, default, after)
                 : new Step(model.ResourceNamed(resource), model.NodeNamed(node), action, after);
         }
-
-        Reopen();
     }
 
     /// <summary>Every step is still to be done.</summary>
@@ -40,8 +34,9 @@ internal sealed class StepsAhead
     {
         Array.Clear(_open);
         _count = 0;
-        foreach (var step in _steps)
+        foreach (ref var step in _steps.AsSpan())
         {
+            step.Waits = step.After.Length > 0;
             if (step.Resource < 0 || IsOpen(step)) continue;
             _open[(int)step.Action, step.Resource] += step.Node;
             _count++;
@@ -87,19 +82,22 @@ internal sealed class StepsAhead
     public void AddNext(List<PlannedAction> next)
     {
         Invariant.That(next.Count == 0); // What was ordered before is pending, and not planned again.
-        for (var i = 0; i < _steps.Length; i++)
+        foreach (ref var step in _steps.AsSpan())
         {
-            ref readonly var step = ref _steps[i];
-            _waits[i] = false;
-            foreach (var before in step.After)
-            {
-                Invariant.That(before < i);
-                _waits[i] |= _waits[before] || IsOpen(_steps[before]);
-            }
-
-            if (!_waits[i] && step.Action != AgentAction.Monitor && IsOpen(step))
+            // No step that is done opens again, so a step that was free stays free.
+            if (step.Waits) step.Waits = IsAnyAhead(step.After);
+            if (!step.Waits && step.Action != AgentAction.Monitor && IsOpen(step))
                 next.Add(new PlannedAction(step.Resource, step.Node, step.Action));
         }
+    }
+
+    private bool IsAnyAhead(int[] steps)
+    {
+        Invariant.That(steps.Length > 0);
+        foreach (var index in steps)
+            if (_steps[index].Waits || IsOpen(_steps[index]))
+                return true;
+        return false;
     }
 
     private bool IsOpen(in Step step) => step.Resource >= 0 && Contain(step.Action, step.Resource, step.Node);
@@ -133,5 +131,9 @@ internal sealed class StepsAhead
     };
 
     /// <param name="Resource">-1 where nothing is to be done.</param>
-    private readonly record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After);
+    private record struct Step(int Resource, NodeId Node, AgentAction Action, int[] After)
+    {
+        /// <summary>Whether it waits for another step, as of the last look.</summary>
+        public bool Waits { get; set; }
+    }
 }

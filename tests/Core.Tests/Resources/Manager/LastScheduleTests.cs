@@ -37,6 +37,8 @@ public sealed class LastScheduleTests
         (table, any) => table.Situation = table.Situation with { IsWanted = [any % 2 == 0, true, any % 3 == 0] },
         (table, any) => table.Situation = table.Situation with { Flapping = NodeSet.Of(Node(any)) },
         (table, any) => table.Situation = table.Situation with { Unsteady = NodeSet.Of(Node(any)) },
+        (table, any) => table.Situation = table.Situation with { IsRegrouping = any % 2 == 0 },
+        (table, any) => table.Situation = table.Situation with { AreTicketsKnown = any % 2 == 0 },
         (table, any) => Lose(table, Node(any), isOff: true),
         (table, any) => Lose(table, Node(any), isOff: false),
     ];
