@@ -1,6 +1,4 @@
-using Ocf.Tests.Resources;
-
-namespace Ocf.Tests.Configuration;
+namespace Ocf.Tests;
 
 public sealed class ClusterConfigurationTests
 {

@@ -52,14 +52,29 @@ public sealed class LastScheduleTests
             foreach (var (change, any) in changes)
             {
                 Changes[change](table, any);
-                Planner.Make(table.Situation, plan);
-                var anew = table.Plan();
-                Assert.Equal(anew.Actions, plan.Actions);
-                Assert.Equal(anew.Fence, plan.Fence);
-                Assert.Equal(anew.Targets, plan.Targets);
-                Assert.Equal(anew.Obstacles, plan.Obstacles);
+                AssertAsIfNew(table, plan);
             }
         });
+
+    [Fact]
+    public void A_start_that_waited_for_a_lost_node_is_ordered_when_that_is_off() => AssertStartsAfter(
+        new PlannerTable(TestResources.Cluster(Nodes, 1), ".", ".", "-").Lost(2),
+        table => Lose(table, Node(2), isOff: true));
+
+    [Fact]
+    public void A_start_that_waited_for_an_action_outside_the_schedule_is_ordered_when_that_has_ended()
+    {
+        var starting = new PlannerTable(TestResources.Cluster(Nodes, 1), ".", ".", "s");
+        AssertStartsAfter(starting, table => table.Do(new PlannedAction(0, Node(2), AgentAction.Stop)));
+    }
+
+    [Fact]
+    public void A_start_that_waited_for_the_nodes_to_regroup_is_ordered_when_they_have()
+    {
+        var regrouping = new PlannerTable(TestResources.Cluster(Nodes, 1, 1), "..", "..", ".?");
+        regrouping.Situation = regrouping.Situation with { IsRegrouping = true };
+        AssertStartsAfter(regrouping, table => table.Situation = table.Situation with { IsRegrouping = false });
+    }
 
     /// <summary>A standby that lacks data says so by a negative score.</summary>
     [Fact]
@@ -76,6 +91,25 @@ public sealed class LastScheduleTests
             PromotionScores = new int?[,] { { Score.MinusInfinity, Score.MinusInfinity, 100 } },
         };
         Assert.Equal(["promote r0 n2"], table.Actions());
+    }
+
+    private static void AssertStartsAfter(PlannerTable table, Action<PlannerTable> change)
+    {
+        var plan = table.Plan();
+        Assert.Empty(plan.Actions);
+        change(table);
+        AssertAsIfNew(table, plan);
+        Assert.Equal([new PlannedAction(0, Node(0), AgentAction.Start)], plan.Actions);
+    }
+
+    private static void AssertAsIfNew(PlannerTable table, Plan plan)
+    {
+        Planner.Make(table.Situation, plan);
+        var anew = table.Plan();
+        Assert.Equal(anew.Actions, plan.Actions);
+        Assert.Equal(anew.Fence, plan.Fence);
+        Assert.Equal(anew.Targets, plan.Targets);
+        Assert.Equal(anew.Obstacles, plan.Obstacles);
     }
 
     private static void Lose(PlannerTable table, NodeId node, bool isOff)
