@@ -29,8 +29,8 @@ internal sealed class Outcome(ClusterState state, Transition transition)
         && Array.Exists(resource.Primitives, IsLeftBehind)
         && Array.TrueForAll(resource.Primitives, each => IsLeftBehind(each) || After(each).Nodes.Count == 0);
 
-    private static bool IsLeftBehind(Instance instance) =>
-        instance.IsActive && !Placement.IsManaged(instance) && Array.TrueForAll(instance.RunningOn, node => !node.IsOnline);
+    private static bool IsLeftBehind(Instance instance) => instance.IsActive && !Placement.IsManaged(instance)
+        && Array.TrueForAll(instance.RunningOn, node => !node.IsOnline);
 
     /// <summary>A replica shows the role of the resource inside and the node of its container.</summary>
     private IEnumerable<PlacedResource> Replicas(Instance bundle)

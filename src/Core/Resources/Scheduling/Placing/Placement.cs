@@ -23,8 +23,8 @@ internal sealed class Placement(ClusterState state)
             Place(connection);
             node.ReadConnection();
             // Nobody can stop what runs there any more.
-            if (connection is { Target: null, IsActive: true } && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean)
-                && state.Options.FencingEnabled && RunsAnything(node))
+            if (connection is { Target: null, IsActive: true } && state.Options.FencingEnabled
+                && Array.TrueForAll(connection.RunningOn, at => at.IsUnclean) && RunsAnything(node))
                 node.Fence("resources are active but connection is unrecoverable");
         }
 
