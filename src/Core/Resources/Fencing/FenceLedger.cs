@@ -19,12 +19,7 @@ public sealed class FenceLedger(NodeSet configured)
         get
         {
             // Told to every view, and hardly ever changed.
-            if (_known is not null) return _known;
-            var (known, count) = (new OffFact[_facts.Count(fact => fact is not null)], 0);
-            foreach (var each in _facts)
-                if (each is { } fact)
-                    known[count++] = fact;
-            return _known = known;
+            return _known ??= [.. _facts.OfType<OffFact>()];
         }
     }
 

@@ -44,8 +44,7 @@ internal sealed class DateRules(ClusterConfiguration configuration)
     }
 
     private static Rule[] RulesOf(ClusterConfiguration configuration) =>
-        configuration.Locations is [] ? []
-            : [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
+        [.. configuration.Locations.SelectMany(each => each.Rules).Where(DateChanges.Has)];
 
     private long NextChangeAfter(long date) => _rules.Min(rule => DateChanges.After(date, rule)) ?? long.MaxValue;
 }

@@ -135,8 +135,11 @@ internal static class SchedulerStatus
 
     /// <summary>The flapping nodes, if the group runs on no member and no member has been chosen for it.</summary>
     public static NodeSet ShunnedBy(in Situation situation, ResourceGroup group) =>
-        !situation.Flapping.IsEmpty && group.CloneOptions is null && !IsActive(situation, group)
-        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last)) ? situation.Flapping : default;
+        !situation.Flapping.IsEmpty && NeedsPlace(situation, group) ? situation.Flapping : NodeSet.Empty;
+
+    private static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
+        group.CloneOptions is null && !IsActive(situation, group)
+        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
     public static NodeId? PlaceOf(in Situation situation, ResourceGroup group)

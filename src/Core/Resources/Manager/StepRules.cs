@@ -101,10 +101,9 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
 
     public NodeSet Pending(int resource)
     {
-        var (pending, first) = (situation.Pending, resource * situation.Configuration.Nodes.Count);
         var nodes = NodeSet.Empty;
         foreach (var node in situation.Members)
-            if (pending[first + node.Index] is not null)
+            if (situation.IsPending(resource, node))
                 nodes += node;
         Invariant.That(!nodes.Overlaps(plan.NotKnownOff)); // No lost node is given an order.
         return nodes;

@@ -10,7 +10,6 @@ internal sealed class Transition
     private readonly StepTable _steps;
     private ClusterAction[] _ordered = [];
 
-
     public Transition(ClusterState state)
     {
         Invariant.That(state.Resources.TrueForAll(resource => resource.Phase == PlacingPhase.Placed));

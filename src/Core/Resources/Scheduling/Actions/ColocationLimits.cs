@@ -8,18 +8,13 @@ namespace Ocf.Resources.Scheduling;
 /// </summary>
 internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, StepTable table)
 {
+    private readonly ColocationScores _colocations = new(state);
+
     public void Apply()
     {
         Invariant.That(state.Primitives.All(instance => instance.Phase == PlacingPhase.Placed));
-        var isNew = false;
-        foreach (var resource in state.Resources) isNew |= ForbidUnmet(resource);
-        do
-        {
-            if (isNew) graph.Settle();
-            isNew = false;
-            foreach (var instance in state.Primitives) isNew |= Limit(instance);
-        }
-        while (isNew);
+        if (state.Resources.Count(ForbidUnmet) > 0) graph.Settle();
+        while (state.Primitives.Count(Limit) > 0) graph.Settle();
     }
 
     /// <summary>
@@ -36,7 +31,7 @@ internal sealed class ColocationLimits(ClusterState state, ActionGraph graph, St
             // Members of one group, and a guest with its container, are ordered too.
             if (Math.Abs(colocation.Score) < Score.Infinity || colocation.DependentRole == Role.Promoted
                 || colocation.Primary.Top == resource.Top || colocation.Primary.Kind == ResourceKind.Bundle) continue;
-            var hosts = new ColocationScores(state).HostsFor(colocation).ToList();
+            var hosts = _colocations.HostsFor(colocation).ToList();
             foreach (var each in resource.Primitives)
                 if (each is { Target: not null, RemoteNode: null } && IsKept(colocation, each)
                     && hosts.Exists(host => IsBeside(each, host, colocation)) != colocation.Score > 0)

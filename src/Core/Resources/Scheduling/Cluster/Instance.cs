@@ -172,10 +172,10 @@ internal sealed class Instance(ResourceDefinition definition, string id, Instanc
     public void PreferPromotion(Node node, int score) =>
         PromotionPreferences = [.. PromotionPreferences, (node, score)];
 
-    public void Add(Instance child)
+    public void Add(params Instance[] children)
     {
-        Invariant.That(child.Parent == this);
-        Children = [.. Children, child];
+        Invariant.That(children[0].Parent == this);
+        Children = Children is [] ? children : [.. Children, .. children];
         for (var outer = this; outer is not null; outer = outer.Parent) outer._primitives = null;
     }
 

@@ -65,18 +65,22 @@ internal sealed class ResourceTree(ClusterState state)
         if (instance.Clone is { } clone)
         {
             // A clone without any instance still has one, so that its resource has a place in the status.
-            for (var next = 0; next < Math.Max(1, clone.Max); next++)
+            var instances = new Instance[Math.Max(1, clone.Max)];
+            for (var next = 0; next < instances.Length; next++)
             {
                 var inner = definition.Children[Math.Min(next, definition.Children.Count - 1)];
-                instance.Add(Build(inner, instance, next, clone.Max == 0));
+                instances[next] = Build(inner, instance, next, clone.Max == 0);
             }
 
+            instance.Add(instances);
             foreach (var part in Definitions(definition.Children[0])) state.Register(part.Id, instance);
         }
-        else
+        else if (definition.Children.Count > 0)
         {
-            for (var child = 0; child < definition.Children.Count; child++)
-                instance.Add(Build(definition.Children[child], instance, number, isOrphan));
+            var members = new Instance[definition.Children.Count];
+            for (var child = 0; child < members.Length; child++)
+                members[child] = Build(definition.Children[child], instance, number, isOrphan);
+            instance.Add(members);
         }
 
         return instance;

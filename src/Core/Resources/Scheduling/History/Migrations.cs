@@ -35,7 +35,8 @@ internal sealed class Migrations(ClusterState state)
         if (arrival is not null && !Replay.Failed(arrival) && arrival.Status != OperationStatus.Pending)
         {
             // It has arrived; what is left on the source is only to be stopped.
-            if (!isActiveThere || Array.IndexOf(instance.RunningOn, source) is not (>= 0 and var place)) return;
+            var place = Array.IndexOf(instance.RunningOn, source);
+            if (!isActiveThere || place < 0) return;
             instance.RunningOn = [.. instance.RunningOn[..place], .. instance.RunningOn[(place + 1)..]];
             instance.Leftovers = [.. instance.Leftovers, source];
             return;

@@ -26,9 +26,11 @@ internal readonly struct Values
         for (var i = 0; i < more.Count; i++)
         {
             Invariant.That(more[i].Key.Length > 0);
-            if (~Find(all.AsSpan(0, count), more[i].Key) is not (>= 0 and var place)) continue;
-            Array.Copy(all, place, all, place + 1, count++ - place);
-            all[place] = more[i];
+            var index = Find(all.AsSpan(0, count), more[i].Key);
+            if (index >= 0) continue;
+            Array.Copy(all, ~index, all, ~index + 1, count - ~index);
+            all[~index] = more[i];
+            count++;
         }
 
         Array.Resize(ref all, count);
