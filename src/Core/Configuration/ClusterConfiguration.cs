@@ -233,6 +233,12 @@ public sealed record TimingOptions(TimeSpan Token, TimeSpan Consensus, TimeSpan 
     public TimeSpan Heartbeat => new(Token.Ticks / 5);
 
     /// <summary>
+    /// How often a proposal and its answers are repeated: every join, but eight times in the time that a member has to
+    /// answer (a-long-join-leaves-time-to-repeat-a-proposal).
+    /// </summary>
+    public TimeSpan Repetition => new(Math.Min(Join.Ticks, Consensus.Ticks / 8));
+
+    /// <summary>
     /// How long a node that is still heard, but not by all, may take to be in contact with everyone again: it may be on
     /// probation for a token, and once more where that began between two of its beats.
     /// </summary>

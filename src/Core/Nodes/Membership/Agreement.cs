@@ -45,7 +45,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         state.Tell(promise.Level, effects);
         SendAccept(NodeSet.Of(state.Self), effects);
         effects.Send(members - state.Self, Proposal.Propose);
-        effects.After(state.Timing.Join, new RepeatDue(promise.Epoch));
+        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
     }
 
     /// <summary>
@@ -71,7 +71,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             SendAccept(knowing, effects);
         }
 
-        effects.After(state.Timing.Join, due);
+        effects.After(state.Timing.Repetition, due);
     }
 
     /// <summary>
@@ -138,7 +138,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         (_promised, _promisedAt) = (propose.Members, now);
         _patience = state.Deadline(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
-        effects.After(state.Timing.Join, new RepeatDue(promise.Epoch));
+        effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));
         effects.After(_patience, LookDue.Instance);
     }
 

@@ -21,8 +21,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private NodeSet _heard;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
+    private bool _isExcluded;
 
-    // Nodes with many losses on links to more than one member: where a link is broken, the other end stays.
+    // Where a link is broken, the other end stays.
     private NodeSet _lossy;
 
     /// <summary>
@@ -64,12 +65,17 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
-        _lossy = NodeSet.Empty;
-        var excluded = view?.Level >= DoubtsSince ? BadLinks(picture, view, isSpent) : NodeSet.Empty;
+        var links = new BadLinks(picture, _heard, _votes);
+        _lossy = view?.Level >= DoubtsSince ? links.Lossy() : NodeSet.Empty;
+        // Where most votes are in a view without this node, its own view is over and the members there judge.
+        var excluded = view?.Level >= DoubtsSince && (Members.IsEmpty || Members.Contains(self))
+            ? links.ExcludedFrom(view, isSpent)
+            : NodeSet.Empty;
         excluded |= Refused(picture, refused, picture.Reachable - excluded);
+        _isExcluded = excluded.Contains(self);
         // What an excluded node says it hears may be long gone.
         var others = picture.HeardBy(picture.Reachable - excluded) - excluded;
-        _nodes = (excluded.Contains(self) ? NodeSet.Empty : others) + self;
+        _nodes = (_isExcluded ? NodeSet.Empty : others) + self;
         // What a node hears that is heard only by others is known from these others.
         foreach (var node in _nodes)
             _of[node.Index] = _nodes & (picture.Hears.Contains(node) ? picture.Said[node.Index].Hears : _nodes - node);
@@ -92,10 +98,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// already chosen, then newcomers in the same way. A node that sees both sides of a broken link thus stays with the
     /// better connected side, instead of pulling two halves into views that cannot last.
     /// </summary>
-    /// <param name="isLeftOver">Better connected nodes form a group without the owner.</param>
+    /// <param name="isLeftOver">Better connected nodes form a group without the owner, or exclude it.</param>
     public NodeSet OwnGroup(out bool isLeftOver)
     {
-        isLeftOver = false;
+        isLeftOver = _isExcluded;
         for (var rest = _nodes;; isLeftOver = true)
         {
             var group = NodeSet.Empty;
@@ -157,7 +163,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             var sound = candidates - _lossy;
             foreach (var node in sound.IsEmpty ? candidates : sound)
             {
-                var count = _votes.Of((_of[node.Index] & among) + node);
+                // Where the votes are equal, fewer nodes are left out.
+                var contacts = (_of[node.Index] & among) + node;
+                var count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
                 if (count > most || (count == most && _precedence.IsBefore(node, best))) (best, most) = (node, count);
             }
 
@@ -245,49 +253,6 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             if (broken.One == one && broken.Other == other)
                 return broken.Since;
         return null;
-    }
-
-    /// <summary>
-    /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst
-    /// of losses, and delay each agreement. A member stays as long as no contact is lost, and where the others are no
-    /// majority, these nodes are as good as any.
-    /// </summary>
-    private NodeSet BadLinks(Connectivity picture, View view, bool isSpent)
-    {
-        var members = view.Nodes;
-        // Where most votes are in a view without this node, its own view is over and the members there judge.
-        if (!HaveMostVotes(members) || !(Members.IsEmpty || Members.Contains(self))) return NodeSet.Empty;
-        // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
-        var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
-        foreach (var node in picture.Reachable | members)
-        {
-            var inDoubt = picture.BadLinksOf(node, members, members & picture.Reachable);
-            var unheard = NodeSet.Empty;
-            foreach (var member in staying & picture.Reachable - node)
-                if (!picture.Said[member.Index].Hears.Contains(node))
-                    unheard += member;
-            if (inDoubt.Count > 1) _lossy += node;
-            // Silence alone may be short, but a member that loses many heartbeats proves that the others lost them too.
-            if (!inDoubt.IsEmpty && 2 * (inDoubt | unheard).Count >= members.Count) bad += node;
-        }
-
-        if (!HaveMostVotes(members - _lossy)) _lossy = NodeSet.Empty;
-        var others = (staying & _heard) - bad;
-        if (2 * _votes.Of(others) <= _votes.Of(members)) return NodeSet.Empty;
-        if (isSpent) return bad;
-        foreach (var node in bad & members)
-            if (IsInContactWithAll(node, others, picture))
-                bad -= node;
-        return bad;
-    }
-
-    private static bool IsInContactWithAll(NodeId node, NodeSet others, Connectivity picture)
-    {
-        if (!picture.Said[node.Index].Hears.Contains(others)) return false;
-        foreach (var other in others)
-            if (!picture.Said[other.Index].Hears.Contains(node))
-                return false;
-        return true;
     }
 
     private readonly record struct Break(NodeId One, NodeId Other, Instant Since);

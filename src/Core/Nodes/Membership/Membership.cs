@@ -38,16 +38,16 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private readonly MembershipState _state;
     private readonly Promise _promise;
     private readonly Agreement _agreement;
+    private readonly Grace _grace;
     private readonly Changeover _changeover = new();
     private (NodeId Leader, Instant Since)? _awaited;
-    private Instant? _dueSince;
-    private Instant? _looksAt;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
     {
         _state = new MembershipState(self, configuration);
         _promise = new Promise(configuration.AllNodes);
         _agreement = new Agreement(_state, _promise);
+        _grace = new Grace(_state);
     }
 
     public MembershipPhase Phase => _state.Phase;
@@ -66,7 +66,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     public void Step(in Input input, Effects effects)
     {
         if (StepEvent(input, effects)) Consider(input.Now, effects);
-        if (Phase == MembershipPhase.Promised) _awaited = null;
+        if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _awaited = null;
         Invariant.That(_agreement.Proposal is null || Phase == MembershipPhase.Stable);
         Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch);
     }
@@ -167,7 +167,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return _agreement.OnReject(input.Now, input.From, reject, effects);
             case Install install:
                 if (!_agreement.OnInstall(install.View, effects)) return false;
-                _dueSince = null;
+                _grace.Forget();
                 return true;
             case Withdraw withdraw:
                 return _agreement.OnWithdraw(input.From, withdraw);
@@ -215,9 +215,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (!IsViewDue(group) || (_changeover.IsUnderWay(now) && !_state.Contacts.HaveMostVotes(group)))
         {
             _awaited = null;
-            _dueSince = null;
+            _grace.Forget();
         }
-        else if (!IsWithinGrace(now, group, isLeftOver, effects))
+        else if (_grace.IsOver(now, group, isLeftOver, effects))
         {
             var leader = _state.Contacts.Leader(group);
             if (leader != _state.Self) Await(leader, _state.Deadline(group), now, effects);
@@ -231,43 +231,10 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && !_state.Contacts.HasLostMember;
 
     private bool IsViewDue(NodeSet group) =>
-        !_state.IsView(group) || IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
+        !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
 
     /// <summary>The coordinator has a slow disk. The next view has it as the youngest member.</summary>
     private bool IsHandOverDue => View is { } view && _state.Contacts.Dispensable.Contains(view.Coordinator);
-
-    /// <summary>Messages were lost in this view, or it is outdated, and all members can talk to each other.</summary>
-    private bool IsRenewalDue =>
-        (_state.IsSpent || _state.IsOutdated || _state.HasMemberAhead() || _state.AreVotesDue)
-        && _state.Contacts.WithOpenBreaks.IsEmpty;
-
-    private bool IsWithinGrace(Instant now, NodeSet group, bool isLeftOver, Effects effects)
-    {
-        _dueSince ??= now;
-        var rest = Grace(group, isLeftOver) - (now - _dueSince.Value);
-        if (rest <= TimeSpan.Zero) return false;
-        if (_looksAt is { } next && next > now && next <= now + rest) return true;
-        _looksAt = now + rest;
-        effects.After(rest, LookDue.Instance);
-        return true;
-    }
-
-    /// <summary>
-    /// How long a view may be due before this node asks for it. A lost member is not waited for. Nodes that boot or
-    /// meet again have time to hear each other, so that they join in one view. A member may still be on its way to this
-    /// view. And a node that is left over first lets the others agree.
-    /// </summary>
-    private TimeSpan Grace(NodeSet group, bool isLeftOver)
-    {
-        var timing = _state.Timing;
-        var grace = isLeftOver ? timing.Consensus : TimeSpan.Zero;
-        if (_state.IsView(group)) return IsRenewalDue ? grace : timing.Consensus;
-        if (group == View?.Nodes || _state.Contacts.HasLostMember) return grace;
-        if (group == _state.Contacts.Nodes) return grace + timing.Join;
-        // A majority fences a node that has not joined within the patience, so the agreement must begin before that.
-        var mayFence = View is { } view && _state.Contacts.HaveMostVotes(view.Nodes);
-        return grace + (mayFence ? timing.Patience - timing.Token : timing.Patience);
-    }
 
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>
     private void Await(NodeId leader, TimeSpan deadline, Instant now, Effects effects)

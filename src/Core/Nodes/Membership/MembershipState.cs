@@ -23,7 +23,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public VotesInForce Votes { get; } = new(configuration);
 
     /// <summary>All members have taken up other votes than those of the view.</summary>
-    public bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
+    private bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
 
     /// <summary>The nodes with which this one may agree on a view.</summary>
     public NodeSet Configured => _members - _dismissed;
@@ -53,6 +53,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// bad links (a-change-evicts-no-member-with-bad-links).
     /// </summary>
     public bool IsOutdated { get; private set; }
+
+    /// <summary>Messages were lost in this view, or it is outdated, and all members can talk to each other.</summary>
+    public bool IsRenewalDue =>
+        (IsSpent || IsOutdated || HasMemberAhead() || AreVotesDue) && Contacts.WithOpenBreaks.IsEmpty;
 
     public Refusals Refusals { get; } = new(configuration.AllNodes, configuration.Timing.Consensus);
 
@@ -85,6 +89,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(connectivity.Self == self);
         Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
+        foreach (var node in Refusals.Nodes & (View?.Nodes ?? NodeSet.Empty))
+            if (IsInView(node, connectivity) && !IsInView(node, _withRemotes))
+                Refusals.Forgive(NodeSet.Of(node)); // See a-member-that-waited-for-a-view-is-not-refused.
         _withRemotes = connectivity;
         // Remote nodes have no say in which nodes are members. And liveness may have yet to learn of a removal.
         var hasOthers = !configuration.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
@@ -212,10 +219,13 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     }
 
     /// <summary>A member says that it is in a newer view, or that this one is spent.</summary>
-    public bool HasMemberAhead() => HasMember(static (its, own) => its > own);
+    private bool HasMemberAhead() => HasMember(static (its, own) => its > own);
 
     /// <summary>A member says that it is in an older view.</summary>
     public bool HasMemberBehind() => HasMember(static (its, own) => its < own);
+
+    private bool IsInView(NodeId node, Connectivity? picture) =>
+        picture is not null && ViewId.FromPacked(picture.Said[node.Index].Beacon) == View?.Id;
 
     private bool HasMember(Func<ulong, ulong, bool> isSo)
     {

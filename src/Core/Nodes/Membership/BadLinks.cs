@@ -1,0 +1,71 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Which end of the links that lose many heartbeats is at fault (paper 4.2.3).</summary>
+/// <param name="heard">The owner of the picture, and the nodes that it or its contacts hear.</param>
+internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
+{
+    /// <summary>
+    /// Nodes with bad links to more than one other, if the rest has most votes. A view without quorum goes by them too
+    /// (a-lossy-node-with-many-votes-displaces-no-well-node).
+    /// </summary>
+    public NodeSet Lossy()
+    {
+        Invariant.That(heard.Contains(picture.Reachable));
+        var lossy = NodeSet.Empty;
+        foreach (var node in heard)
+            if (picture.BadLinksOf(node, heard, picture.Reachable).Count > 1)
+                lossy += node;
+        return votes.AreMostlyWith(heard - lossy) ? lossy : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst
+    /// of losses, and delay each agreement. A member stays as long as no contact is lost, and where the others are no
+    /// majority, these nodes are as good as any.
+    /// </summary>
+    /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
+    public NodeSet ExcludedFrom(View view, bool isSpent)
+    {
+        Invariant.That(view.Contains(picture.Self));
+        var members = view.Nodes;
+        if (!votes.AreMostlyWith(members)) return NodeSet.Empty;
+        // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
+        var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
+        foreach (var node in picture.Reachable | members)
+            if (IsBad(node, members, staying))
+                bad += node;
+        var others = (staying & heard) - bad;
+        if (2 * votes.Of(others) <= votes.Of(members)) return NodeSet.Empty;
+        if (isSpent) return bad;
+        foreach (var node in bad & members)
+            if (IsInContactWithAll(node, others))
+                bad -= node;
+        return bad;
+    }
+
+    private bool IsBad(NodeId node, NodeSet members, NodeSet staying)
+    {
+        Invariant.That(members.Contains(staying));
+        var ends = picture.BadLinksOf(node, members, members & picture.Reachable);
+        if (ends.IsEmpty) return false;
+        // Silence alone may be short, but a member that loses many heartbeats proves that the others lost them too.
+        foreach (var member in staying & picture.Reachable - node)
+            if (!picture.Said[member.Index].Hears.Contains(node))
+                ends += member;
+        // With good links to most votes, the fault is at the other ends (one-bad-link-keeps-no-node-out).
+        return 2 * ends.Count >= members.Count && !votes.AreMostlyWith((members & heard) - ends + node);
+    }
+
+    private bool IsInContactWithAll(NodeId node, NodeSet others)
+    {
+        Invariant.That(!others.Contains(node));
+        if (!picture.Said[node.Index].Hears.Contains(others)) return false;
+        foreach (var other in others)
+            if (!picture.Said[other.Index].Hears.Contains(node))
+                return false;
+        return true;
+    }
+}

@@ -1,0 +1,48 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>How long a view may be due before this node asks for it (paper 4.2.3).</summary>
+internal sealed class Grace(MembershipState state)
+{
+    private Instant? _since;
+    private Instant? _looksAt;
+    private bool _wasLeftOver;
+
+    /// <summary>No view is due any more.</summary>
+    public void Forget() => _since = null;
+
+    /// <summary>A view of the group is due. Until its time has come, an alarm is set for it.</summary>
+    public bool IsOver(Instant now, NodeSet group, bool isLeftOver, Effects effects)
+    {
+        Invariant.That(group.Contains(state.Self));
+        // The first member to miss a dead node is left over for a moment, however long another view has been due
+        // (the-first-member-to-miss-a-node-does-not-leave-the-majority).
+        if (_since is null || (isLeftOver && !_wasLeftOver)) _since = now;
+        _wasLeftOver = isLeftOver;
+        var rest = Of(group, isLeftOver) - (now - _since.Value);
+        if (rest <= TimeSpan.Zero) return true;
+        if (_looksAt is { } next && next > now && next <= now + rest) return false;
+        _looksAt = now + rest;
+        effects.After(rest, LookDue.Instance);
+        return false;
+    }
+
+    /// <summary>
+    /// A lost member is not waited for. Nodes that boot or meet again have time to hear each other, so that they join
+    /// in one view. A member may still be on its way to this view. And a node that is left over first lets the others
+    /// agree.
+    /// </summary>
+    private TimeSpan Of(NodeSet group, bool isLeftOver)
+    {
+        Invariant.That(state.Contacts.Nodes.Contains(group));
+        var timing = state.Timing;
+        var grace = isLeftOver ? timing.Consensus : TimeSpan.Zero;
+        if (state.IsView(group)) return state.IsRenewalDue ? grace : timing.Consensus;
+        if (group == state.View?.Nodes || state.Contacts.HasLostMember) return grace;
+        if (group == state.Contacts.Nodes) return grace + timing.Join;
+        // A majority fences a node that has not joined within the patience, so the agreement must begin before that.
+        var mayFence = state.View is { } view && state.Contacts.HaveMostVotes(view.Nodes);
+        return grace + (mayFence ? timing.Patience - timing.Token : timing.Patience);
+    }
+}
