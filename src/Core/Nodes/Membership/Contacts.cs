@@ -22,6 +22,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
+    private Instant? _replacedAt;
 
     // Where a link is broken, the other end stays.
     private NodeSet _lossy;
@@ -66,12 +67,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
         var links = new BadLinks(picture, _heard, _votes);
-        _lossy = view?.Level >= DoubtsSince ? links.Lossy() : NodeSet.Empty;
+        _lossy = view?.Level >= DoubtsSince ? links.Lossy(Members.IsEmpty ? _heard : Members) : NodeSet.Empty;
         // Where most votes are in a view without this node, its own view is over and the members there judge.
         var excluded = view?.Level >= DoubtsSince && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
             : NodeSet.Empty;
         excluded |= Refused(picture, refused, picture.Reachable - excluded);
+        if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
         // What an excluded node says it hears may be long gone.
         var others = picture.HeardBy(picture.Reachable - excluded) - excluded;
@@ -145,6 +147,25 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         }
 
         return now - _latest.Since < configuration.Timing.Consensus;
+    }
+
+    /// <summary>
+    /// Most votes have been in a newer view for a token, and have not taken the owner in. Its own view would go on
+    /// claiming quorum (a-node-that-is-kept-out-gives-up-its-quorum).
+    /// </summary>
+    private bool HasBeenReplaced(Instant now, View? view, Effects effects)
+    {
+        Invariant.That(_heard.Contains(Members));
+        if (view is null || Members.IsEmpty || !HaveMostVotes(view.Nodes)
+            || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
+        {
+            _replacedAt = null;
+            return false;
+        }
+
+        if (_replacedAt is null) effects.After(configuration.Timing.Token, LookDue.Instance);
+        _replacedAt ??= now;
+        return now - _replacedAt.Value >= configuration.Timing.Token;
     }
 
     public void Take(ClusterConfiguration next) => configuration = next;
