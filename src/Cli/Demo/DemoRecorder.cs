@@ -45,10 +45,5 @@ internal sealed class DemoRecorder(Scenario scenario)
             .Where(resource => facts.ActiveOn(resource.Index).Contains(node))
             .Select(resource => resource.Id)));
 
-    private string Names(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(scenario.Cluster.NameOf(node));
-        return string.Join(' ', names);
-    }
+    private string Names(NodeSet nodes) => string.Join(' ', nodes.Select(scenario.Cluster.NameOf));
 }

@@ -99,12 +99,7 @@ internal sealed class Aftermath
         group.CloneOptions is { IsPromotable: true } ? facts.PromotedOn(group.Members[^1].Index) : facts.Nodes,
         (nodes, member) => nodes & facts.ActiveOn(member.Index));
 
-    private List<string> Names(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(_cluster.NameOf(node));
-        return names;
-    }
+    private string[] Names(NodeSet nodes) => nodes.Select(_cluster.NameOf);
 
     private void WriteNames(Utf8JsonWriter json, string key, NodeSet nodes)
     {

@@ -37,8 +37,7 @@ internal static class FailureExplainer
 
     private static Why Told(Scenario scenario, RunResult run, Explanation why)
     {
-        var names = new List<string>();
-        foreach (var node in why.Nodes) names.Add(scenario.Cluster.NameOf(node));
+        var names = why.Nodes.Select(scenario.Cluster.NameOf);
         return new Why(
             names,
             [.. why.Chain.Select(line => new StoryLine(

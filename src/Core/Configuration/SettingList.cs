@@ -285,8 +285,6 @@ public sealed class SettingList
     private string Names(NodeSet nodes)
     {
         if (nodes == _configuration.AllNodes) return "all";
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(_configuration.NameOf(node));
-        return string.Join(' ', names);
+        return string.Join(' ', nodes.Select(_configuration.NameOf));
     }
 }

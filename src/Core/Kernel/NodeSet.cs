@@ -66,6 +66,14 @@ public readonly record struct NodeSet(ulong Bits) : IPacked<NodeSet>
 
     public static NodeSet operator -(NodeSet left, NodeSet right) => new(left.Bits & ~right.Bits);
 
+    /// <summary>One value for each node, such as its name, in the order of their numbers.</summary>
+    public T[] Select<T>(Func<NodeId, T> valueOf)
+    {
+        var (values, count) = (new T[Count], 0);
+        foreach (var node in this) values[count++] = valueOf(node);
+        return values;
+    }
+
     public Enumerator GetEnumerator() => new(Bits);
 
     public override string ToString()

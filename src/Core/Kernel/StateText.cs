@@ -27,12 +27,7 @@ public sealed class StateText(Func<NodeId, string> nameOf)
 
     public string NameOf(NodeId node) => nameOf(node);
 
-    public string NamesOf(NodeSet nodes)
-    {
-        var text = "";
-        foreach (var node in nodes) text += (text == "" ? "" : " ") + nameOf(node);
-        return text == "" ? "none" : text;
-    }
+    public string NamesOf(NodeSet nodes) => nodes.IsEmpty ? "none" : string.Join(' ', nodes.Select(nameOf));
 }
 
 /// <summary>One thing that a component holds.</summary>

@@ -220,7 +220,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 effects.Send(from, new LockListTold(wanted.View, wanted.Number, _report.Select(wanted, now)));
                 break;
             case LockListTold told:
-                _lists.OnTold(from, told, [.. NamesOf(Awaited)], effects);
+                _lists.OnTold(from, told, NamesOf(Awaited), effects);
                 break;
             case DeadlockFound found:
                 if (_wishes.Waiting(found.Number, found.Turn) is not { } victim) break;
@@ -275,10 +275,5 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         }
     }
 
-    private IEnumerable<string> NamesOf(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(_node.Configuration.NameOf(node));
-        return names;
-    }
+    private string[] NamesOf(NodeSet nodes) => nodes.Select(_node.Configuration.NameOf);
 }

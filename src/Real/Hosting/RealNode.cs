@@ -249,6 +249,7 @@ internal sealed class RealNode : IDisposable
     {
         var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
         Network.Move(addresses, slower.TakeUp, Pump.Poller);
+        if (_carrier.Addresses.SequenceEqual(addresses.EndPoints.Of(Self).Select(own => own.Address))) return;
         _carrier.Dispose();
         Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.
         _carrier = WatchCarrier(addresses.EndPoints);

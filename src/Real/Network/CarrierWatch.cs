@@ -19,6 +19,8 @@ internal sealed partial class CarrierWatch(IReadOnlyList<IPAddress> addresses, A
 
     private Socket? _socket;
 
+    public IReadOnlyList<IPAddress> Addresses => addresses;
+
     public void Start()
     {
         var descriptor = Open(Netlink, Raw | Libc.CloseOnExec, 0);

@@ -13,7 +13,7 @@ internal sealed class ReplayWindow
     private ulong _highest;
 
     public bool HasSeen(ulong counter) => counter <= _highest && _highest - counter < Size
-        && (_seen[counter / 64 % (Size / 64)] & 1UL << (int)(counter % 64)) != 0;
+        && (WordOf(counter) & BitOf(counter)) != 0;
 
     /// <summary>
     /// True the first time. Call only after the packet is authenticated, or forgeries could close the window.
@@ -21,13 +21,15 @@ internal sealed class ReplayWindow
     public bool TryAccept(ulong counter)
     {
         if (counter == 0 || _highest >= Size && counter <= _highest - Size) return false;
+        if (HasSeen(counter)) return false;
         if (counter > _highest) Advance(counter);
-        ref var word = ref _seen[counter / 64 % (Size / 64)];
-        var bit = 1UL << (int)(counter % 64);
-        if ((word & bit) != 0) return false;
-        word |= bit;
+        WordOf(counter) |= BitOf(counter);
         return true;
     }
+
+    private ref ulong WordOf(ulong counter) => ref _seen[counter / 64 % (Size / 64)];
+
+    private static ulong BitOf(ulong counter) => 1UL << (int)(counter % 64);
 
     private void Advance(ulong counter)
     {
@@ -38,7 +40,7 @@ internal sealed class ReplayWindow
         else
         {
             for (var each = _highest + 1; each <= counter; each++)
-                _seen[each / 64 % (Size / 64)] &= ~(1UL << (int)(each % 64));
+                WordOf(each) &= ~BitOf(each);
         }
 
         _highest = counter;

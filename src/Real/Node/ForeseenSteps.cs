@@ -35,8 +35,7 @@ internal sealed class ForeseenSteps(RealNode node, Func<Task> gatherPicture)
         return await AskAsync(stack =>
         {
             if (stack.Of<IManager>().Foresee(ticket, next) is not var (cutOff, steps)) return null;
-            var words = new List<string>();
-            foreach (var member in cutOff) words.Add($"fence {node.Configuration.NameOf(member)}");
+            var words = cutOff.Select(member => $"fence {node.Configuration.NameOf(member)}");
             return [.. words, .. Describe(node.Configuration, steps)];
         }).ConfigureAwait(false);
     }

@@ -84,12 +84,7 @@ internal sealed class StatusWriter(RealNode node)
         ];
     }
 
-    private string[] Names(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var each in nodes) names.Add(Cluster.NameOf(each));
-        return [.. names];
-    }
+    private string[] Names(NodeSet nodes) => nodes.Select(Cluster.NameOf);
 
     private ViewStatus Of(View view) => new(
         view.Id.Epoch,

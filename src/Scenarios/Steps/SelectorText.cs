@@ -15,12 +15,7 @@ internal sealed class SelectorText(ClusterConfiguration cluster)
         return words.Count == 1 ? MappingBuilder.Word(words[0]) : MappingBuilder.Words(words);
     }
 
-    public IEnumerable<string> Names(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(cluster.NameOf(node));
-        return names;
-    }
+    public IEnumerable<string> Names(NodeSet nodes) => nodes.Select(cluster.NameOf);
 
     private string Word(NodeChoice choice) => choice.Kind switch
     {

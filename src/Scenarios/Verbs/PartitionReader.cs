@@ -66,8 +66,7 @@ internal sealed class PartitionReader(VerbReading reading)
 
     private string Join(NodeSet nodes)
     {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add($"'{reading.Cluster.NameOf(node)}'");
+        var names = nodes.Select(node => $"'{reading.Cluster.NameOf(node)}'");
         return string.Join(", ", names);
     }
 }

@@ -15,12 +15,7 @@ internal sealed class RecordedRun(Scenario scenario, RunResult run)
 
     public string NameOf(NodeId node) => Scenario.Cluster.NameOf(node);
 
-    public string NamesOf(NodeSet nodes)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(NameOf(node));
-        return string.Join(" and ", names);
-    }
+    public string NamesOf(NodeSet nodes) => string.Join(" and ", nodes.Select(NameOf));
 
     public RecordedEvent EventAt(long number) => Recording.Events[(int)number - 1];
 

@@ -204,8 +204,6 @@ internal sealed class CyclicBarrier(StateEditor state, string key) : Gathering<B
     private BarrierTold Told(BarrierOutcome outcome, Party party, NodeSet nodes = default)
     {
         Invariant.That(outcome != BarrierOutcome.Fence || nodes == Head.Condemned);
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(State.NameOf(node));
-        return new BarrierTold(outcome, Head.Created, Head.Generation, party.Id, [], names);
+        return new BarrierTold(outcome, Head.Created, Head.Generation, party.Id, [], nodes.Select(State.NameOf));
     }
 }

@@ -100,9 +100,7 @@ internal sealed class PeerReports(
     private string NamesOf(NodeSet peers)
     {
         Invariant.That(others.Contains(peers));
-        var names = new List<string>();
-        foreach (var peer in peers) names.Add(nameOf(peer));
-        return string.Join(", ", names);
+        return string.Join(", ", peers.Select(nameOf));
     }
 
     private PeerEvidence EvidenceOf(NodeId peer, Instant now)

@@ -77,12 +77,8 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
             NamesOf(begun.Together, view)));
     }
 
-    private List<string> NamesOf(NodeSet nodes, View view)
-    {
-        var names = new List<string>();
-        foreach (var node in nodes) names.Add(NameOf(node, view.IncarnationOf(node)));
-        return names;
-    }
+    private string[] NamesOf(NodeSet nodes, View view) =>
+        nodes.Select(node => NameOf(node, view.IncarnationOf(node)));
 
     private string NameOf(NodeId node, ulong life) => $"{truth.Cluster.NameOf(node)}/{life}";
 
