@@ -18,29 +18,22 @@ public sealed class RepeatedFencingTests
         expect: {invariants: [no-needless-fencing]}
         """;
 
-    /// <summary>Two later lives of n5 have each been in a proposal, and become known in two views.</summary>
+    /// <summary>Before n4 is cut off, n2 has met its second life and n3 its third. They join one by one.</summary>
     private const string HiddenLives = """
         ocf: 1
         name: hidden-lives
-        limit: 50s
+        limit: 90s
         cluster:
-          nodes: {n1: {}, n2: {}, n3: {votes: 3}, n4: {votes: 0}, n5: {votes: 0}, n6: {votes: 2},
-            n7: {clock: {drift: "-200ppm"}}, n8: {votes: 3}}
-          timing: {join: 250ms}
-          fencing:
-            - {id: board-n5, agent: "sim:power-switch", off-takes: 1ms}
-            - {id: board-n8, agent: "sim:power-switch", targets: [n8]}
+          nodes: {n1: {votes: 4}, n2: {}, n3: {}, n4: {}}
+          fencing: [{id: pdu, agent: "sim:power-switch", targets: [n4], off-takes: 1ms}]
         steps:
-          - {at: 19.41s, restart: {node: n6, down-for: 10s}}
-          - {at: 21s, partition: [[n7], [n1, n2, n3, n4, n5, n6, n8]], for: 100ms}
-          - {at: 25s, pause: [n2, n4, n8], for: 3s}
-          - {at: 26s, link: {latency: 1ms..600ms, loss: 5%}, for: 20s}
-          - {at: 27.7s, pause: n5, for: 5.8s}
-          - {at: 29.5s, partition: [[n1], [n2, n3, n4, n5, n6, n7, n8]], for: 400ms}
-          - {at: 30.51s, crash: {node: [n2, n3, n8], down-for: 1ms, boots-in: 10ms}}
-          - {at: 31.35s, crash: {node: n1, down-for: 1ms}}
-          - {at: 34.25s, crash: {node: [n1, n2, n3, n5], down-for: 300ms, boots-in: 64ms..256ms}}
-          - {at: 37s, crash: {node: n5, down-for: 1ms, boots-in: 1ms}}
+          - {at: 2s, fail-device: {device: pdu, how: error}, for: 9s}
+          - {at: 2s, partition: [[n1], [n2, n3, n4]], for: 28s}
+          - {at: 4s, kill: {node: n4, down-for: 1ms}}
+          - {at: 8s, link: {from: n2, to: [n3, n4], both-ways: true, loss: 100%}, for: 40s}
+          - {at: 8s, kill: {node: n4, down-for: 1ms}}
+          - {at: 29s, link: {from: n3, to: n1, both-ways: true, loss: 100%}, for: 19s}
+          - {at: 55s, heal: all}
         expect: {invariants: [no-needless-fencing]}
         """;
 
@@ -57,8 +50,8 @@ public sealed class RepeatedFencingTests
     [Fact]
     public void Each_later_life_is_a_reason_to_fence_again()
     {
-        var run = ScenarioRunner.Run(ScenarioTexts.Read(HiddenLives), 3);
+        var run = ScenarioRunner.Run(ScenarioTexts.Read(HiddenLives), 1);
         Assert.Equal(Verdict.Held, run.Verdict);
-        Assert.Equal(3, run.Story.Count(told => told.Node?.Index == 3 && told.Text == "asks for n5 to be cut off"));
+        Assert.Equal(3, run.Story.Count(told => told.Text == "is told that n4 is off"));
     }
 }
