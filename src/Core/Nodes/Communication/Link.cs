@@ -23,11 +23,12 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         Create = node => new Link(node.Self, node.Configuration.AllNodes, node.Configuration.Timing),
         Messages = [Data.Wire, Acknowledge.Wire],
         Hears = [typeof(Outgoing), typeof(ContactsChanged), typeof(Reconfigured)],
-        Raises = [typeof(Arrived), typeof(PeerStuck)],
+        Raises = [typeof(Arrived), typeof(PeerStuck), typeof(DeliveryStalled)],
     };
 
     private const int Window = 32;
     private const int MaxBackoff = 5;
+    private const int AttemptsToStall = 3;
 
     private Outbox[] _out = Filled<Outbox>([], members);
     private Inbox[] _in = Filled<Inbox>([], members);
@@ -152,6 +153,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         if (box.ResendFrom == box.First)
         {
             box.Attempt = Math.Min(box.Attempt + 1, MaxBackoff);
+            if (box.Attempt >= AttemptsToStall) effects.Raise(new DeliveryStalled(NodeSet.Of(due.Peer)));
             for (var i = 0; i < Math.Min(Window, box.Waiting.Count); i++) Transmit(due.Peer, i, effects);
         }
 

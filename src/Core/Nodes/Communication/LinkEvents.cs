@@ -21,6 +21,9 @@ public sealed partial record Acknowledge(ulong From, ulong To, ulong Stream, ulo
 /// <summary>Time to say again what was not acknowledged, if that stream still waits.</summary>
 public sealed record ResendDue(NodeId Peer, ulong Stream) : Alarm;
 
+/// <summary>A message to these peers, or from them, was repeated several times and has not arrived.</summary>
+public sealed record DeliveryStalled(NodeSet Peers) : Event;
+
 /// <summary>A peer takes in less than it is sent, or nothing at all: its stream was given up.</summary>
 public sealed record PeerStuck(NodeId Node) : Event;
 

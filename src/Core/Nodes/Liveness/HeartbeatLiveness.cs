@@ -19,6 +19,7 @@ public sealed class HeartbeatLiveness(
     private readonly FailureDetector _peers = new(members - self, timing, detectors);
     private readonly DiskWatch _disk = new(timing);
     private readonly RoundTrips _trips = new(self, members);
+    private readonly SizeProbes _probes = new();
     private readonly Farewell _farewell = new(timing);
     private readonly Fitness _fitness = new(configuration, timing);
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
@@ -40,12 +41,12 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
-    public IEnumerable<string> Warnings =>
-        _disk.IsSlow ? Reports.Warnings.Append("has a slow disk, so the others recover without it") : Reports.Warnings;
+    public IEnumerable<string> Warnings => Reports.Warnings;
 
     public IEnumerable<StatusValue> Status => Reports.Status();
 
-    private PeerReports Reports => field ??= new(self, _others, _peers, _trips, _heard, nameOf, networks ?? []);
+    private PeerReports Reports =>
+        field ??= new(self, _others, _peers, _trips, _disk, _probes, _heard, nameOf, networks ?? []);
 
     public void Step(in Input input, Effects effects)
     {
@@ -59,6 +60,9 @@ public sealed class HeartbeatLiveness(
                 break;
             case NetworkBeat beat:
                 Reports.Hear(input.Now, input.From, beat);
+                break;
+            case DeliveryStalled or ProbesAsked or SizeProbe when _beacon.Level >= SizeProbes.Level:
+                if (input.Event is not Message || _others.Contains(input.From)) _probes.Step(input, effects);
                 break;
             case SilenceDue due when input.Now - due.At <= _peers.Processor.Tolerance:
                 // A node whose own alarm is late judges with its next heartbeat, when it has read what waits for it.
@@ -108,15 +112,13 @@ public sealed class HeartbeatLiveness(
     public void Describe(StateText state)
     {
         Reports.Describe(state);
-        if (_disk.IsSlow) state.Add("has a slow disk", true);
         state.Add("departed", _farewell.HasBegun);
     }
 
     private void OnReconfigured(Instant now, ClusterConfiguration next, Effects effects)
     {
         Invariant.That(next.AllNodes.Contains(self));
-        var hasOtherNodes = next.AllNodes - self != _others;
-        _others = next.AllNodes - self;
+        (var before, _others) = (_others, next.AllNodes - self);
         _heard = Heartbeat.Among(_heard, next.AllNodes);
         _peers.Take(_others);
         _trips.Take(next.AllNodes);
@@ -126,7 +128,7 @@ public sealed class HeartbeatLiveness(
         _farewell.Take(next.Timing);
         (MayActAlone, _told) = (LivenessKinds.LetsActAlone(next), null);
         Beat(now, effects);
-        if (hasOtherNodes && !_farewell.HasBegun) Tell(effects);
+        if (_others != before && !_farewell.HasBegun) Tell(effects);
     }
 
     private void OnHeartbeat(Instant now, NodeId from, Heartbeat heartbeat, Effects effects)
@@ -146,7 +148,7 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
         heartbeat = heartbeat.Among(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
-            peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));
+            peer = peer.Next(heartbeat.Incarnation, _peers.Lossy.Contains(from));
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
         if (peer.HasDeparted || !_peers.Hear(now, from, heartbeat)) return;
 
@@ -191,15 +193,20 @@ public sealed class HeartbeatLiveness(
         ArmBeat(now, effects);
 
         // Late by more than a beat: this node was stalled, and what its peers said meanwhile still waits to be read.
-        if (late > _peers.Pace.Heartbeat) Excuse(late);
+        if (late > _peers.Pace.Heartbeat)
+        {
+            _peers.Excuse(late);
+            _disk.Excuse(late);
+        }
 
-        var (doubts, wasSlow) = (Doubts, _peers.Processor.IsSlow);
+        var said = _heard[self.Index];
         _peers.Processor.OnAlarm(late);
         _peers.JudgeLinks(now);
         if (_disk.TryAsk(now)) effects.Raise(DiskAsked.Instance);
-        Doubts = _disk.IsSlow ? _peers.Lossy + self : _peers.Lossy;
+        Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
-        if (Doubts != doubts || _peers.Processor.IsSlow != wasSlow) Tell(effects);
+        if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
+        _probes.Beat(Hears, effects);
         if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
         ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
@@ -266,24 +273,17 @@ public sealed class HeartbeatLiveness(
         effects.After(_peers.Pace.Heartbeat, BeatDue.Instance);
     }
 
-    private void Excuse(TimeSpan late)
-    {
-        Invariant.That(late > TimeSpan.Zero);
-        _peers.Excuse(late);
-        _disk.Excuse(late);
-    }
-
     private void Beat(Instant now, Effects effects)
     {
         if (_farewell.HasBegun) return;
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
-        var (said, isSlow) = (_heard[self.Index], _peers.Processor.IsSlow);
+        var (said, isSlow, isNarrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.IsCertain);
         if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
-            || !ReferenceEquals(_told, _beacon))
+            || said.HasNarrowLink != isNarrow || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
-                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow);
+                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, isNarrow);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

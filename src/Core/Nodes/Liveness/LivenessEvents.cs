@@ -16,6 +16,7 @@ namespace Ocf.Nodes;
 /// <param name="Refuses">The nodes with which the sender does not want to be in a view.</param>
 /// <param name="HasSlowProcessor">Many alarms of the sender are late.</param>
 /// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
+/// <param name="HasNarrowLink">The sender has for a token doubted a node because its large packets are lost.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -29,7 +30,8 @@ public sealed partial record Heartbeat(
     [Since(2)] NodeSet Doubts = default,
     [Since(2)] NodeSet Refuses = default,
     [Since(2)] bool HasSlowProcessor = false,
-    [Since(2)] Echo? Echo = null) : Message
+    [Since(2)] Echo? Echo = null,
+    [Since(2)] bool HasNarrowLink = false) : Message
 {
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
@@ -45,8 +47,11 @@ public sealed partial record Heartbeat(
 
     /// <summary>Whether only the round and its echo differ.</summary>
     public bool SaysTheSameAs(Heartbeat other) => Incarnation == other.Incarnation && Hears == other.Hears
-        && Beacon == other.Beacon && Newest == other.Newest && Doubts == other.Doubts && Refuses == other.Refuses
-        && HasSlowProcessor == other.HasSlowProcessor && Configuration == other.Configuration;
+        && Beacon == other.Beacon && Newest == other.Newest && Refuses == other.Refuses && JudgesAs(other)
+        && Configuration == other.Configuration;
+
+    internal bool JudgesAs(Heartbeat other) =>
+        Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && HasNarrowLink == other.HasNarrowLink;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>

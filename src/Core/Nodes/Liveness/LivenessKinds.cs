@@ -12,11 +12,15 @@ public static class LivenessKinds
     {
         RunsOnRemoteNodes = true,
         Create = node => Make(node, null),
-        Messages = [Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire],
+        Messages =
+        [
+            Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
+            SizeProbe.Wire,
+        ],
         Hears =
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
-            typeof(Reconfigured),
+            typeof(Reconfigured), typeof(DeliveryStalled),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =

@@ -9,8 +9,8 @@ namespace Ocf.Nodes;
 /// <param name="heard">By node index: the last heartbeat of each peer.</param>
 /// <param name="networks">Their names; none for a single one.</param>
 internal sealed class PeerReports(
-    NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, Heartbeat[] heard,
-    Func<NodeId, string> nameOf, IReadOnlyList<string> networks)
+    NodeId self, NodeSet others, FailureDetector detector, RoundTrips trips, DiskWatch disk, SizeProbes probes,
+    Heartbeat[] heard, Func<NodeId, string> nameOf, IReadOnlyList<string> networks)
 {
     private Judgement[] _told = new Judgement[heard.Length];
     private (NodeSet Suspects, NodeSet Returning) _sets;
@@ -22,7 +22,19 @@ internal sealed class PeerReports(
     /// <summary>Null with a single network.</summary>
     public NetworkWatch? Networks { get; private set; } = networks.Count > 1 ? new(self, networks) : null;
 
-    public IEnumerable<string> Warnings =>
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            Invariant.That(!probes.Narrow.Contains(self));
+            foreach (var warning in NetworkWarnings) yield return warning;
+            if (disk.IsSlow) yield return "has a slow disk, so the others recover without it";
+            if ((probes.Narrow & detector.Hears) is { IsEmpty: false } narrow)
+                yield return $"gets no large packets from {NamesOf(narrow)}; the MTU of the path must be 1280 at least";
+        }
+    }
+
+    private IEnumerable<string> NetworkWarnings =>
         from network in (Networks?.Names ?? []).Index()
         let peers = Networks?.ImpairedOn(network.Index, detector.Hears) ?? NodeSet.Empty
         where !peers.IsEmpty
@@ -94,6 +106,8 @@ internal sealed class PeerReports(
         state.Add("hears", detector.Hears);
         foreach (var peer in detector.Hears) state.Add($"{state.NameOf(peer)} hears", heard[peer.Index].Hears);
         if (!detector.Lossy.IsEmpty) state.Add("loses many heartbeats of", detector.Lossy);
+        if (!probes.Narrow.IsEmpty) state.Add("gets no large packets from", probes.Narrow & others);
+        if (disk.IsSlow) state.Add("has a slow disk", true);
         if (detector.Processor.IsSlow) state.Add("has a slow processor", true);
     }
 

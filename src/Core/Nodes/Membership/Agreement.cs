@@ -52,25 +52,16 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// Says again what may have been lost. Each node that has installed the promised view can answer, not only its
     /// founder.
     /// </summary>
-    public void OnRepeatDue(RepeatDue due, Effects effects)
+    public void OnRepeatDue(Instant now, RepeatDue due, Effects effects)
     {
         Invariant.That(due.Epoch <= promise.Epoch);
         if (due.Epoch != promise.Epoch || state.View?.Id == promise.View || state.IsListeningOrDeparted) return;
         Invariant.That(state.Phase != MembershipPhase.Promised || Proposal is null);
-        if (Proposal is { } proposal)
-        {
-            effects.Send(proposal.Missing - state.Self, proposal.Propose);
-        }
-        else
-        {
-            var knowing = state.Phase == MembershipPhase.Promised ? NodeSet.Of(promise.Founder) : NodeSet.Empty;
-            if (state.Connectivity is { } picture)
-                foreach (var node in picture.Reachable - state.Self)
-                    if (ViewId.FromPacked(picture.Said[node.Index].Beacon) == promise.View)
-                        knowing += node;
-            SendAccept(knowing, effects);
-        }
-
+        var awaited = Proposal is null ? state.PeersIn(promise.View) : Proposal.Missing - state.Self;
+        if (Proposal is not null) effects.Send(awaited, Proposal.Propose);
+        else SendAccept(state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited, effects);
+        if (!awaited.IsEmpty && now - (Proposal?.AskedAt ?? _promisedAt) >= state.Timing.Heartbeat)
+            effects.Raise(new DeliveryStalled(awaited));
         effects.After(state.Timing.Repetition, due);
     }
 

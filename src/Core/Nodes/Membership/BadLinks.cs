@@ -23,8 +23,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
 
     /// <summary>
     /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst
-    /// of losses, and delay each agreement. A member stays as long as no contact is lost, and where the others are no
-    /// majority, these nodes are as good as any.
+    /// of losses, and delay each agreement. A member stays as long as no contact is lost and large packets pass.
+    /// Where the others are no majority, these nodes are as good as any.
     /// </summary>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
     public NodeSet ExcludedFrom(View view, bool isSpent)
@@ -40,6 +40,9 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         var others = (staying & heard) - bad;
         if (2 * votes.Of(others) <= votes.Of(members)) return NodeSet.Empty;
         if (isSpent) return bad;
+        foreach (var member in members & picture.Reachable)
+            if (picture.Said[member.Index].HasNarrowLink)
+                return bad;
         foreach (var node in bad & members)
             if (IsInContactWithAll(node, others))
                 bad -= node;
@@ -55,8 +58,10 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         foreach (var member in staying & picture.Reachable - node)
             if (!picture.Said[member.Index].Hears.Contains(node))
                 ends += member;
-        // With good links to most votes, the fault is at the other ends (one-bad-link-keeps-no-node-out).
-        return 2 * ends.Count >= members.Count && !votes.AreMostlyWith((members & heard) - ends + node);
+        if (2 * ends.Count < members.Count) return false;
+        // With good links to most votes, the fault is at the other ends (good-links-to-most-votes-keep-a-member). A
+        // newcomer has less credit, because it delays an agreement (one-bad-link-keeps-no-node-out).
+        return !votes.AreMostlyWith((members & heard) - ends + node) || (!members.Contains(node) && ends.Count > 1);
     }
 
     private bool IsInContactWithAll(NodeId node, NodeSet others)

@@ -30,7 +30,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
-            typeof(NodesKeptOut), typeof(VotesChanged),
+            typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -128,7 +128,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
-                _agreement.OnRepeatDue(due, effects);
+                _agreement.OnRepeatDue(input.Now, due, effects);
                 return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
                 _promise.CatchUp(effects);

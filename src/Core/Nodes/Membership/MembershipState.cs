@@ -224,6 +224,18 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>A member says that it is in an older view.</summary>
     public bool HasMemberBehind() => HasMember(static (its, own) => its < own);
 
+    /// <summary>The peers in contact that say that they have installed this view.</summary>
+    public NodeSet PeersIn(ViewId view)
+    {
+        Invariant.That(view != ViewId.None);
+        var peers = NodeSet.Empty;
+        if (Connectivity is { } picture)
+            foreach (var node in picture.Reachable - self)
+                if (ViewId.FromPacked(picture.Said[node.Index].Beacon) == view)
+                    peers += node;
+        return peers;
+    }
+
     private bool IsInView(NodeId node, Connectivity? picture) =>
         picture is not null && ViewId.FromPacked(picture.Said[node.Index].Beacon) == View?.Id;
 

@@ -1,0 +1,63 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Tests.Nodes;
+
+/// <summary>Paper 4.2.1: links that carry heartbeats and lose large packets.</summary>
+public sealed class SizeProbesTests
+{
+    private readonly MiniCluster _cluster = new MiniCluster(5).BootAll();
+    private int _probes;
+
+    [Fact]
+    public void No_probe_is_sent_while_messages_arrive_or_because_a_node_has_died()
+    {
+        Narrow((_, _) => false);
+        _cluster.RunSeconds(5);
+        _cluster.Isolate(2);
+        Stall();
+        _cluster.RunSeconds(5);
+        Assert.Equal(0, _probes);
+    }
+
+    [Fact]
+    public void A_narrow_link_is_named_until_it_has_healed_and_then_the_probes_end()
+    {
+        _cluster.RunSeconds(5);
+        Narrow((from, to) => from.Index == 2 && to.Index == 1);
+        Stall();
+        _cluster.RunSeconds(10);
+        Assert.StartsWith("gets no large packets from n2;", Assert.Single(WarningsOf(1)));
+        Assert.Empty(WarningsOf(0));
+        Narrow((_, _) => false);
+        _cluster.RunSeconds(1);
+        Assert.Empty(WarningsOf(1));
+        _probes = 0;
+        _cluster.RunSeconds(5);
+        Assert.Equal(0, _probes);
+    }
+
+    [Fact]
+    public void Where_all_links_are_narrow_no_member_is_left_out()
+    {
+        _cluster.RunSeconds(5);
+        var views = _cluster.Views.Count;
+        Narrow((_, _) => true);
+        Stall();
+        _cluster.RunSeconds(10);
+        Assert.All([0, 1, 2, 3, 4], node => Assert.NotEmpty(WarningsOf(node)));
+        Assert.Equal(views, _cluster.Views.Count);
+    }
+
+    private void Stall() => _cluster.Nodes[0].Raise(new DeliveryStalled(NodeSet.Of(new NodeId(2))));
+
+    private void Narrow(Func<NodeId, NodeId, bool> isNarrow) => _cluster.Lose = (from, to, message) =>
+    {
+        if (message is not SizeProbe probe) return false;
+        _probes++;
+        return !probe.Padding.Bytes.IsEmpty && isNarrow(from, to);
+    };
+
+    private IEnumerable<string> WarningsOf(int node) =>
+        _cluster.Nodes[node].Stack?.Of<HeartbeatLiveness>().Warnings ?? ["no node"];
+}
