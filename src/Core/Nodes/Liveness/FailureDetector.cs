@@ -38,6 +38,19 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         }
     }
 
+    /// <summary>The peers that are heard, but for those with a slow processor; none if this node has one.</summary>
+    public NodeSet Unloaded
+    {
+        get
+        {
+            var unloaded = Processor.IsSlow ? NodeSet.Empty : Hears;
+            foreach (var peer in unloaded)
+                if (this[peer].HasSlowProcessor)
+                    unloaded -= peer;
+            return unloaded;
+        }
+    }
+
     public bool HasCarrier { get; set; } = true;
 
     public ProcessorWatch Processor { get; } = new(timing);
@@ -112,14 +125,16 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         return silent;
     }
 
-    /// <summary>When the first peer will have been silent for too long, but no later than that time.</summary>
-    public Instant NextDeadline(Instant latest)
+    /// <summary>The next peer that may be silent for too long is looked at in time, not a heartbeat later.</summary>
+    public void ArmSilence(Instant now, Effects effects)
     {
         Invariant.That(others.Contains(Hears));
+        var first = now + Pace.Heartbeat;
         foreach (var peer in Hears)
-            if (this[peer].LastHeard + UsualLimitOf(peer) is var due && due < latest)
-                latest = due;
-        return latest;
+            if (this[peer].LastHeard + UsualLimitOf(peer) is var due && due < first)
+                first = due;
+        var wait = first - now + new TimeSpan(1);
+        if (wait <= Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
     public PeerCondition ConditionOf(NodeId peer) => this[peer] switch

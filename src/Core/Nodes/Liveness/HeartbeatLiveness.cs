@@ -148,7 +148,11 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation == 0 || (isSame && !nodes.Contains(heartbeat.Hears))) return;
         heartbeat = heartbeat.Among(nodes);
         if (heartbeat.Incarnation > peer.Incarnation)
+        {
             peer = peer.Next(heartbeat.Incarnation, _peers.Lossy.Contains(from));
+            _probes.Forget(from);
+        }
+
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
         if (peer.HasDeparted || !_peers.Hear(now, from, heartbeat)) return;
 
@@ -206,9 +210,9 @@ public sealed class HeartbeatLiveness(
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
-        _probes.Beat(Hears, effects);
+        _probes.Beat(_peers.Unloaded, effects);
         if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
-        ArmSilence(now, effects);
+        _peers.ArmSilence(now, effects);
         Reports.TellChanges(now, effects);
     }
 
@@ -224,14 +228,6 @@ public sealed class HeartbeatLiveness(
         Reports.TellChanges(now, effects); // The log names the reason before its consequences.
         Tell(effects);
         return true;
-    }
-
-    /// <summary>The next peer that may be silent for too long is looked at in time, not a heartbeat later.</summary>
-    private void ArmSilence(Instant now, Effects effects)
-    {
-        Invariant.That(!Hears.Contains(self));
-        var wait = _peers.NextDeadline(now + _peers.Pace.Heartbeat) - now + new TimeSpan(1);
-        if (wait <= _peers.Pace.Heartbeat) effects.After(wait, new SilenceDue(now + wait));
     }
 
     /// <summary>
@@ -278,12 +274,12 @@ public sealed class HeartbeatLiveness(
         if (_farewell.HasBegun) return;
         Invariant.That(_incarnation > 0);
         var round = 1 + _beats / BeatHistory.BeatsInRound;
-        var (said, isSlow, isNarrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.IsCertain);
+        var (said, isSlow, narrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.Settled & Doubts);
         if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
-            || said.HasNarrowLink != isNarrow || !ReferenceEquals(_told, _beacon))
+            || said.Narrow != narrow || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
-                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, isNarrow);
+                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

@@ -16,7 +16,7 @@ namespace Ocf.Nodes;
 /// <param name="Refuses">The nodes with which the sender does not want to be in a view.</param>
 /// <param name="HasSlowProcessor">Many alarms of the sender are late.</param>
 /// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
-/// <param name="HasNarrowLink">The sender has for a token doubted a node because its large packets are lost.</param>
+/// <param name="Narrow">Those of the doubted nodes of which the sender has long got no large packets.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -31,7 +31,7 @@ public sealed partial record Heartbeat(
     [Since(2)] NodeSet Refuses = default,
     [Since(2)] bool HasSlowProcessor = false,
     [Since(2)] Echo? Echo = null,
-    [Since(2)] bool HasNarrowLink = false) : Message
+    [Since(2)] NodeSet Narrow = default) : Message
 {
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
@@ -51,7 +51,7 @@ public sealed partial record Heartbeat(
         && Configuration == other.Configuration;
 
     internal bool JudgesAs(Heartbeat other) =>
-        Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && HasNarrowLink == other.HasNarrowLink;
+        Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>

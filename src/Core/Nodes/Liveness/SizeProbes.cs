@@ -4,16 +4,17 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Finds links that carry heartbeats and lose large packets (paper 4.2.1), as a router with a small MTU does. When a
-/// delivery stalls, both ends test all their links with pairs of a small and a large probe. That shows which end is at
-/// fault. No probe is sent while all messages arrive.
+/// delivery stalls, its two ends exchange pairs of a small and a large probe. If the large ones are lost, both ends test
+/// all their links, which shows the end that is at fault. No probe is sent while all messages arrive.
 /// </summary>
 internal sealed class SizeProbes
 {
     public const int Level = 2;
 
+    private const int BeatsOfStall = 3;
     private const int BeatsOfTest = 10;
     private const int BeatsToTell = 5;
-    private const int MissedToAskAll = 2;
+    private const int MissedToTest = 2;
     private const int MissedToDoubt = 5;
 
     private static readonly SizeProbe Small = new();
@@ -22,65 +23,82 @@ internal sealed class SizeProbes
     // By node index: the small probes that came since the last large one.
     private int[] _missed = [];
     private NodeSet _stalled;
-    private int _asksLeft;
-    private int _testsLeft;
-    private int _narrowBeats;
+    private int _stallLeft;
+    private int _testLeft;
+    private NodeSet _losing;
+    private int _steadyBeats;
 
-    /// <summary>The peers of which small probes come, and large ones do not.</summary>
+    /// <summary>The peers of which small probes come and large ones do not, or did not until a token ago.</summary>
     public NodeSet Narrow { get; private set; }
 
-    /// <summary>A link is narrow, and the others have had the time to tell of their own links.</summary>
-    public bool IsCertain => _narrowBeats == BeatsToTell;
+    /// <summary>
+    /// The same, but none for a token after a change. Where all links break or heal at once, the first nodes to notice
+    /// the fault, or the last to notice its end, would else be blamed.
+    /// </summary>
+    public NodeSet Settled => _steadyBeats == BeatsToTell ? Narrow : NodeSet.Empty;
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case DeliveryStalled stalled:
-                (_stalled, _asksLeft) = (_stalled | stalled.Peers, BeatsOfTest);
+                (_stalled, _stallLeft) = (_stalled | stalled.Peers, BeatsOfStall);
                 break;
             case ProbesAsked { IsForAll: true }:
-                _testsLeft = BeatsOfTest;
+                BeginTest();
                 break;
             case ProbesAsked:
                 SendPair(NodeSet.Of(input.From), effects);
                 break;
             case SizeProbe probe:
-                Hear(input.From, probe);
+                Hear(input.From, probe, effects);
                 break;
         }
 
-        Invariant.That(_stalled.IsEmpty || _asksLeft > 0);
+        Invariant.That(_stalled.IsEmpty || _stallLeft > 0);
     }
 
     /// <summary>A narrow link is tested until it has healed.</summary>
+    /// <param name="peers">The peers that are heard, and can bear the load of probes.</param>
     public void Beat(NodeSet peers, Effects effects)
     {
-        Invariant.That(_asksLeft >= 0 && _testsLeft >= 0);
-        _narrowBeats = Narrow.Overlaps(peers) ? Math.Min(_narrowBeats + 1, BeatsToTell) : 0;
-        var asked = _stalled & peers;
-        // If all links were narrow and only the two ends tested theirs, these two would be blamed.
-        foreach (var peer in asked)
-            if (_missed.ElementAtOrDefault(peer.Index) >= MissedToAskAll)
-                asked = peers;
-        if (!asked.IsEmpty) effects.Send(asked, new ProbesAsked(IsForAll: true));
-        if (_asksLeft > 0 && --_asksLeft == 0) _stalled = NodeSet.Empty;
-        var tested = _testsLeft > 0 ? peers : Narrow & peers;
-        if (!tested.IsEmpty) effects.Send(tested, new ProbesAsked(IsForAll: false));
-        if (_testsLeft == 0) return;
-        _testsLeft--;
-        SendPair(peers, effects);
+        _steadyBeats = Math.Min(_steadyBeats + 1, BeatsToTell);
+        Narrow = _steadyBeats == BeatsToTell ? _losing : Narrow | _losing;
+        var tested = _testLeft > 0 ? peers : _stalled & peers;
+        var asked = tested | (Narrow & peers);
+        if (!asked.IsEmpty) effects.Send(asked, new ProbesAsked(IsForAll: false));
+        if (!tested.IsEmpty) SendPair(tested, effects);
+        if (_testLeft > 0) _testLeft--;
+        if (_stallLeft > 0 && --_stallLeft == 0) _stalled = NodeSet.Empty;
+        Invariant.That(_stalled.IsEmpty || _stallLeft > 0);
     }
 
-    private void Hear(NodeId from, SizeProbe probe)
+    /// <summary>A new life may be on another machine, which answers no probe before it has joined.</summary>
+    public void Forget(NodeId peer)
     {
-        // Most stalls are towards a node that has died. Its silence is no reason for a test.
-        if (_stalled.Contains(from)) _testsLeft = BeatsOfTest;
+        Invariant.That(!_losing.Contains(peer) || peer.Index < _missed.Length);
+        if (peer.Index < _missed.Length) _missed[peer.Index] = 0;
+        (_losing, Narrow) = (_losing - peer, Narrow - peer);
+    }
+
+    private void Hear(NodeId from, SizeProbe probe, Effects effects)
+    {
         NodeSet.Of(from).MakeRoomIn(ref _missed);
         ref var missed = ref _missed[from.Index];
         missed = probe.Padding.Bytes.IsEmpty ? Math.Min(missed + 1, MissedToDoubt) : 0;
-        Narrow = missed == MissedToDoubt ? Narrow + from : Narrow - from;
-        Invariant.That(probe.Padding.Bytes.IsEmpty || !Narrow.Contains(from));
+        var losing = missed == MissedToDoubt ? _losing + from : _losing - from;
+        if (losing != _losing) (_losing, _steadyBeats) = (losing, 0);
+        Invariant.That(probe.Padding.Bytes.IsEmpty || !_losing.Contains(from));
+        // The large probe of this pair has yet to come.
+        if (missed is <= MissedToTest or MissedToDoubt) return;
+        BeginTest();
+        effects.Send(from, new ProbesAsked(IsForAll: true));
+    }
+
+    private void BeginTest()
+    {
+        Invariant.That(_testLeft is >= 0 and <= BeatsOfTest);
+        if (_testLeft == 0) _testLeft = BeatsOfTest;
     }
 
     private static void SendPair(NodeSet to, Effects effects)
@@ -91,7 +109,7 @@ internal sealed class SizeProbes
 }
 
 /// <summary>Asks for a small and a large <see cref="SizeProbe"/>.</summary>
-/// <param name="IsForAll">A delivery has stalled, so the receiver is to test all its links.</param>
+/// <param name="IsForAll">Large probes of the receiver were lost, so it is to test all its links.</param>
 [Wire(1, 5), Since(SizeProbes.Level)]
 public sealed partial record ProbesAsked(bool IsForAll) : Message;
 

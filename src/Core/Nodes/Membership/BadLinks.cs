@@ -38,11 +38,8 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
             if (IsBad(node, members, staying))
                 bad += node;
         var others = (staying & heard) - bad;
-        if (2 * votes.Of(others) <= votes.Of(members)) return NodeSet.Empty;
+        if (!votes.AreMostlyWith(others)) return NodeSet.Empty;
         if (isSpent) return bad;
-        foreach (var member in members & picture.Reachable)
-            if (picture.Said[member.Index].HasNarrowLink)
-                return bad;
         foreach (var node in bad & members)
             if (IsInContactWithAll(node, others))
                 bad -= node;
@@ -67,10 +64,12 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     private bool IsInContactWithAll(NodeId node, NodeSet others)
     {
         Invariant.That(!others.Contains(node));
-        if (!picture.Said[node.Index].Hears.Contains(others)) return false;
+        if (!HeardInFullBy(node).Contains(others)) return false;
         foreach (var other in others)
-            if (!picture.Said[other.Index].Hears.Contains(node))
+            if (!HeardInFullBy(other).Contains(node))
                 return false;
         return true;
     }
+
+    private NodeSet HeardInFullBy(NodeId node) => picture.Said[node.Index].Hears - picture.Said[node.Index].Narrow;
 }

@@ -27,10 +27,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     // Where a link is broken, the other end stays.
     private NodeSet _lossy;
 
-    /// <summary>
-    /// The members of a view with most votes, as far as they are heard; none without one.
-    /// </summary>
-    public NodeSet Members { get; private set; }
+    /// <inheritdoc cref="Precedence.Majority"/>
+    public NodeSet Members => _precedence.Majority;
 
     /// <summary>All nodes that may be members of some view now.</summary>
     public NodeSet Nodes => _nodes;
@@ -58,11 +56,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _heard = _nodes = picture.HeardBy(picture.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= DoubtsSince ? picture.SlowDisks : NodeSet.Empty;
-        _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks);
-        Members = NodeSet.Empty;
-        foreach (var node in _nodes)
-            if (HaveMostVotes(_precedence.MembersWith(node)))
-                Members = _precedence.MembersWith(node);
+        _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, _votes);
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
@@ -156,7 +150,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private bool HasBeenReplaced(Instant now, View? view, Effects effects)
     {
         Invariant.That(_heard.Contains(Members));
-        if (view is null || Members.IsEmpty || !HaveMostVotes(view.Nodes)
+        if (view is not { Level: >= DoubtsSince } || Members.IsEmpty || !HaveMostVotes(view.Nodes)
             || _precedence.ViewOf(Members.Lowest).CompareTo(view.Id) <= 0)
         {
             _replacedAt = null;

@@ -12,6 +12,9 @@ internal sealed class Grace(MembershipState state)
     /// <summary>No view is due any more.</summary>
     public void Forget() => _since = null;
 
+    /// <summary>Others want this node in their view. If their proposal fails, they get time for another.</summary>
+    public void OnPromised() => _wasLeftOver = false;
+
     /// <summary>A view of the group is due. Until its time has come, an alarm is set for it.</summary>
     public bool IsOver(Instant now, NodeSet group, bool isLeftOver, Effects effects)
     {

@@ -67,6 +67,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         if (StepEvent(input, effects)) Consider(input.Now, effects);
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _awaited = null;
+        if (Phase == MembershipPhase.Promised) _grace.OnPromised();
         Invariant.That(_agreement.Proposal is null || Phase == MembershipPhase.Stable);
         Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch);
     }
@@ -227,8 +228,12 @@ public sealed class Membership : IMembership, IDescribed, IReported
 
     private NodeSet Reachable => (_state.Connectivity?.Reachable ?? NodeSet.Empty) + _state.Self;
 
-    /// <summary>A member behind a link that may heal is not given up only to let a newcomer in.</summary>
-    private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && !_state.Contacts.HasLostMember;
+    /// <summary>
+    /// A member behind a link that may heal is not given up only to let a newcomer in, nor where the view needs its
+    /// votes (a-slow-disk-is-kept-when-two-members-are-lost).
+    /// </summary>
+    private bool WaitsForLink(NodeSet group) => !Reachable.Contains(group) && (!_state.Contacts.HasLostMember
+        || (_state.Contacts.HaveMostVotes(group) && !_state.Contacts.HaveMostVotes(group & Reachable)));
 
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;

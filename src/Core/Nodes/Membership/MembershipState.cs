@@ -89,9 +89,6 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(connectivity.Self == self);
         Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
-        foreach (var node in Refusals.Nodes & (View?.Nodes ?? NodeSet.Empty))
-            if (IsInView(node, connectivity) && !IsInView(node, _withRemotes))
-                Refusals.Forgive(NodeSet.Of(node)); // See a-member-that-waited-for-a-view-is-not-refused.
         _withRemotes = connectivity;
         // Remote nodes have no say in which nodes are members. And liveness may have yet to learn of a removal.
         var hasOthers = !configuration.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
@@ -235,9 +232,6 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
                     peers += node;
         return peers;
     }
-
-    private bool IsInView(NodeId node, Connectivity? picture) =>
-        picture is not null && ViewId.FromPacked(picture.Said[node.Index].Beacon) == View?.Id;
 
     private bool HasMember(Func<ulong, ulong, bool> isSo)
     {

@@ -1,20 +1,26 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Which of two nodes leads the other (paper 4.2.3): that of the larger view, and in a view the oldest member. Members
-/// with slow disks come last. Of a view of others only the founder is known to be the oldest.
+/// Which of two nodes leads the other (paper 4.2.3): that of the view with most votes, else that of the larger view,
+/// and in a view the oldest member. Members with slow disks come last. Of a view of others only the founder is known to
+/// be the oldest.
 /// </summary>
 internal sealed class Precedence(NodeSet configured)
 {
     private Place[] _places = new Place[configured.IndexLimit];
 
+    /// <summary>The members of a view with most votes, as far as they are heard; none without one.</summary>
+    public NodeSet Majority { get; private set; }
+
     /// <param name="isNew">Members that have yet to install the view are about to.</param>
-    public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow)
+    public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow, Votes votes)
     {
         Invariant.That(nodes.Contains(picture.Self));
         nodes.MakeRoomIn(ref _places);
+        Majority = NodeSet.Empty;
         foreach (var node in nodes)
         {
             var its = LastViewOf(node, picture, view, isNew);
@@ -31,6 +37,7 @@ internal sealed class Precedence(NodeSet configured)
                 if (ViewOf(other) == its)
                     members += other;
             foreach (var member in members) _places[member.Index].Members = members;
+            if (votes.AreMostlyWith(members)) Majority = members;
         }
     }
 
@@ -48,6 +55,7 @@ internal sealed class Precedence(NodeSet configured)
             return one.IsSlow != two.IsSlow ? two.IsSlow
                 : one.Age != two.Age ? one.Age < two.Age
                 : node.Index < other.Index;
+        if (Majority.Contains(node) != Majority.Contains(other)) return Majority.Contains(node);
         if (one.Members.Count != two.Members.Count) return one.Members.Count > two.Members.Count;
         return one.View.Founder == two.View.Founder
             ? one.View.Epoch < two.View.Epoch

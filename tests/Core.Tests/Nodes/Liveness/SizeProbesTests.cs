@@ -10,27 +10,27 @@ public sealed class SizeProbesTests
     private int _probes;
 
     [Fact]
-    public void No_probe_is_sent_while_messages_arrive_or_because_a_node_has_died()
+    public void Probes_are_sent_only_for_a_stall_and_are_few_if_they_arrive()
     {
         Narrow((_, _) => false);
         _cluster.RunSeconds(5);
-        _cluster.Isolate(2);
+        Assert.Equal(0, _probes);
         Stall();
         _cluster.RunSeconds(5);
-        Assert.Equal(0, _probes);
+        Assert.InRange(_probes, 4, 12);
     }
 
     [Fact]
     public void A_narrow_link_is_named_until_it_has_healed_and_then_the_probes_end()
     {
         _cluster.RunSeconds(5);
-        Narrow((from, to) => from.Index == 2 && to.Index == 1);
+        Narrow((from, to) => from.Index == 2 && to.Index < 2);
         Stall();
         _cluster.RunSeconds(10);
         Assert.StartsWith("gets no large packets from n2;", Assert.Single(WarningsOf(1)));
-        Assert.Empty(WarningsOf(0));
+        Assert.Empty(WarningsOf(3));
         Narrow((_, _) => false);
-        _cluster.RunSeconds(1);
+        _cluster.RunSeconds(2);
         Assert.Empty(WarningsOf(1));
         _probes = 0;
         _cluster.RunSeconds(5);
@@ -38,7 +38,7 @@ public sealed class SizeProbesTests
     }
 
     [Fact]
-    public void Where_all_links_are_narrow_no_member_is_left_out()
+    public void Where_all_links_are_narrow_for_a_while_no_member_is_left_out()
     {
         _cluster.RunSeconds(5);
         var views = _cluster.Views.Count;
@@ -46,8 +46,32 @@ public sealed class SizeProbesTests
         Stall();
         _cluster.RunSeconds(10);
         Assert.All([0, 1, 2, 3, 4], node => Assert.NotEmpty(WarningsOf(node)));
+        // One node after the other finds its links mended, as when their beats differ in phase.
+        foreach (var mended in Enumerable.Range(0, 5))
+        {
+            Narrow((_, to) => to.Index > mended);
+            _cluster.Run(TimeSpan.FromMilliseconds(100));
+        }
+
+        _cluster.RunSeconds(5);
         Assert.Equal(views, _cluster.Views.Count);
     }
+
+    [Fact]
+    public void A_node_that_was_left_out_joins_on_a_new_machine()
+    {
+        _cluster.RunSeconds(5);
+        Narrow((from, _) => from.Index == 2);
+        Stall();
+        _cluster.RunSeconds(4);
+        Assert.Equal(4, Members);
+        Narrow((_, _) => false);
+        _cluster.Nodes[2].Restart(hasNewDisk: true);
+        _cluster.RunSeconds(5);
+        Assert.Equal(5, Members);
+    }
+
+    private int Members => _cluster.Views.Last(each => each.Node.Index == 0).View.Nodes.Count;
 
     private void Stall() => _cluster.Nodes[0].Raise(new DeliveryStalled(NodeSet.Of(new NodeId(2))));
 
