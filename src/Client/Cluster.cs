@@ -40,6 +40,10 @@ public sealed class Cluster(string? socket = null)
 
     internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
+    /// <inheritdoc cref="NodeLeave.WatchAsync"/>
+    public IAsyncEnumerable<NodeLeave> WatchLeaveAsync(string program, CancellationToken cancellation = default) =>
+        NodeLeave.WatchAsync(this, program, cancellation);
+
     /// <summary>Events that programs publish and read under a name. Only administrators make a new topic.</summary>
     public Topic Topic(string name) => new(this, name);
 

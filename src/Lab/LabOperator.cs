@@ -35,7 +35,7 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             OperatorSubject.Resource => lab.Cluster.Resources[subject].Id,
             _ => lab.Cluster.Groups[subject].Id,
         };
-        var request = new ControlRequest(kind.Word, name, id).For(lifetime);
+        var request = new ControlRequest(kind.Word, name, id, Force: action == OperatorAction.Leave).For(lifetime);
         _ = AskAsync(about == OperatorSubject.Node ? lab[node] : Speaker(), request);
     }
 

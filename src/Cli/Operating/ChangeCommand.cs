@@ -42,13 +42,16 @@ internal static class ChangeCommand
         foreach (var argument in arguments) command.Add(argument);
         var lifetime = LifetimeOption.Create();
         if (kind.HasLifetime) command.Add(lifetime);
+        var force = new Option<bool>("--force") { Description = "Let no program on that node veto it" };
+        if (kind.Action == OperatorAction.Leave) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
             var seconds = parsed.GetValue(timeout);
             string? Given(Argument<string?> argument) =>
                 arguments.Contains(argument) ? parsed.GetValue(argument) : null;
             var asked = new ControlRequest(
-                kind.Word, Given(node), Given(resource), seconds, NoWait: parsed.GetValue(noWait));
+                kind.Word, Given(node), Given(resource), seconds, NoWait: parsed.GetValue(noWait),
+                Force: parsed.GetValue(force));
             var patience = TimeSpan.FromSeconds(seconds) + Grace;
             var isTrial = parsed.GetValue(dryRun);
             // A node of an earlier release does not know this verb, and so does not carry the command out.

@@ -29,6 +29,7 @@ public static class Composition
         RemoteAttachment.Kind,
         MembershipWatch.Kind,
         LivenessWatch.Kind,
+        LeaveWatch.Kind,
         GroupMessaging.Kind,
         GroupQuorum.Kind,
         ReplicatedState.With(

@@ -95,8 +95,9 @@ internal sealed class ControlCommands
         }
     }
 
-    /// <summary>A clean stop of this node.</summary>
-    public void Leave() => _node.Pump.PostCommand(new OperatorCommand(OperatorAction.Leave, _node.Self, 0));
+    /// <summary>A clean stop of this node, which no program can veto.</summary>
+    public void Leave(TimeSpan patience) => _node.Pump.PostCommand(
+        new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = patience });
 
     private static ControlAnswer Tell(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
@@ -236,6 +237,7 @@ internal sealed class ControlCommands
             Subject = request.Resource,
             Patience = TimeSpan.FromSeconds(seconds),
             IsToBeCarriedOut = !request.NoWait,
+            IsForced = request.Force,
             Until = DateTimeOffset.UtcNow.ToUnixTimeSeconds() + request.Lifetime ?? 0,
         };
         var client = new TaskCompletionSource<OperatorAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -126,7 +126,7 @@ internal sealed class NodeLife(
     {
         log.Notice("stop", "asked to stop: moving resources away and leaving the cluster");
         SystemdNotifier.Stopping();
-        commands.Leave();
+        commands.Leave(options.StopTimeout);
         _ = Task.Delay(options.StopTimeout).ContinueWith(
             _ =>
             {

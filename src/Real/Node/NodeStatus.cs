@@ -197,7 +197,8 @@ public sealed record ControlRequest(
     string? Command = null,
     string? Change = null,
     IReadOnlyList<string>? Stopped = null,
-    int? Lifetime = null)
+    int? Lifetime = null,
+    bool Force = false)
 {
     /// <summary>The longest that a client may have a command wait for the cluster.</summary>
     public const int MaxSeconds = 60 * 60;

@@ -8,6 +8,7 @@ internal static class PortableWorkloads
         [WorkloadKind.StateRegister] = (stage, workload, isTimed) => new StateWorkload(stage, workload, isTimed),
         [WorkloadKind.StateHolder] = (stage, workload, _) => new HolderWorkload(stage, workload),
         [WorkloadKind.GroupMember] = (stage, workload, _) => new GroupWorkload(stage, workload),
+        [OperatorsTestbed.LeaveWatchers] = (stage, workload, _) => new LeaveWorkload(stage, workload),
         [GroupQuorumTestbed.Members] = (stage, workload, _) => new QuorumWorkload(stage, workload),
         [VotingTestbed.Voters] = (stage, workload, _) => new VoterWorkload(stage, workload),
         [VotingTestbed.Leases] = (stage, workload, _) => new LeaseWorkload(stage, workload),

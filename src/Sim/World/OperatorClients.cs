@@ -31,7 +31,14 @@ internal sealed class OperatorClients(World world) : IWorldPart
             OperatorSubject.Resource => world.Configuration.Resources[subject].Id,
             _ => world.Configuration.Groups[subject].Id,
         };
-        var command = new OperatorCommand(action, node, subject) { Subject = id, Patience = Patience, Until = until };
+        // A node leaves as if its service manager had stopped it.
+        var command = new OperatorCommand(action, node, subject)
+        {
+            Subject = id,
+            Patience = Patience,
+            Until = until,
+            IsForced = action == OperatorAction.Leave,
+        };
         var given = new GivenCommand(command, listener, listener.Life);
         _open.Add(command, given);
         Confirmed.OnGiven(given);

@@ -8,7 +8,10 @@ namespace Ocf.Tests;
 internal static partial class DocumentedProgram
 {
     private static readonly string[] Usings =
-        ["System", "System.Collections.Generic", "System.Linq", "System.Threading", "System.Threading.Tasks"];
+    [
+        "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading",
+        "System.Threading.Tasks",
+    ];
 
     public static string ProgramOf(string page, int place) =>
         Programs().Matches(File.ReadAllText(Path.Combine(Root(), page)))[place].Groups[1].Value;

@@ -61,7 +61,8 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
     protected override Task<int> CountKeptAsync() => _local.Node.AskAsync(
         stack => stack.Of<MembershipWatch>().Watchers + stack.Of<ReplicatedState>().Programs
             + stack.Of<GroupMessaging>().Programs + stack.Of<LockManager>().Locks
-            + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs);
+            + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs
+            + stack.Of<LeaveWatch>().Watchers);
 
     protected override Task PauseAsync() => Task.Delay(10);
 }

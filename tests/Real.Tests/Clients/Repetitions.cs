@@ -1,6 +1,7 @@
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Locks;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Tests;
@@ -47,13 +48,13 @@ internal static class Repetitions
         (Repetition.BeginsAnew,
             [
                 typeof(HoldEntry), typeof(JoinGroup), typeof(JoinBarrier), typeof(JoinVoting), typeof(TakeLock),
-                typeof(OpenLockspace), typeof(BeginTransaction), typeof(JoinQueue),
+                typeof(OpenLockspace), typeof(BeginTransaction), typeof(JoinQueue), typeof(WatchLeave),
             ]),
         (Repetition.NamesItsCall,
             [
                 typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(ActInGroup), typeof(EnterBarrier),
                 typeof(ProposeVote), typeof(CastVote), typeof(ReportBranches), typeof(TakeFromQueue),
-                typeof(FinishInQueue), typeof(WithdrawFromBarrier),
+                typeof(FinishInQueue), typeof(WithdrawFromBarrier), typeof(FinishLeaveStep),
             ]),
     ];
 

@@ -47,6 +47,12 @@ public sealed class AnsweredTests
         "L3");
 
     [Fact]
+    public void A_node_that_does_not_wait_for_its_programs_is_caught() => PlantedBugTests.AssertCaught(
+        Orders.Replace("steps:", "workload: [{id: w, kind: leave-watchers, clients: 9, until: 30s}]\nsteps:"),
+        Planting.Hears<LeaveProposed>("leave-watch", proposed => proposed with { Patience = new TimeSpan(1000) }),
+        "L3");
+
+    [Fact]
     public void A_program_that_misses_a_change_of_the_state_is_caught() => PlantedBugTests.AssertCaught(
         """
         ocf: 1

@@ -49,7 +49,8 @@ public sealed class EveryRequestTests : EveryRequestRules
         return Task.FromResult(
             stack.Of<MembershipWatch>().Watchers + stack.Of<ReplicatedState>().Programs
             + stack.Of<GroupMessaging>().Programs + stack.Of<LockManager>().Locks
-            + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs);
+            + stack.Of<TransactionMonitor>().Count + stack.Of<Events.EventService>().Programs
+            + stack.Of<LeaveWatch>().Watchers);
     }
 
     protected override void LetNodeWork()

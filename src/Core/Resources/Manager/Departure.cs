@@ -20,14 +20,11 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
     /// <summary>A new view begins with what its members report in it.</summary>
     public void Forget() => _departed = NodeSet.Empty;
 
-    /// <summary>True if this is the first time that it is asked.</summary>
-    public bool TryBegin(Effects effects)
+    public void Begin(Effects effects)
     {
-        if (IsLeaving) return false;
-        Invariant.That(!HasLeft);
+        Invariant.That(!IsLeaving && !HasLeft);
         IsLeaving = true;
         effects.Raise(new NodeLeaving(StopNow: !view.IsQuorate));
-        return true;
     }
 
     /// <summary>

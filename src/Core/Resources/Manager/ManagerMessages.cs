@@ -34,6 +34,8 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// </param>
 /// <param name="Once">See <see cref="OrderGiven"/>.</param>
 /// <param name="Until">When a move or ban ends by itself, in seconds since 1970; zero for never.</param>
+/// <param name="MayBeVetoed">Of an order to leave. At level 1 it is absent, because no veto could be told.</param>
+/// <param name="Seconds">Of an order to leave: the time within which it is answered; zero for the usual time.</param>
 [Wire(7, 2)]
 public sealed partial record OperatorRequest(
     ViewId View,
@@ -43,8 +45,12 @@ public sealed partial record OperatorRequest(
     [Max(WireBounds.Id)] string Subject,
     [Since(2)] long After = 0,
     [Since(2), Max(OperatorState.MaxOnce)] string Once = "",
-    [Since(2), Max(Lifetime.LastDate)] long Until = 0) : Message
+    [Since(2), Max(Lifetime.LastDate)] long Until = 0,
+    [Since(2)] bool MayBeVetoed = false,
+    [Since(2), Max(OperatorRequest.MaxSeconds)] long Seconds = 0) : Message
 {
+    public const long MaxSeconds = 3600;
+
     public override Channel Channel => Channel.Repeated;
 }
 
@@ -52,8 +58,9 @@ public sealed partial record OperatorRequest(
 /// What the command of that id changed is agreed on in the replicated state, or the node that is to leave has taken
 /// it up: its sender need not repeat it.
 /// </summary>
+/// <param name="Veto">Unless it is empty: the node that was to leave stays, for this reason.</param>
 [Wire(7, 3)]
-public sealed partial record OperatorRequestDone(ViewId View, long Id) : Message
+public sealed partial record OperatorRequestDone(ViewId View, long Id, [Since(2), Max(400)] string Veto = "") : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

@@ -124,7 +124,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         // An earlier life of this node numbered its commands alike, but was in another view.
         if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsKept: false } kept) return;
         kept.IsKept = true;
-        if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
+        if (done.Veto != "") End(kept, OperatorOutcome.Refused, done.Veto, effects);
+        else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
         else if (!kept.IsLeave)
             effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
     }
@@ -243,8 +244,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
+        var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         effects.Send(to, new OperatorRequest(
-            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until));
+            view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until,
+            waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0));
     }
 
     /// <summary>What was passed on may have been done; what was not certainly was not.</summary>

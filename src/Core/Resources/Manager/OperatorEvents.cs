@@ -14,6 +14,8 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>Commands that one node keeps at a time; more are refused.</summary>
     public const int MaxWaiting = 64;
 
+    internal static readonly TimeSpan UsualPatience = TimeSpan.FromMinutes(1);
+
     /// <summary>
     /// The id of that resource or group, which counts instead of the index: the configuration may change while the
     /// command is on its way. Null if the index is meant.
@@ -21,7 +23,7 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     public string? Subject { get; init; }
 
     /// <summary>The time within which it is answered.</summary>
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(1);
+    public TimeSpan Patience { get; init; } = UsualPatience;
 
     /// <summary>
     /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
@@ -33,6 +35,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
 
     /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
     public ulong Life { get; init; }
+
+    /// <summary>Of an order to leave: programs on that node can delay it, and cannot veto it.</summary>
+    public bool IsForced { get; init; }
 
     /// <summary>When a move or ban ends by itself, in seconds since 1970; zero for never.</summary>
     public long Until { get; init; }

@@ -34,12 +34,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         [
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
-            typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured),
+            typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
-            typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted),
+            typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
         Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
@@ -53,6 +53,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     private readonly StatusCalls _status;
     private readonly ReportIntake _reports;
     private readonly QuorumLoss _quorumLoss;
+    private readonly LeaveOrders _leaveOrders;
 
     public ResourceManager(ClusterConfiguration configuration, NodeId self)
     {
@@ -64,6 +65,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _status = new StatusCalls(_view, _picture, this);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
+        _leaveOrders = new LeaveOrders(_view, _coordinator);
     }
 
     public bool IsCoordinator => _view.IsCoordinator;
@@ -178,7 +180,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged:
+            case LifetimeDue or DecisionsLogged or LeaveDecided:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus:
@@ -253,7 +255,11 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         switch (input.Event)
         {
             case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
-                OnOperatorRequest(input.From, request, effects);
+                if (request.Action == OperatorAction.Leave) _leaveOrders.OnRequest(input.From, request, effects);
+                else _coordinator.OnOperatorRequest(input.From, request, effects);
+                break;
+            case LeaveDecided decided:
+                _leaveOrders.OnDecided(decided, effects);
                 break;
             case LifetimeDue due when _decisions.TryExpire(due, _coordinator.Reports.AreComplete, effects):
                 _coordinator.Spread(effects);
@@ -275,21 +281,5 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _commands.Step(input, effects);
                 break;
         }
-    }
-
-    private void OnOperatorRequest(NodeId from, OperatorRequest request, Effects effects)
-    {
-        if (request.Action != OperatorAction.Leave)
-        {
-            _coordinator.OnOperatorRequest(from, request, effects);
-            return;
-        }
-
-        if (request.Node != _view.Self || request.View != _view.Id) return;
-        effects.Send(from, new OperatorRequestDone(request.View, request.Id));
-        var isFirst = _coordinator.Departure.TryBegin(effects);
-        Invariant.That(IsLeaving); // The sender was told so, and will not repeat it.
-        if (!isFirst || _view.Current is not { } view) return;
-        effects.Send(view.Coordinator, _coordinator.Report(view.Id));
     }
 }

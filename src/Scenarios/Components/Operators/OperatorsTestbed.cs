@@ -1,3 +1,4 @@
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -5,6 +6,8 @@ namespace Ocf.Scenarios;
 /// <summary>What becomes of the commands that operators give.</summary>
 public static class OperatorsTestbed
 {
+    public static WorkloadKind LeaveWatchers { get; } = new("leave-watchers");
+
     public static Promise Answered { get; } = new(
         "L3",
         "operators-answered",
@@ -17,6 +20,13 @@ public static class OperatorsTestbed
     {
         Promises = [Answered],
         Observes = [typeof(OrderTaken)],
-        Workloads = [WorkloadKind.RepeatedOrders],
+        Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],
+        Facts =
+        [
+            Fact.OfNode(
+                "awaited",
+                "awaited(alice): for how many programs it waits before it leaves, up to ten",
+                static (facts, node) => facts.StatusOf(node, LeaveWatch.Kind.Role)?.Warnings.Count ?? 0),
+        ],
     };
 }

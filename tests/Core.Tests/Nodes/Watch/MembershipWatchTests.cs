@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Nodes;
 
-/// <summary>Paper 4.2.3: what programs on a node are told of the membership.</summary>
+/// <summary>Paper 4.2.3, MB8: what programs on a node are told of the membership.</summary>
 public sealed class MembershipWatchTests
 {
     private static readonly ClientCall Call = new(7, 3);

@@ -5,7 +5,7 @@ using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>FE8, FE12: what operators ask of fencing, and what all nodes keep of it.</summary>
+/// <summary>FE8, FE12, MB9: what operators ask of fencing, and what all nodes keep of it.</summary>
 public sealed class FenceOrdersTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

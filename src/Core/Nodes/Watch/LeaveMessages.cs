@@ -1,0 +1,60 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>The steps in which programs hear that their node is to leave, as in SA Forum's CLM.</summary>
+public enum LeaveStep
+{
+    /// <summary>No order to leave is open.</summary>
+    Staying,
+
+    /// <summary>May the node leave? Each program can veto.</summary>
+    Validate,
+
+    /// <summary>The node will leave. It waits until each program has finished its work.</summary>
+    Start,
+
+    /// <summary>The node has left.</summary>
+    Completed,
+
+    /// <summary>A program has vetoed, and the node stays.</summary>
+    Aborted,
+}
+
+/// <summary>The program wants to be asked before its node leaves. Answered at once, and again with each step.</summary>
+/// <param name="Program">A name for operators.</param>
+[Wire(35, 0), Since(2)]
+public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program) : ClientRequest
+{
+    public const int MaxName = 64;
+
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <param name="Number">Grows with each step in one life of the node.</param>
+[Wire(35, 1), Since(2)]
+public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number) : ClientAnswer;
+
+/// <summary>The program is done with a step. Answered with the present step; a late reply changes nothing.</summary>
+/// <param name="Watch">The number of the call of <see cref="WatchLeave"/> on this connection.</param>
+/// <param name="Number">That of the step.</param>
+/// <param name="Veto">Why the node must stay; empty if it may leave. It counts only in the step Validate.</param>
+[Wire(35, 2), Since(2)]
+public sealed partial record FinishLeaveStep(ulong Watch, ulong Number, [Max(FinishLeaveStep.MaxVeto)] string Veto)
+    : ClientRequest
+{
+    public const int MaxVeto = 200;
+
+    public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>This node has an order to leave. Raised again for each further order and each repetition.</summary>
+/// <param name="Patience">The time within which the order is to be carried out.</param>
+public sealed record LeaveProposed(bool MayBeVetoed, TimeSpan Patience) : Event;
+
+/// <summary>The programs are done with all orders that were proposed.</summary>
+/// <param name="Veto">A clause for people; empty if the node may leave now.</param>
+public sealed record LeaveDecided(string Veto) : Event;
+
+/// <summary>The programs have had their time for the step with this number.</summary>
+public sealed record LeaveStepOverdue(ulong Number) : Alarm;

@@ -1,0 +1,152 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Asks programs on this node before it carries out an order to leave (paper 4.2.3): first whether it may, and then to
+/// finish their work. A program that dies or does not reply in time agrees. Without programs nothing waits.
+/// </summary>
+/// <remarks>
+/// The times are shares of the order's own time: a tenth for the question and a half for the work. So a program that
+/// hangs leaves time for the resources to move, before a stop is given up and the node is fenced.
+/// </remarks>
+public sealed class LeaveWatch : IComponent, IDescribed, IReported
+{
+    private const int MaxWarnings = 10;
+
+    public static ComponentKind Kind { get; } = new("leave-watch", "local", 35)
+    {
+        RunsOnRemoteNodes = true,
+        Create = _ => new LeaveWatch(),
+        Messages = [WatchLeave.Wire, LeaveStepTold.Wire, FinishLeaveStep.Wire],
+        Hears = [typeof(LeaveProposed), typeof(Departing), typeof(CallEnded)],
+        Raises = [typeof(LeaveDecided)],
+        Commands = [typeof(CallEnded)],
+    };
+
+    private readonly List<Watcher> _watchers = [];
+    private readonly List<Watcher> _awaited = [];
+    private LeaveStepTold _current = new(LeaveStep.Staying, 0);
+
+    // The shortest of the open orders; null while no order waits for programs.
+    private TimeSpan? _patience;
+
+    /// <summary>How many programs watch.</summary>
+    public int Watchers => _watchers.Count;
+
+    public IEnumerable<string> Warnings =>
+        from watcher in _awaited.Take(MaxWarnings)
+        select OneLine(_current.Step == LeaveStep.Validate
+            ? $"asks the program '{watcher.Program}' whether it may leave"
+            : $"waits for the program '{watcher.Program}' before it leaves");
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case WatchLeave watch:
+                _watchers.Add(new Watcher(watch.Call, watch.Program));
+                if (_patience is not null) _awaited.Add(_watchers[^1]);
+                effects.Answer(watch.Call, _current, isLast: false);
+                break;
+            case LeaveProposed proposed:
+                OnProposed(proposed, effects);
+                break;
+            case FinishLeaveStep finish:
+                OnFinished(finish, effects);
+                effects.Answer(finish.Call, _current, isLast: true);
+                break;
+            case CallEnded ended when Find(ended.Call) is { } watcher:
+                _watchers.Remove(watcher);
+                if (_awaited.Remove(watcher)) GoOn(effects);
+                break;
+            case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
+                _awaited.Clear();
+                GoOn(effects);
+                break;
+            case Departing:
+                Tell(LeaveStep.Completed, effects);
+                break;
+        }
+
+        Invariant.That((_patience is null) == (_awaited.Count == 0));
+    }
+
+    public void Describe(StateText state) => state.Add("programs that watch", Watchers);
+
+    private void OnProposed(LeaveProposed proposed, Effects effects)
+    {
+        Invariant.That(proposed.Patience > TimeSpan.Zero);
+        if (_patience is null && _current.Step != LeaveStep.Staying) return; // The node leaves already.
+        var isShorter = _patience is null || proposed.Patience < _patience;
+        if (isShorter) _patience = proposed.Patience;
+        var step = proposed.MayBeVetoed ? LeaveStep.Validate : LeaveStep.Start;
+        if (_current.Step < step) Begin(step, effects);
+        else if (isShorter) Supervise(effects);
+    }
+
+    private void OnFinished(FinishLeaveStep finish, Effects effects)
+    {
+        if (finish.Number != _current.Number) return;
+        if (Find(finish.Call with { Number = finish.Watch }) is not { } watcher || !_awaited.Remove(watcher)) return;
+        Invariant.That(_patience is not null);
+        if (finish.Veto == "" || _current.Step != LeaveStep.Validate)
+        {
+            GoOn(effects);
+            return;
+        }
+
+        Tell(LeaveStep.Aborted, effects);
+        _current = _current with { Step = LeaveStep.Staying };
+        Decide(OneLine($"the program '{watcher.Program}' objects: {finish.Veto}"), effects);
+    }
+
+    private void Begin(LeaveStep step, Effects effects)
+    {
+        Invariant.That(step > _current.Step);
+        Tell(step, effects);
+        _awaited.Clear();
+        _awaited.AddRange(_watchers);
+        if (_awaited.Count > 0) Supervise(effects);
+        else GoOn(effects);
+    }
+
+    private void Supervise(Effects effects)
+    {
+        Invariant.That(_patience is not null);
+        var ticks = _patience.GetValueOrDefault().Ticks / (_current.Step == LeaveStep.Validate ? 10 : 2);
+        effects.After(new TimeSpan(ticks), new LeaveStepOverdue(_current.Number));
+    }
+
+    private void GoOn(Effects effects)
+    {
+        Invariant.That(_current.Step is LeaveStep.Validate or LeaveStep.Start);
+        if (_awaited.Count > 0) return;
+        if (_current.Step == LeaveStep.Validate) Begin(LeaveStep.Start, effects);
+        else Decide("", effects);
+    }
+
+    private void Decide(string veto, Effects effects)
+    {
+        Invariant.That((veto == "") == (_current.Step == LeaveStep.Start));
+        _patience = null;
+        _awaited.Clear();
+        effects.Raise(new LeaveDecided(veto));
+    }
+
+    private void Tell(LeaveStep step, Effects effects)
+    {
+        Invariant.That(_current.Step != LeaveStep.Completed);
+        _current = new LeaveStepTold(step, _current.Number + 1);
+        foreach (var watcher in _watchers) effects.Answer(watcher.Call, _current, isLast: false);
+    }
+
+    private Watcher? Find(ClientCall call) => _watchers.Find(each => each.Call == call);
+
+    /// <summary>What a program says is shown in the terminal of an administrator.</summary>
+    private static string OneLine(string text) =>
+        string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));
+
+    private sealed record Watcher(ClientCall Call, string Program);
+}

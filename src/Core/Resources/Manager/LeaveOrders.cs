@@ -1,0 +1,53 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The orders to leave that this node is given. Its programs are asked first (<see cref="LeaveWatch"/>), and the
+/// senders repeat their orders meanwhile.
+/// </summary>
+internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
+{
+    // The newest order of each sender. A repetition may cross its veto, and must not have the programs asked again:
+    // the operator was told that nothing will be done.
+    private readonly List<Order> _orders = [];
+
+    public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
+    {
+        Invariant.That(request.Action == OperatorAction.Leave);
+        if (request.Node != view.Self || request.View != view.Id) return;
+        _orders.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
+        var known = _orders.Find(each => each.From == from);
+        var veto = request.MayBeVetoed && !coordinator.Departure.IsLeaving ? known?.Veto ?? "" : "";
+        if (veto != "" || coordinator.Departure.IsLeaving)
+        {
+            effects.Send(from, new OperatorRequestDone(view.Id, request.Id, veto));
+            return;
+        }
+
+        if (known is null) _orders.Add(new Order(from, view.Id, request.Id));
+        Invariant.That(_orders.Count <= NodeSet.Capacity);
+        var patience = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualPatience;
+        effects.Raise(new LeaveProposed(request.MayBeVetoed, patience));
+    }
+
+    public void OnDecided(LeaveDecided decided, Effects effects)
+    {
+        Invariant.That(!coordinator.Departure.IsLeaving);
+        foreach (var order in _orders.FindAll(each => each.View == view.Id && each.Veto == ""))
+        {
+            order.Veto = decided.Veto;
+            effects.Send(order.From, new OperatorRequestDone(order.View, order.Id, order.Veto));
+        }
+
+        if (decided.Veto != "") return;
+        coordinator.Departure.Begin(effects);
+        if (view.Current is { } current) effects.Send(current.Coordinator, coordinator.Report(current.Id));
+    }
+
+    private sealed record Order(NodeId From, ViewId View, long Id)
+    {
+        public string Veto { get; set; } = "";
+    }
+}

@@ -1,0 +1,34 @@
+namespace Ocf.Tests;
+
+/// <summary>MB8, MB9: the program of docs/MEMBERSHIP.md runs on each of two real nodes.</summary>
+public sealed class LeavingNodeTests : ChangingCluster
+{
+    [Fact]
+    public async Task A_program_vetoes_an_order_to_leave_and_delays_a_forced_one_and_a_signal()
+    {
+        using var folder = new TemporaryFolder();
+        DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/MEMBERSHIP.md", 0), folder);
+        await StartAsync("a b", Text("a b", "web", network: 186) + "timing: {token: 2s}\n");
+        var backup = folder.At("backup.running");
+        await File.WriteAllTextAsync(backup, "");
+        using OcfProgram onA = Run("a"), onB = Run("b");
+        await Patience.UntilAsync(() => onA.Output != "" && onB.Output != "", "the programs watch", 60);
+
+        using var refused = await OcfProgram.RunAsync(60, "node", "leave", "b", "--socket", Socket);
+        Assert.Contains("nothing was changed: the program 'backup' objects: a backup is running", refused.Error);
+
+        using var forced = new OcfProgram("node", "leave", "b", "--force", "--socket", Folder.At("b.sock"));
+        await Patience.UntilAsync(() => onB.Output.EndsWith("Start\n"), "b is to leave", 60);
+        Nodes["a"].Interrupt();
+        await UntilStatusSaysAsync("waits for the program 'backup' before it leaves");
+        Assert.Equal(0, Count("stop", "web"));
+        File.Delete(backup);
+        foreach (var each in (OcfProgram[])[onA, onB, forced, .. Nodes.Values])
+            Assert.Equal(0, await each.EndAsync(30));
+        Assert.Equal("Staying\nStart\nCompleted\n", onA.Output);
+        Assert.Equal("Staying\nValidate\nAborted\nStart\nCompleted\n", onB.Output);
+
+        OcfProgram Run(string node) => new(
+            "env", new DirectoryInfo(folder.Path), $"OCF_SOCKET={Folder.At(node)}.sock", "dotnet", "program.dll");
+    }
+}
