@@ -96,6 +96,18 @@ internal sealed class ControlServer : IDisposable
         }
     }
 
+    /// <summary>Waits until each client that has asked for something has its answer, for two seconds at most.</summary>
+    public async Task UntilAnsweredAsync()
+    {
+        for (var tries = 0; tries < 20; tries++)
+        {
+            lock (_sessions)
+                if (!_sessions.Exists(each => each.IsBusy))
+                    return;
+            await Task.Delay(Pause).ConfigureAwait(false);
+        }
+    }
+
     public void Dispose()
     {
         _stopping.Cancel();

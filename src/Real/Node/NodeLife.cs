@@ -76,7 +76,7 @@ internal sealed class NodeLife(
         signals.Follow(null);
         follower.Stop(); // A change that is being written counts, and no later one.
         var end = said ?? new LifeEnd(0, follower.Running);
-        if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node).ConfigureAwait(false);
+        if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node, control).ConfigureAwait(false);
         return end;
     }
 
@@ -112,12 +112,15 @@ internal sealed class NodeLife(
         foreach (var fault in faults) log.Error("agents", fault);
     }
 
-    private static Task PartAsync(RealNode node)
+    private static async Task PartAsync(RealNode node, ControlServer control)
     {
         node.ForgetBoot();
 
         // What it said last is on its way; a moment lets it reach the wire.
-        return Task.Delay(50);
+        await Task.Delay(50).ConfigureAwait(false);
+
+        // The order to leave may have been given on this node, and a busy machine takes longer for its answer.
+        await control.UntilAnsweredAsync().ConfigureAwait(false);
     }
 
     private void End(int code) => _ended.TrySetResult(new LifeEnd(code, null));

@@ -24,7 +24,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         Assert.Equal(0, Count("stop", "web"));
         File.Delete(backup);
         foreach (var each in (OcfProgram[])[onA, onB, forced, .. Nodes.Values])
-            Assert.Equal(0, await each.EndAsync(30));
+            Assert.True(await each.EndAsync(30) == 0, $"{each}");
         Assert.Equal("Staying\nStart\nCompleted\n", onA.Output);
         Assert.Equal("Staying\nValidate\nAborted\nStart\nCompleted\n", onB.Output);
 
