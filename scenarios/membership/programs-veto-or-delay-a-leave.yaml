@@ -10,6 +10,8 @@ cluster:
   nodes: [n1, n2, n3]
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy"}
 
 network:
   default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
@@ -27,6 +29,6 @@ expect:
     - {id: none-is-fenced, that: "fenced(any)"}
   eventually:
     - {id: n1-is-back, that: "done(stopped)", after: stopped, within: 20s}
-    - {id: all-are-back, that: "done(all-again) and members == all", after: all-again, within: 20s}
+    - {id: all-are-back, that: "done(all-again) and members == all and running(app)", after: all-again, within: 20s}
   sometimes:
     - {id: programs-are-awaited, that: "awaited(any) > 1"}

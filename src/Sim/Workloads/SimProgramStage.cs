@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -23,7 +24,13 @@ internal sealed class SimProgramStage(World world) : IProgramStage, IWorldPart
     public IProgramLink Connect(NodeId node, IProgram program) =>
         new Link(world.Nodes[node.Index], world.Nodes[node.Index].Programs.Connect(program));
 
-    public void Note(NodeId node, ProgramTalked talked) => world.Truth.Beliefs.Raised(node, talked);
+    public void Note(NodeId node, ProgramTalked talked)
+    {
+        // The order is the reason for which resources stop there (promise L2).
+        if (talked.What is OrderGiven { Action: OperatorAction.Leave } order)
+            world.Truth.Orders.Add(order.Action, Cluster.FindNode(order.Node) ?? node, 0);
+        world.Truth.Beliefs.Raised(node, talked);
+    }
 
     public List<EntryHolder> HoldersOf(string key)
     {
