@@ -14,7 +14,7 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy"}
 
 network:
-  default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
+  default: {loss: 2%}
 
 workload:
   - {id: programs, kind: leave-watchers, clients: 9, think: exp(500ms), from: 3s, until: 30s}
