@@ -26,6 +26,6 @@ expect:
   never:
     - {id: well-node-fenced, that: "fenced(n3) or fenced(n2) or fenced(n4)"}
   eventually:
-    - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 8s}
+    - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 10s}
   sometimes:
     - {id: left-out, that: "fenced(n1)"}

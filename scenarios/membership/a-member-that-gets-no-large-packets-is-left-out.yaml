@@ -21,6 +21,6 @@ expect:
   never:
     - {id: well-node-fenced, that: "fenced(n1) or fenced(n2) or fenced(n4)"}
   eventually:
-    - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 7s}
+    - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 10s}
   sometimes:
     - {id: left-out, that: "fenced(n3)"}

@@ -4,28 +4,32 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// Finds links that carry heartbeats and lose large packets (paper 4.2.1), as a router with a small MTU does. When a
-/// delivery stalls, its two ends exchange pairs of a small and a large probe. If the large ones are lost, both ends test
-/// all their links, which shows the end that is at fault. No probe is sent while all messages arrive.
+/// delivery stalls, each of its two ends asks the other for a large and a small probe. If only small ones come, both
+/// ends test all their links, which shows the end that is at fault.
 /// </summary>
+/// <remarks>
+/// One large probe ends a test, and the next pair is asked for when the last has come. More probes would fill a slow
+/// link, and stall more deliveries (probes-do-not-choke-a-slow-network).
+/// </remarks>
 internal sealed class SizeProbes
 {
     public const int Level = 2;
 
-    private const int BeatsOfStall = 3;
-    private const int BeatsOfTest = 10;
-    private const int BeatsToTell = 5;
-    private const int MissedToTest = 2;
+    private const int BeatsInToken = 5;
+    private const int BeatsOfProof = 10 * BeatsInToken;
+    private const int MissedToTestAll = 2;
     private const int MissedToDoubt = 5;
 
     private static readonly SizeProbe Small = new();
     private static readonly SizeProbe Large = new(new Payload(new byte[SizeProbe.MaxPadding]));
 
-    // By node index: the small probes that came since the last large one.
+    // By node index: the small probes in a row that came without a large one.
     private int[] _missed = [];
-    private NodeSet _stalled;
-    private int _stallLeft;
-    private int _testLeft;
+    private NodeSet _tested;
+    private NodeSet _awaited;
+    private NodeSet _proven;
     private NodeSet _losing;
+    private int _beats;
     private int _steadyBeats;
 
     /// <summary>The peers of which small probes come and large ones do not, or did not until a token ago.</summary>
@@ -35,42 +39,44 @@ internal sealed class SizeProbes
     /// The same, but none for a token after a change. Where all links break or heal at once, the first nodes to notice
     /// the fault, or the last to notice its end, would else be blamed.
     /// </summary>
-    public NodeSet Settled => _steadyBeats == BeatsToTell ? Narrow : NodeSet.Empty;
+    public NodeSet Settled => _steadyBeats == BeatsInToken ? Narrow : NodeSet.Empty;
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case DeliveryStalled stalled:
-                (_stalled, _stallLeft) = (_stalled | stalled.Peers, BeatsOfStall);
+                _tested |= stalled.Peers - _proven;
                 break;
             case ProbesAsked { IsForAll: true }:
-                BeginTest();
+                TestAll();
                 break;
             case ProbesAsked:
-                SendPair(NodeSet.Of(input.From), effects);
+                _tested |= NodeSet.Of(input.From) - _proven;
+                effects.Send(input.From, Large);
+                effects.Send(input.From, Small);
                 break;
             case SizeProbe probe:
                 Hear(input.From, probe, effects);
                 break;
         }
 
-        Invariant.That(_stalled.IsEmpty || _stallLeft > 0);
+        Invariant.That(!_tested.Overlaps(_proven));
     }
 
     /// <summary>A narrow link is tested until it has healed.</summary>
     /// <param name="peers">The peers that are heard, and can bear the load of probes.</param>
     public void Beat(NodeSet peers, Effects effects)
     {
-        _steadyBeats = Math.Min(_steadyBeats + 1, BeatsToTell);
-        Narrow = _steadyBeats == BeatsToTell ? _losing : Narrow | _losing;
-        var tested = _testLeft > 0 ? peers : _stalled & peers;
-        var asked = tested | (Narrow & peers);
-        if (!asked.IsEmpty) effects.Send(asked, new ProbesAsked(IsForAll: false));
-        if (!tested.IsEmpty) SendPair(tested, effects);
-        if (_testLeft > 0) _testLeft--;
-        if (_stallLeft > 0 && --_stallLeft == 0) _stalled = NodeSet.Empty;
-        Invariant.That(_stalled.IsEmpty || _stallLeft > 0);
+        _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
+        Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
+        _beats = (_beats + 1) % BeatsOfProof;
+        if (_beats == 0) _proven = NodeSet.Empty;
+        if (_beats % BeatsInToken == 0) _awaited = NodeSet.Empty; // The question or the answer may have been lost.
+        _tested = (_tested | _losing) & peers;
+        if (!_awaited.Contains(_tested)) effects.Send(_tested - _awaited, new ProbesAsked(IsForAll: false));
+        _awaited |= _tested;
+        Invariant.That(Narrow.Contains(_losing));
     }
 
     /// <summary>A new life may be on another machine, which answers no probe before it has joined.</summary>
@@ -85,30 +91,21 @@ internal sealed class SizeProbes
     {
         NodeSet.Of(from).MakeRoomIn(ref _missed);
         ref var missed = ref _missed[from.Index];
-        missed = probe.Padding.Bytes.IsEmpty ? Math.Min(missed + 1, MissedToDoubt) : 0;
+        if (probe.Padding.Bytes.IsEmpty) (missed, _awaited) = (Math.Min(missed + 1, MissedToDoubt), _awaited - from);
+        else (missed, _tested, _proven) = (-1, _tested - from, _proven + from); // The small probe of its pair follows.
         var losing = missed == MissedToDoubt ? _losing + from : _losing - from;
         if (losing != _losing) (_losing, _steadyBeats) = (losing, 0);
-        Invariant.That(probe.Padding.Bytes.IsEmpty || !_losing.Contains(from));
-        // The large probe of this pair has yet to come.
-        if (missed is <= MissedToTest or MissedToDoubt) return;
-        BeginTest();
+        Invariant.That(missed >= 0 || !_losing.Contains(from));
+        if (missed == MissedToDoubt) _proven -= from;
+        if (missed is < MissedToTestAll or MissedToDoubt) return;
+        TestAll();
         effects.Send(from, new ProbesAsked(IsForAll: true));
     }
 
-    private void BeginTest()
-    {
-        Invariant.That(_testLeft is >= 0 and <= BeatsOfTest);
-        if (_testLeft == 0) _testLeft = BeatsOfTest;
-    }
-
-    private static void SendPair(NodeSet to, Effects effects)
-    {
-        effects.Send(to, Small);
-        effects.Send(to, Large);
-    }
+    private void TestAll() => (_tested, _proven) = (NodeSet.FirstNodes(NodeSet.Capacity), NodeSet.Empty);
 }
 
-/// <summary>Asks for a small and a large <see cref="SizeProbe"/>.</summary>
+/// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>
 /// <param name="IsForAll">Large probes of the receiver were lost, so it is to test all its links.</param>
 [Wire(1, 5), Since(SizeProbes.Level)]
 public sealed partial record ProbesAsked(bool IsForAll) : Message;

@@ -8,8 +8,8 @@ namespace Ocf.Nodes;
 internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
 {
     /// <summary>
-    /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by them
-    /// too (a-lossy-node-with-many-votes-displaces-no-well-node).
+    /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by
+    /// them too (a-lossy-node-with-many-votes-displaces-no-well-node).
     /// </summary>
     public NodeSet Lossy(NodeSet peers)
     {

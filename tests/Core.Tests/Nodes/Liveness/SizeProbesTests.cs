@@ -17,7 +17,7 @@ public sealed class SizeProbesTests
         Assert.Equal(0, _probes);
         Stall();
         _cluster.RunSeconds(5);
-        Assert.InRange(_probes, 4, 12);
+        Assert.Equal(4, _probes);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class SizeProbesTests
         _cluster.RunSeconds(5);
         Narrow((from, _) => from.Index == 2);
         Stall();
-        _cluster.RunSeconds(4);
+        _cluster.RunSeconds(5);
         Assert.Equal(4, Members);
         Narrow((_, _) => false);
         _cluster.Nodes[2].Restart(hasNewDisk: true);
