@@ -20,7 +20,7 @@ steps:
   - {at: 12s, kill: {node: n1, down-for: 18s}}
   - {at: 14s, pause: {node: n3, for: 2s}}
   - {at: 16s, kill: {node: n4, down-for: 10s}}
-  - {at: 60s, id: mended, power-on: all}
+  - {at: 60s, id: mended, power-on: all, every: 20s, times: 2}
 
 expect:
   always:

@@ -37,17 +37,17 @@ steps:
   - after: 20s
     id: second
     config: {disable: web}
-  - after: 1s
-    power-on: n2
   - after: 30s
-    id: meet
     heal: all
+  - after: 5s
+    id: meet
+    power-on: n2
 
 expect:
   never:
     - {id: app-stays-off, that: "active(app) > 0", from: dark}
   eventually:
     - {id: before, that: "active(app) == 0 and running(web)", after: silenced, within: 8s}
-    - {id: together, that: "members == all and dc == n1 and active(web) == 0", after: meet, within: 20s, hold: 20s}
+    - {id: together, that: "members == all and dc == n1 and active(web) == 0", after: meet, within: 35s, hold: 20s}
   sometimes:
     - {id: n1-leads, that: "dc == n1", from: dark}

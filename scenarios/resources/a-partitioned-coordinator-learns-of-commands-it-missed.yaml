@@ -32,6 +32,8 @@ steps:
     id: silenced
     config: {disable: app}
   - at: 60s..61s
+    kill: {node: n2, down-for: 5s}
+  - after: 1s
     id: meet
     heal: all
 

@@ -44,6 +44,9 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
         private LeaveStepTold? _last;
         private bool _hasReplied;
 
+        // A node without quorum does not wait for the work.
+        private bool _lacksQuorum;
+
         // Until then the node must wait for its work. The margin is for answers that are late and clocks that drift.
         private long _worksUntil;
 
@@ -59,10 +62,14 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
 
         protected override void Hear(ClientAnswer answer)
         {
+            if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
+            if (_lacksQuorum) _worksUntil = 0;
             if (answer is not LeaveStepTold told || told.Number == _last?.Number) return;
+            if (_last is null) Ask(new WatchMembership());
             if (_last is { Step: var last } && !MayFollow(last, told.Step)) Blame($"is told {told.Step} after {last}");
             if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
-            if (_last is not null && told.Step == LeaveStep.Start) _worksUntil = _stage.Now + Patience.Ticks / 4;
+            if (_last is not null && told.Step == LeaveStep.Start && !_lacksQuorum)
+                _worksUntil = _stage.Now + Patience.Ticks / 4;
             (_last, _hasReplied) = (told, false);
         }
 

@@ -38,19 +38,6 @@ internal sealed class FailureDetector(NodeSet others, TimingOptions timing, Func
         }
     }
 
-    /// <summary>The peers that are heard, but for those with a slow processor; none if this node has one.</summary>
-    public NodeSet Unloaded
-    {
-        get
-        {
-            var unloaded = Processor.IsSlow ? NodeSet.Empty : Hears;
-            foreach (var peer in unloaded)
-                if (this[peer].HasSlowProcessor)
-                    unloaded -= peer;
-            return unloaded;
-        }
-    }
-
     public bool HasCarrier { get; set; } = true;
 
     public ProcessorWatch Processor { get; } = new(timing);

@@ -65,8 +65,8 @@ internal sealed class SizeProbes
     }
 
     /// <summary>A narrow link is tested until it has healed.</summary>
-    /// <param name="peers">The peers that are heard, and can bear the load of probes.</param>
-    public void Beat(NodeSet peers, Effects effects)
+    /// <param name="heard">By node index: the last heartbeat of each peer.</param>
+    public void Beat(NodeSet peers, Heartbeat[] heard, Effects effects)
     {
         _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
         Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
@@ -74,6 +74,9 @@ internal sealed class SizeProbes
         if (_beats == 0) _proven = NodeSet.Empty;
         if (_beats % BeatsInToken == 0) _awaited = NodeSet.Empty; // The question or the answer may have been lost.
         _tested = (_tested | _losing) & peers;
+        foreach (var peer in _tested)
+            if (heard[peer.Index] is { HasSlowProcessor: true } or { Level: < Level })
+                _tested -= peer;
         if (!_awaited.Contains(_tested)) effects.Send(_tested - _awaited, new ProbesAsked(IsForAll: false));
         _awaited |= _tested;
         Invariant.That(Narrow.Contains(_losing));

@@ -9,18 +9,21 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// The times are shares of the order's own time: a tenth for the question and a half for the work. So a program that
-/// hangs leaves time for the resources to move, before a stop is given up and the node is fenced.
+/// hangs leaves half of the time for the resources to move, before a stop is given up and the node is fenced.
 /// </remarks>
 public sealed class LeaveWatch : IComponent, IDescribed, IReported
 {
     private const int MaxWarnings = 10;
+
+    // A service manager allows half an hour for a stop, because a database may need that.
+    private static readonly TimeSpan LongestStep = TimeSpan.FromMinutes(2);
 
     public static ComponentKind Kind { get; } = new("leave-watch", "local", 35)
     {
         RunsOnRemoteNodes = true,
         Create = _ => new LeaveWatch(),
         Messages = [WatchLeave.Wire, LeaveStepTold.Wire, FinishLeaveStep.Wire],
-        Hears = [typeof(LeaveProposed), typeof(Departing), typeof(CallEnded)],
+        Hears = [typeof(LeaveProposed), typeof(Departing), typeof(CallEnded), typeof(QuorumDecided)],
         Raises = [typeof(LeaveDecided)],
         Commands = [typeof(CallEnded)],
     };
@@ -31,6 +34,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
 
     // The shortest of the open orders; null while no order waits for programs.
     private TimeSpan? _patience;
+    private bool _lacksQuorum;
 
     /// <summary>How many programs watch.</summary>
     public int Watchers => _watchers.Count;
@@ -64,6 +68,11 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
                 _awaited.Clear();
                 GoOn(effects);
+                break;
+            case QuorumDecided decided:
+                // Without quorum a node may be powered off soon, unless it has left by then.
+                _lacksQuorum = !decided.Quorate;
+                if (_lacksQuorum && _patience is not null && _current.Step == LeaveStep.Start) Decide("", effects);
                 break;
             case Departing:
                 Tell(LeaveStep.Completed, effects);
@@ -107,7 +116,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Invariant.That(step > _current.Step);
         Tell(step, effects);
         _awaited.Clear();
-        _awaited.AddRange(_watchers);
+        if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.AddRange(_watchers);
         if (_awaited.Count > 0) Supervise(effects);
         else GoOn(effects);
     }
@@ -116,7 +125,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     {
         Invariant.That(_patience is not null);
         var ticks = _patience.GetValueOrDefault().Ticks / (_current.Step == LeaveStep.Validate ? 10 : 2);
-        effects.After(new TimeSpan(ticks), new LeaveStepOverdue(_current.Number));
+        effects.After(new TimeSpan(Math.Min(ticks, LongestStep.Ticks)), new LeaveStepOverdue(_current.Number));
     }
 
     private void GoOn(Effects effects)

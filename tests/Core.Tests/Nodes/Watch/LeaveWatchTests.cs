@@ -39,6 +39,19 @@ public sealed class LeaveWatchTests
         Assert.Equal([(OperatorOutcome.Done, "")], AnswersOf(0));
     }
 
+    /// <summary>In a shutdown of all nodes, the last one would be reset by its watchdog while it waits.</summary>
+    [Fact]
+    public void A_node_that_loses_quorum_waits_no_longer_for_the_work_of_programs()
+    {
+        Order(2);
+        Finish(_backup);
+        Finish(_web);
+        Assert.False(IsLeaving);
+        _cluster.Isolate(2);
+        _cluster.RunSeconds(2);
+        Assert.True(IsLeaving);
+    }
+
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
