@@ -13,12 +13,12 @@ internal static class NodeMutants
     public static IReadOnlyList<SwarmMutant> All { get; } =
     [
         new("a-stalled-node-suspects-its-peers", "liveness", Liveness,
-            "if (late > _peers.Pace.Heartbeat) Excuse(late);",
-            "if (late > _peers.Pace.Heartbeat && !ON) Excuse(late);",
+            "_peers.Excuse(late);",
+            "if (!ON) _peers.Excuse(late);",
             "The time for which the node itself stood still counts as silence of its peers."),
         new("a-departed-node-never-returns", "liveness", Liveness,
-            "peer = peer.Next(heartbeat.Incarnation, Doubts.Contains(from));",
-            "peer = peer.Next(heartbeat.Incarnation, ON) with { HasDeparted = ON && peer.HasDeparted };",
+            "_peers.Lossy.Contains(from));",
+            "_peers.Lossy.Contains(from)) with { HasDeparted = ON && peer.HasDeparted };",
             "That a node has left is kept when the node starts again."),
         new("messages-for-an-earlier-life-are-taken", "communication", Link,
             "if (data.To != _incarnation || !members.Contains(from)) return;",

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-member-that-waited-for-a-view-is-not-refused
-summary: Large packets of the coordinator are lost, and so is its new view. It waits in vain for another node to lead. When the link heals, that node stays.
+name: a-coordinator-whose-view-is-lost-costs-no-well-member
+summary: Large packets of the coordinator are lost, and so is its new view. Then a member stands still. The well members keep their quorum.
 tags: [gray]
 seeds: 1..50
 limit: 1m
