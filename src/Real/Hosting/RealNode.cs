@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -242,14 +243,16 @@ internal sealed class RealNode : IDisposable
     private List<string> FindMissing(ClusterConfiguration configuration) =>
         [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];
 
-    private CarrierWatch WatchCarrier(EndPoints endPoints) => new(
-        [.. endPoints.Of(Self).Select(own => own.Address)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
+    private CarrierWatch WatchCarrier(EndPoints endPoints) =>
+        new([.. OwnAddresses(endPoints)], isUp => Pump.PostCommand(new CarrierChanged(isUp)));
+
+    private IEnumerable<IPAddress> OwnAddresses(EndPoints endPoints) => endPoints.Of(Self).Select(own => own.Address);
 
     private void Move(NodeAddresses addresses, TimingOptions next)
     {
         var slower = next.Token > Configuration.Timing.Token ? next : Configuration.Timing;
         Network.Move(addresses, slower.TakeUp, Pump.Poller);
-        if (_carrier.Addresses.SequenceEqual(addresses.EndPoints.Of(Self).Select(own => own.Address))) return;
+        if (_carrier.Addresses.SequenceEqual(OwnAddresses(addresses.EndPoints))) return;
         _carrier.Dispose();
         Pump.PostCommand(new CarrierChanged(true)); // A new watch tells only of a loss.
         _carrier = WatchCarrier(addresses.EndPoints);

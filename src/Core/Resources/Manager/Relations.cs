@@ -57,8 +57,5 @@ internal static class Relations
             ? configuration.Groups[group].Members.Select(member => member.Index)
             : [configuration.FindResource(id)];
 
-    private static int FirstOf(ClusterConfiguration configuration, string id) =>
-        configuration.FindGroup(id) is >= 0 and var group
-            ? configuration.Groups[group].Members[0].Index
-            : configuration.FindResource(id);
+    private static int FirstOf(ClusterConfiguration configuration, string id) => MembersOf(configuration, id).First();
 }
