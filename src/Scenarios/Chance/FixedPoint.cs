@@ -6,6 +6,7 @@ namespace Ocf.Scenarios;
 /// Logarithms and powers with 16 binary places. The library's floating-point ones differ between processors and C
 /// libraries in the last digit, which is enough to make two machines disagree about a run.
 /// </summary>
+/// <remarks>No loop branches on a bit: the bits are random, so the processor would guess half of them wrong.</remarks>
 internal static class FixedPoint
 {
     private const long One = 1 << 16;
@@ -33,12 +34,12 @@ internal static class FixedPoint
         var whole = BitOperations.LeadingZeroCount(fraction) + 1;
         var mantissa = (ulong)fraction << whole - 1;
         long places = 0;
-        for (var bit = 15; bit >= 0; bit--)
+        for (var place = 0; place < 16; place++)
         {
             mantissa = mantissa * mantissa >> 31;
-            if (mantissa < 1UL << 32) continue;
-            mantissa >>= 1;
-            places |= 1L << bit;
+            var carry = (int)(mantissa >> 32);
+            mantissa >>= carry;
+            places = places << 1 | (long)carry;
         }
 
         return (whole << 16) - places;
@@ -50,9 +51,7 @@ internal static class FixedPoint
         var power = log * 1000 / exponentThousandths;
         if (power >> 16 >= 10) return least * TailLimit;
         var factor = One << (int)(power >> 16);
-        for (var i = 0; i < Roots.Length; i++)
-            if ((power >> 15 - i & 1) != 0)
-                factor = factor * Roots[i] >> 16;
+        for (var i = 0; i < Roots.Length; i++) factor = factor * (One + (Roots[i] - One) * (power >> 15 - i & 1)) >> 16;
         return least * Math.Min(factor, TailLimit * One) >> 16;
     }
 }
