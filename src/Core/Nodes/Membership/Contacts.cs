@@ -15,8 +15,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
     private Votes _votes = new(configuration.Nodes);
-    private List<Break> _breaks = [];
-    private List<Break> _earlierBreaks = [];
+    private readonly BrokenLinks _broken = new();
     private NodeSet _nodes = NodeSet.Of(self);
     private NodeSet _heard;
     private (ViewId View, Instant Since) _latest;
@@ -34,7 +33,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet Nodes => _nodes;
 
     /// <summary>Members that have lost contact with another one, and may find it again.</summary>
-    public NodeSet WithOpenBreaks { get; private set; }
+    public NodeSet WithOpenBreaks => _broken.Open;
 
     /// <summary>A member of the view is gone, or has been out of contact with another one for too long.</summary>
     public bool HasLostMember { get; private set; }
@@ -61,7 +60,6 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
         var links = new BadLinks(picture, _heard, _votes);
-        _lossy = view?.Level >= DoubtsSince ? links.Lossy(Members.IsEmpty ? _heard : Members) : NodeSet.Empty;
         // Where most votes are in a view without this node, its own view is over and the members there judge.
         var excluded = view?.Level >= DoubtsSince && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
@@ -81,6 +79,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
+        _lossy = view?.Level >= DoubtsSince ? links.Lossy(Members.IsEmpty ? _heard : Members, _broken) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
         var spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= spared;
@@ -190,9 +189,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     }
 
     /// <summary>
-    /// Two members that do not hear each other, though others hear both, have time to find contact again: until then
-    /// they count as in contact. A view without one of them would have a healthy node fenced for a brief disturbance.
-    /// Silence is not waited for, nor a member that is in another view by now.
+    /// The ends of a link that may heal count as in contact. Silence is not waited for, nor a member that is in another
+    /// view by now.
     /// </summary>
     private void KeepOpenBreaks(Instant now, Connectivity picture, View view, Effects effects)
     {
@@ -200,42 +198,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var node in _nodes & view.Nodes)
             if (_precedence.ViewOf(node) == view.Id)
                 members += node;
-        (_breaks, _earlierBreaks) = (_earlierBreaks, _breaks);
-        _breaks.Clear();
-        foreach (var one in members)
-        {
-            foreach (var other in members - _of[one.Index] - one)
-            {
-                if (other.Index < one.Index) continue;
-                var since = SinceOf(one, other) ?? now;
-                if (since == now) effects.After(configuration.Timing.Patience, LookDue.Instance);
-                _breaks.Add(new Break(one, other, since));
-            }
-        }
-
-        // What was lost at the same time, but noticed with different heartbeats, is given up together. And a node that
-        // has lost one member is not waited for by the next.
-        var timing = configuration.Timing;
-        var patience = timing.Patience;
-        foreach (var broken in _breaks)
-            if (now - broken.Since >= configuration.Timing.Patience)
-                patience = timing.Patience - timing.Heartbeat - timing.Heartbeat;
-        var givenUp = NodeSet.Empty;
-        foreach (var broken in _breaks)
-            if (now - broken.Since >= patience)
-                givenUp = givenUp + broken.One + broken.Other;
+        _broken.See(now, picture, members, _of, configuration.Timing, effects);
         HasGoneMember = !_heard.Contains(view.Nodes);
-        HasLostMember = members != view.Nodes || !givenUp.IsEmpty;
-        WithOpenBreaks = NodeSet.Empty;
-        foreach (var broken in _breaks)
-        {
-            if (givenUp.Contains(broken.One) || givenUp.Contains(broken.Other)) continue;
-            WithOpenBreaks = WithOpenBreaks + broken.One + broken.Other;
-            _of[broken.One.Index] += broken.Other;
-            _of[broken.Other.Index] += broken.One;
-        }
-
-        Invariant.That(members.Contains(WithOpenBreaks));
+        HasLostMember = members != view.Nodes || !_broken.GivenUp.IsEmpty;
+        Invariant.That(HasLostMember || !HasGoneMember);
     }
 
     /// <summary>
@@ -261,14 +227,4 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
         return refused;
     }
-
-    private Instant? SinceOf(NodeId one, NodeId other)
-    {
-        foreach (var broken in _earlierBreaks)
-            if (broken.One == one && broken.Other == other)
-                return broken.Since;
-        return null;
-    }
-
-    private readonly record struct Break(NodeId One, NodeId Other, Instant Since);
 }

@@ -15,6 +15,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private ClusterConfiguration? _next;
     private NodeSet _members = configuration.MemberNodes;
     private NodeSet _dismissed;
+    private bool _needsBarred;
 
     public NodeId Self => self;
 
@@ -69,7 +70,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// </summary>
     public NodeSet KeptOut =>
         !Barred.IsEmpty && View is { Level: >= Contacts.DoubtsSince } view && Connectivity is { } picture
-        && Contacts.HaveMostVotes(view.Nodes & picture.Reachable)
+        && Contacts.HaveMostVotes(view.Nodes & picture.Reachable) && !_needsBarred
             ? (Barred & picture.HeardBy(view.Nodes)) - view.Nodes
             : NodeSet.Empty;
 
@@ -171,6 +172,15 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public NodeSet Group(Instant now, Effects effects, out bool isLeftOver)
     {
         Refusals.Expire(now);
+        _needsBarred = false;
+        var group = Look(now, effects, out isLeftOver);
+        // This node may reach a member that the others have lost (a-kept-out-node-joins-to-save-the-quorum).
+        _needsBarred = !KeptOut.IsEmpty && !isLeftOver && !Contacts.HaveMostVotes(group);
+        return _needsBarred ? Look(now, effects, out isLeftOver) : group;
+    }
+
+    private NodeSet Look(Instant now, Effects effects, out bool isLeftOver)
+    {
         if (Connectivity is { } picture) Contacts.See(now, picture, View, Refused, IsSpent, effects);
         var group = Contacts.OwnGroup(out isLeftOver);
         Invariant.That(group.Contains(self) && Configured.Contains(group));
