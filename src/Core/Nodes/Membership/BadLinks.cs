@@ -8,19 +8,16 @@ namespace Ocf.Nodes;
 internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
 {
     /// <summary>
-    /// Nodes with bad or broken links to more than one of the peers, if the rest has most votes. A view without quorum
-    /// goes by them too (a-lossy-node-with-many-votes-displaces-no-well-node).
+    /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by
+    /// them too (a-lossy-node-with-many-votes-displaces-no-well-node).
     /// </summary>
-    public NodeSet Lossy(NodeSet peers, BrokenLinks broken)
+    public NodeSet Lossy(NodeSet peers)
     {
         Invariant.That(heard.Contains(peers));
         var lossy = NodeSet.Empty;
         foreach (var node in heard)
-        {
-            var ends = picture.BadLinksOf(node, peers, peers & picture.Reachable) | broken.TroubledLinksOf(node);
-            if ((ends & peers).Count > 1) lossy += node;
-        }
-
+            if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
+                lossy += node;
         return votes.AreMostlyWith(heard - lossy) ? lossy : NodeSet.Empty;
     }
 

@@ -12,6 +12,8 @@ internal sealed class BrokenLinks
 {
     private List<Break> _breaks = [];
     private List<Break> _earlier = [];
+
+    // By node index: the other ends of its links that were bad or broken.
     private NodeSet[] _troubled = [];
 
     /// <summary>The ends of the links that have been broken for too long.</summary>
@@ -21,11 +23,11 @@ internal sealed class BrokenLinks
     public NodeSet Open { get; private set; }
 
     /// <summary>
-    /// The other ends of the links of a member that were bad or broken at some time since a link broke
-    /// (a-lossy-coordinator-displaces-no-well-member). One look is not enough, because a lossy link seems good now and
-    /// then (a-link-that-heals-still-tells-which-node-is-lossy).
+    /// The one member that is an end of each broken link, and has had several bad or broken links since the first one
+    /// broke (a-lossy-coordinator-displaces-no-well-member); else none. One look is not enough, because a lossy link
+    /// seems good now and then (a-link-that-heals-still-tells-which-node-is-lossy).
     /// </summary>
-    public NodeSet TroubledLinksOf(NodeId node) => node.Index < _troubled.Length ? _troubled[node.Index] : default;
+    public NodeSet AtFault { get; private set; }
 
     /// <param name="contacts">By node index. The ends of a link that may yet heal are added to each other.</param>
     public void See(
@@ -44,8 +46,8 @@ internal sealed class BrokenLinks
             }
         }
 
-        if (_breaks.Count > 0) Gather(picture, members, contacts);
-        else Array.Clear(_troubled);
+        if (_breaks.Count == 0) Array.Clear(_troubled);
+        AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(picture, members, contacts);
         GivenUp = FindGivenUp(now, timing);
         Open = NodeSet.Empty;
         foreach (var (one, other, _) in _breaks)
@@ -60,13 +62,21 @@ internal sealed class BrokenLinks
         Invariant.That(members.Contains(Open | GivenUp) && !Open.Overlaps(GivenUp));
     }
 
-    private void Gather(Connectivity picture, NodeSet members, NodeSet[] contacts)
+    private NodeSet FindAtFault(Connectivity picture, NodeSet members, NodeSet[] contacts)
     {
         Invariant.That(members.Count > 1);
         members.MakeRoomIn(ref _troubled);
+        var suspects = NodeSet.Empty;
         foreach (var node in members)
+        {
             _troubled[node.Index] |= (members - contacts[node.Index] - node)
                 | picture.BadLinksOf(node, members, members & picture.Reachable);
+            if ((_troubled[node.Index] & members).Count > 1) suspects += node;
+        }
+
+        // Else the others would have broken links left (several-cuts-leave-the-group-with-most-votes).
+        foreach (var broken in _breaks) suspects &= NodeSet.Of(broken.One) + broken.Other;
+        return suspects.Count == 1 ? suspects : NodeSet.Empty;
     }
 
     /// <summary>What was lost at the same time, but noticed with different heartbeats, is given up together.</summary>

@@ -47,6 +47,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The same, if the others have most votes without them; else none.</summary>
     public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
+    /// <summary>The best connected group has most votes, with the owner or without.</summary>
+    public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
+
     /// <summary>Takes a new picture, or the same at a later time.</summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
@@ -79,7 +82,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
-        _lossy = view?.Level >= DoubtsSince ? links.Lossy(Members.IsEmpty ? _heard : Members, _broken) : NodeSet.Empty;
+        _lossy = view?.Level >= DoubtsSince ? FindLossy(links) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
         var spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= spared;
@@ -99,10 +102,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         isLeftOver = _isExcluded;
         for (var rest = _nodes;; isLeftOver = true)
         {
-            var group = NodeSet.Empty;
-            Choose(rest & Members, ref group);
-            Choose(rest - Members, ref group);
-            Invariant.That(!group.IsEmpty);
+            var group = BestGroupOf(rest);
             if (group.Contains(self)) return group;
             rest -= group;
         }
@@ -118,6 +118,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (_hasEarlierRelease) return group.Lowest;
         var oldest = First(group);
         var connected = group & _precedence.MembersWith(oldest) - WithOpenBreaks;
+        // The end that stays may not have heard the evidence, and would then take itself for left over
+        // (the-end-of-a-cut-that-stays-need-not-know-why).
+        if (!_broken.GivenUp.IsEmpty && _lossy.Contains(First(_broken.GivenUp))) connected -= _broken.GivenUp;
         return connected.IsEmpty ? oldest : First(connected);
     }
 
@@ -166,6 +169,24 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes.Nodes);
 
     public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
+
+    /// <summary>What has happened since a link broke counts only where the bad links do not decide.</summary>
+    private NodeSet FindLossy(BadLinks links)
+    {
+        Invariant.That(_heard.Contains(_broken.AtFault));
+        var lossy = links.Lossy(Members.IsEmpty ? _heard : Members);
+        var wider = lossy | _broken.AtFault;
+        return lossy.Overlaps(_broken.GivenUp) || !HaveMostVotes(_heard - wider) ? lossy : wider;
+    }
+
+    private NodeSet BestGroupOf(NodeSet nodes)
+    {
+        var group = NodeSet.Empty;
+        Choose(nodes & Members, ref group);
+        Choose(nodes - Members, ref group);
+        Invariant.That(!group.IsEmpty);
+        return group;
+    }
 
     private void Choose(NodeSet among, ref NodeSet group)
     {

@@ -175,7 +175,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         _needsBarred = false;
         var group = Look(now, effects, out isLeftOver);
         // This node may reach a member that the others have lost (a-kept-out-node-joins-to-save-the-quorum).
-        _needsBarred = !KeptOut.IsEmpty && !isLeftOver && !Contacts.HaveMostVotes(group);
+        _needsBarred = !KeptOut.IsEmpty && !Contacts.HasMajority;
         return _needsBarred ? Look(now, effects, out isLeftOver) : group;
     }
 
