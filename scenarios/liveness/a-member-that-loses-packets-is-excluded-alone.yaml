@@ -3,7 +3,7 @@ ocf: 1
 name: a-member-that-loses-packets-is-excluded-alone
 summary: n3 loses most of its packets. Only n3 is left out, and the next failover takes no longer than usual.
 tags: [loss, crash, fencing]
-seeds: 1..100
+seeds: [1..10, 11..100]
 limit: 6m
 cluster:
   nodes: {count: 5}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-lossy-node-with-many-votes-displaces-no-well-node
 summary: A node with many votes loses half of the packets that come to it, while another one is no member. The three well nodes keep their quorum.
 tags: [gray]
-seeds: [1..50, 59, 63]
+seeds: [1..50, 53, 339]
 limit: 1m
 
 cluster:
@@ -14,7 +14,7 @@ cluster:
 
 steps:
   - {at: 0s, fail-device: {device: pdu, how: hang}, for: 2s}
-  - {at: 1s, pause: n4, for: 1s}
+  - {at: 1s, pause: n4, for: 10s..11s}
   - {at: 10s, id: loss, link: {to: n3, loss: 56%}, for: 30s}
 
 expect:

@@ -2,7 +2,10 @@ using Ocf.Scenarios;
 
 namespace Ocf.Sim.Tests;
 
-/// <summary>Every scenario of the project holds, each with its first seeds; the program runs them all.</summary>
+/// <summary>
+/// Every scenario of the project holds, with the first seeds of each of its ranges. So a seed that is named because it
+/// once showed a bug always runs. A whole sweep runs all seeds, as the program does.
+/// </summary>
 public sealed class ScenarioFilesTests
 {
     private const int Seeds = 10;
@@ -23,7 +26,9 @@ public sealed class ScenarioFilesTests
     public void Holds(string file)
     {
         var scenario = ScenarioTexts.File(Path.Combine(RootOf(AppContext.BaseDirectory), file));
-        var result = SeedSweep.Run(scenario, scenario.Seeds.All().Take(Seeds), workers: 2);
+        var sample = scenario.Seeds.Ranges.Select(range => range with { Count = Math.Min(range.Count, Seeds) });
+        var seeds = Sweep.IsWhole ? scenario.Seeds : new SeedSet([.. sample]);
+        var result = SeedSweep.Run(scenario, seeds.All(), workers: 2);
         if (result.Verdict == Verdict.Held) return;
         Assert.Fail(string.Join('\n', Reasons(result)));
     }

@@ -276,7 +276,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     {
         Invariant.That(Speaks.Contains(level));
         Invariant.That((Beacon & ViewId.Spent) == 0); // No founder has that bit.
-        var telling = (Beacon | (IsSpent || IsOutdated ? ViewId.Spent : 0), level, Refused);
+        // A leader that misses the news of a broken link would renew the view in vain with every round trip
+        // (a-member-that-loses-packets-is-excluded-alone).
+        var asksForView = (IsSpent && Contacts.WithOpenBreaks.IsEmpty) || IsOutdated;
+        var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused);
         if (telling == _told) return;
         _told = telling;
         var isMajority = View is not null && Contacts.HaveMostVotes(View.Nodes);
