@@ -78,8 +78,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 OnQuorumDecided(decided);
                 break;
             case FenceBegun begun:
-                log.Notice("fence", $"fencing {Name(begun.Target)}: attempt {begun.Attempt} by {Name(begun.Executor)}" +
-                    $" with {begun.Device}", new LogFact(LogEvent.FenceBegun, [Name(begun.Target)]));
+                OnFenceBegun(begun);
                 break;
             case FenceEnded { Entry: var entry }:
                 OnFenceEnded(entry);
@@ -109,6 +108,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case LifeOver over:
                 log.Error("fence", $"this node {over.Why}; it begins a new life");
                 Overruled?.Invoke();
+                break;
+            case LeaveHeldUp held:
+                log.Notice("leave", $"this node {held.Text}");
                 break;
             case LeftCluster:
                 log.Notice("leave", "left the cluster");
@@ -146,6 +148,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private static string Word<T>(T value)
         where T : struct, Enum =>
         value.ToString().ToLowerInvariant();
+
+    private void OnFenceBegun(FenceBegun begun) =>
+        log.Notice("fence", $"fencing {Name(begun.Target)}: attempt {begun.Attempt} by {Name(begun.Executor)}" +
+            $" with {begun.Device}", new LogFact(LogEvent.FenceBegun, [Name(begun.Target)]));
 
     private void OnFenceEnded(FenceEntry entry)
     {

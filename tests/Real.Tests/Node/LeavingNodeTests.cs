@@ -1,3 +1,5 @@
+using Ocf.Client;
+
 namespace Ocf.Tests;
 
 /// <summary>MB8, MB9: the program of docs/MEMBERSHIP.md runs on each of two real nodes.</summary>
@@ -30,5 +32,21 @@ public sealed class LeavingNodeTests : ChangingCluster
 
         OcfProgram Run(string node) => new(
             "env", new DirectoryInfo(folder.Path), $"OCF_SOCKET={Folder.At(node)}.sock", "dotnet", "program.dll");
+    }
+
+    [Fact]
+    public async Task A_forced_order_with_a_second_ends_the_wait_for_a_program_that_hangs()
+    {
+        await StartAsync("a", Text("a", "web", network: 186) + "timing: {token: 2s}\n");
+        await using var hanging = new Cluster(Socket).WatchLeaveAsync("backup").GetAsyncEnumerator();
+        await hanging.MoveNextAsync();
+        using var first = new OcfProgram("node", "leave", "--force", "--timeout", "240", "--socket", Socket);
+        await Patience.UntilAsync(() => Nodes["a"].Error.Contains("waits for the program 'backup'"), "a waits", 60);
+
+        using var second = await OcfProgram.RunAsync(
+            60, "node", "leave", "--force", "--timeout", "1", "--socket", Socket);
+        Assert.Contains("leave: not known to be done: ", second.Error);
+        Assert.Equal((0, 0), (await first.EndAsync(30), await Nodes["a"].EndAsync(30)));
+        Assert.Contains("this node waits no longer for the program 'backup'", Nodes["a"].Error);
     }
 }

@@ -56,5 +56,9 @@ public sealed record LeaveProposed(bool MayBeVetoed, TimeSpan Patience) : Event;
 /// <param name="Veto">A clause for people; empty if the node may leave now.</param>
 public sealed record LeaveDecided(string Veto) : Event;
 
+/// <summary>This node begins to wait for a program, or gives that up. Told to the log.</summary>
+/// <param name="Text">A clause for people, whose subject is this node.</param>
+public sealed record LeaveHeldUp(string Text) : Event;
+
 /// <summary>The programs have had their time for the step with this number.</summary>
 public sealed record LeaveStepOverdue(ulong Number) : Alarm;

@@ -25,9 +25,11 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Messages = [WatchLeave.Wire, LeaveStepTold.Wire, FinishLeaveStep.Wire],
         Hears = [typeof(LeaveProposed), typeof(Departing), typeof(CallEnded), typeof(QuorumDecided)],
         Raises = [typeof(LeaveDecided)],
+        Tells = [typeof(LeaveHeldUp)],
         Commands = [typeof(CallEnded)],
     };
 
+    // Each is an open call, and the node bounds both its connections and their calls (ProgramCalls).
     private readonly List<Watcher> _watchers = [];
     private readonly List<Watcher> _awaited = [];
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
@@ -66,6 +68,8 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
                 if (_awaited.Remove(watcher)) GoOn(effects);
                 break;
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
+                foreach (var late in _awaited.Take(MaxWarnings))
+                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for the program '{late.Program}'")));
                 _awaited.Clear();
                 GoOn(effects);
                 break;
@@ -117,6 +121,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Tell(step, effects);
         _awaited.Clear();
         if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.AddRange(_watchers);
+        foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
         if (_awaited.Count > 0) Supervise(effects);
         else GoOn(effects);
     }

@@ -100,6 +100,21 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
+    public void The_log_names_the_programs_of_each_step_and_those_that_are_too_late()
+    {
+        Order(0);
+        Finish(_web);
+        _cluster.RunSeconds(7);
+        Assert.Equal(
+            [
+                "asks the program 'backup' whether it may leave", "asks the program 'web' whether it may leave",
+                "waits no longer for the program 'backup'",
+                "waits for the program 'backup' before it leaves", "waits for the program 'web' before it leaves",
+            ],
+            _cluster.Nodes[2].Raised.OfType<LeaveHeldUp>().Select(held => held.Text));
+    }
+
+    [Fact]
     public void A_program_that_dies_is_not_waited_for_and_a_new_one_is()
     {
         Order(0, isForced: true);
