@@ -7,6 +7,10 @@ namespace Ocf.Client;
 /// meanwhile, the order is given again to the next one, and the cluster carries it out once. A restart, reload, cleanup
 /// or refresh is carried out again only if the view changes before the cluster has confirmed it.
 /// </summary>
+/// <remarks>
+/// A method with a result gives false if it was so already, as for a standby of a node in standby. It gives true if it
+/// has changed the decisions of operators, or may have.
+/// </remarks>
 /// <exception cref="RequestRefusedException">Nothing was done, and nothing will be. The message says why.</exception>
 /// <exception cref="OutcomeUnknownException">It may have been done, or may yet be.</exception>
 /// <exception cref="NodeUnavailableException">No node answers on this machine, so nothing was done.</exception>
@@ -24,45 +28,45 @@ public sealed class Orders
     /// <summary>Moves everything off a node and starts nothing there.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task StandbyAsync(string? node = null, CancellationToken cancellation = default) =>
+    public Task<bool> StandbyAsync(string? node = null, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Standby, "", node, cancellation);
 
     /// <summary>Lets a node run resources again.</summary>
     /// <param name="node">Its name; the node on this machine if it is null.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
+    public Task<bool> UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unstandby, "", node, cancellation);
 
     /// <summary>Lets a resource or group run.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task EnableAsync(string resource, CancellationToken cancellation = default) =>
+    public Task<bool> EnableAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Enable, resource, null, cancellation);
 
     /// <summary>Stops a resource or group and keeps it stopped.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task DisableAsync(string resource, CancellationToken cancellation = default) =>
+    public Task<bool> DisableAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Disable, resource, null, cancellation);
 
     /// <summary>Prefers a node for a resource or group, until <see cref="UnmoveAsync"/>.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where to.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task MoveAsync(string resource, string node, CancellationToken cancellation = default) =>
+    public Task<bool> MoveAsync(string resource, string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Move, resource, node, cancellation);
 
     /// <summary>Keeps a resource or group off a node, until <see cref="UnmoveAsync"/>.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="node">Where it must not run.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task BanAsync(string resource, string node, CancellationToken cancellation = default) =>
+    public Task<bool> BanAsync(string resource, string node, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Ban, resource, node, cancellation);
 
     /// <summary>Lets a moved or banned resource or group go where its scores say.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    public Task UnmoveAsync(string resource, CancellationToken cancellation = default) =>
+    public Task<bool> UnmoveAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unmove, resource, null, cancellation);
 
     /// <summary>Forgets the failures of a resource.</summary>
@@ -89,7 +93,8 @@ public sealed class Orders
     public Task ReloadAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Reload, resource, null, cancellation);
 
-    private async Task GiveAsync(OperatorAction action, string subject, string? node, CancellationToken cancellation)
+    private async Task<bool> GiveAsync(
+        OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
         // With this name the cluster recognises a repetition.
         var once = Guid.NewGuid().ToString("N");
@@ -108,7 +113,7 @@ public sealed class Orders
                     if (told?.Answer is OrderAnswered answer && (!takesNoKey || mayBeDone))
                     {
                         Judge(answer, mayBeDone);
-                        return;
+                        return mayBeDone || !answer.WasSoAlready;
                     }
 
                     // During an upgrade it is given once more, without a key, and never again.

@@ -89,8 +89,8 @@ internal static class ChangeCommand
         switch (answer.Outcome)
         {
             case OperatorOutcome.Done:
-                var end = answer.Shortfall is { } why ? $"done, but {why}" : asked.NoWait ? "accepted" : "done";
-                terminal.Output.WriteLine($"{what}: {end}");
+                var end = answer.WasSoAlready ? "nothing to change" : asked.NoWait ? "accepted" : "done";
+                terminal.Output.WriteLine($"{what}: {end}{(answer.Shortfall is { } why ? $", but {why}" : "")}");
                 return ExitCode.Success;
             case OperatorOutcome.Refused:
                 throw new CommandFailure(ExitCode.Unsatisfied, $"{what}: refused, nothing was changed: {answer.Error}");

@@ -158,7 +158,8 @@ internal sealed class ControlCommands
                 each => AskAsync(kind.Action, target, each.Index, request with { Resource = each.Id })))
                 .ConfigureAwait(false));
         var failed = answers.Find(each => each.Outcome != OperatorOutcome.Done);
-        if (failed is null) return answers.Find(each => each.Shortfall is not null) ?? answers[0];
+        var done = answers.Find(each => each.Shortfall is not null) ?? answers[0];
+        if (failed is null) return done with { WasSoAlready = answers.TrueForAll(each => each.WasSoAlready) };
         // "Refused" would say that nothing has changed.
         return answers.TrueForAll(each => each.Outcome == failed.Outcome)
             ? failed
@@ -247,9 +248,10 @@ internal sealed class ControlCommands
         if (answer.Outcome != OperatorOutcome.Done)
             return new ControlAnswer(answer.Why == "" ? null : answer.Why, Outcome: answer.Outcome);
 
+        var done = new ControlAnswer(Outcome: answer.Outcome, WasSoAlready: answer.WasSoAlready);
         // A node that has left may be gone, and has nothing that could fall short.
-        if (request.NoWait || action == OperatorAction.Leave) return new ControlAnswer(Outcome: answer.Outcome);
+        if (request.NoWait || action == OperatorAction.Leave) return done;
         var status = (await TellStatusAsync().ConfigureAwait(false)).Status;
-        return new ControlAnswer(Outcome: answer.Outcome, Shortfall: status?.ShortfallOf(request));
+        return done with { Shortfall = status?.ShortfallOf(request) };
     }
 }

@@ -228,10 +228,12 @@ public sealed record ControlRequest(
 /// agents can take up their changed parameters while they run.
 /// </param>
 /// <param name="Nodes">For <c>without-key</c> and <c>without-former-key</c>: those that have not shown the key.</param>
+/// <param name="WasSoAlready">See <see cref="OrderAnswered"/>.</param>
 public sealed record ControlAnswer(
     string? Error = null, NodeStatus? Status = null, OperatorOutcome? Outcome = null, string? Shortfall = null,
     RunningConfiguration? Configuration = null, IReadOnlyList<string>? Steps = null,
-    IReadOnlyList<string>? Nodes = null, string? Cib = null);
+    IReadOnlyList<string>? Nodes = null, string? Cib = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] bool WasSoAlready = false);
 
 /// <summary>What a node runs by. It has passwords in it, so only administrators are told.</summary>
 /// <param name="Change">The last change that the members have agreed on; zero if there has been none.</param>

@@ -69,6 +69,17 @@ public sealed class ClusterTests : IDisposable
         Assert.Equal("there is no resource or group 'vip'", refused.Message);
     }
 
+    /// <summary>MB9, NO_OP.</summary>
+    [Fact]
+    public async Task An_order_says_whether_it_has_changed_something()
+    {
+        _local.Start();
+        var orders = new Cluster(_local.Socket).Orders;
+        Assert.False(await orders.UnstandbyAsync(cancellation: _patience.Token));
+        Assert.True(await orders.StandbyAsync(cancellation: _patience.Token));
+        Assert.False(await orders.StandbyAsync(cancellation: _patience.Token));
+    }
+
     /// <summary>X12: the program gives the order again, and the cluster knows whether it has carried it out.</summary>
     [Fact]
     public async Task An_order_outlives_the_node_that_heard_it()

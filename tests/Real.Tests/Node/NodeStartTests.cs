@@ -89,6 +89,16 @@ public sealed class NodeStartTests : IDisposable
         Assert.Equal("enable still: done\n", other.Output);
     }
 
+    /// <summary>MB9, NO_OP: scripts give an order without looking first, so it is no error.</summary>
+    [Fact]
+    public async Task A_command_that_finds_nothing_to_change_says_so_and_succeeds()
+    {
+        using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
+        await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
+        using var needless = new OcfProgram("node", "unstandby", "--socket", _folder.At("control.sock"));
+        Assert.Equal((0, "unstandby: nothing to change\n"), (await needless.EndAsync(60), needless.Output));
+    }
+
     [Theory]
     [InlineData("journal", "the store cannot be opened")]
     [InlineData("lock", "is a folder; move it away")]

@@ -59,8 +59,10 @@ public sealed partial record OperatorRequest(
 /// it up: its sender need not repeat it.
 /// </summary>
 /// <param name="Veto">Unless it is empty: the node that was to leave stays, for this reason.</param>
+/// <param name="WasSoAlready">The coordinator took the command in this view, and found nothing to change.</param>
 [Wire(7, 3)]
-public sealed partial record OperatorRequestDone(ViewId View, long Id, [Since(2), Max(400)] string Veto = "") : Message
+public sealed partial record OperatorRequestDone(
+    ViewId View, long Id, [Since(2), Max(400)] string Veto = "", [Since(2)] bool WasSoAlready = false) : Message
 {
     public override Channel Channel => Channel.Reliable;
 }

@@ -124,6 +124,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         // An earlier life of this node numbered its commands alike, but was in another view.
         if (done.View != view.Id || _waiting.Find(each => each.Id == done.Id) is not { IsKept: false } kept) return;
         kept.IsKept = true;
+        // What the coordinator has found may be the work of this command in an earlier view.
+        kept.WasSoAlready = done.WasSoAlready && kept.FirstSentIn == done.View;
         if (done.Veto != "") End(kept, OperatorOutcome.Refused, done.Veto, effects);
         else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
         else if (!kept.IsLeave)
@@ -227,7 +229,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         var life = view.Current?.IncarnationOf(node) ?? 0;
         if (node != view.Self && life == 0)
         {
-            if (_knownOff.Contains(node)) End(waiting, OperatorOutcome.Done, "", effects);
+            if (!_knownOff.Contains(node)) return;
+            waiting.WasSoAlready = !waiting.IsSent;
+            End(waiting, OperatorOutcome.Done, "", effects);
             return;
         }
 
@@ -240,7 +244,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         Invariant.That(!waiting.IsKept);
         var (command, subject) = (waiting.Command, waiting.Subject);
-        waiting.IsSent = true;
+        waiting.FirstSentIn ??= view.Id;
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
@@ -259,13 +263,14 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That((outcome == OperatorOutcome.Done) == (why == ""));
         var wasWaiting = _waiting.Remove(waiting);
         Invariant.That(wasWaiting);
-        Answer(waiting.Command, outcome, why, effects);
+        Answer(waiting.Command, outcome, why, effects, waiting.WasSoAlready && outcome == OperatorOutcome.Done);
     }
 
-    private static void Answer(OperatorCommand command, OperatorOutcome outcome, string why, Effects effects)
+    private static void Answer(
+        OperatorCommand command, OperatorOutcome outcome, string why, Effects effects, bool wasSoAlready = false)
     {
-        if (command.Call is { } call) effects.Answer(call, new OrderAnswered(outcome, why));
-        else effects.Raise(new OperatorAnswer(command, outcome, why));
+        if (command.Call is { } call) effects.Answer(call, new OrderAnswered(outcome, why, wasSoAlready));
+        else effects.Raise(new OperatorAnswer(command, outcome, why, wasSoAlready));
     }
 
     private sealed class WaitingCommand(long id, OperatorCommand command, string subject)
@@ -279,7 +284,11 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         public bool IsLeave => command.Action == OperatorAction.Leave;
 
         /// <summary>The node that is to carry it out may have heard of it.</summary>
-        public bool IsSent { get; set; }
+        public bool IsSent => FirstSentIn is not null;
+
+        public ViewId? FirstSentIn { get; set; }
+
+        public bool WasSoAlready { get; set; }
 
         /// <summary>What it decided is agreed on, or the node that is to leave has taken it up.</summary>
         public bool IsKept { get; set; }

@@ -68,7 +68,9 @@ public enum OperatorOutcome
 
 /// <summary>Raised once for each command, on the node that was given it.</summary>
 /// <param name="Why">A clause for people, if it was not done.</param>
-public sealed record OperatorAnswer(OperatorCommand Command, OperatorOutcome Outcome, string Why) : Event;
+/// <param name="WasSoAlready">See <see cref="OrderAnswered"/>.</param>
+public sealed record OperatorAnswer(
+    OperatorCommand Command, OperatorOutcome Outcome, string Why, bool WasSoAlready = false) : Event;
 
 /// <summary>
 /// The coordinator carries out an order that has a key. If its view is out of date, nothing comes of it. Told to

@@ -54,6 +54,7 @@ internal sealed class OperatorRequests(
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
         if (isNew) _takenUpTo[from.Index] = request.Id;
+        var before = decisions.State;
         if (isToBeDone)
         {
             isDecision = isKept;
@@ -77,6 +78,7 @@ internal sealed class OperatorRequests(
             Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
             Once = request.Once,
             IsInState = isKept || request.Once != "",
+            WasSoAlready = isDecision && decisions.State.DecidesAs(before, request.Subject),
         });
         Invariant.That(_unconfirmed.Count <= MaxUnconfirmed && request.Id <= _takenUpTo[from.Index]);
         return true;
@@ -116,7 +118,7 @@ internal sealed class OperatorRequests(
         var isKept = decisions.IsKept;
         foreach (var each in _unconfirmed)
             if (each.IsDone(isKept))
-                effects.Send(each.From, new OperatorRequestDone(view.Id, each.Id));
+                effects.Send(each.From, new OperatorRequestDone(view.Id, each.Id, WasSoAlready: each.WasSoAlready));
         _unconfirmed.RemoveAll(each => each.IsDone(isKept));
     }
 
@@ -156,6 +158,8 @@ internal sealed class OperatorRequests(
 
         /// <summary>The command or its key is part of the operator state.</summary>
         public bool IsInState { get; init; }
+
+        public bool WasSoAlready { get; init; }
 
         public bool IsDone(bool isStateKept) => Asked.IsEmpty && Once == "" && (isStateKept || !IsInState);
     }

@@ -83,6 +83,14 @@ public sealed partial record OperatorState(
         return change(this, node, group).Numbered(epoch, once) with { Lifetimes = [.. lifetimes] };
     }
 
+    /// <summary>Whether an order about that group, or about a node, has left all decisions as they were.</summary>
+    internal bool DecidesAs(OperatorState before, string group)
+    {
+        Invariant.That(IsNewerThan(before));
+        return (Standby, Maintenance, WordOn(group)) == (before.Standby, before.Maintenance, before.WordOn(group))
+            && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
+    }
+
     /// <summary>False if the order would make the state too long to be sent.</summary>
     internal bool HasRoomFor(OperatorAction action, NodeId node, string group, long until)
     {

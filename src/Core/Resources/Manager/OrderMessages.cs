@@ -33,5 +33,9 @@ public sealed partial record OrderGiven(
 
 /// <summary>What became of a program's command.</summary>
 /// <param name="Why">A clause for people, if it was not done.</param>
+/// <param name="WasSoAlready">
+/// It is done, and is known to have changed nothing: NO_OP in SA Forum's CLM. False where that is not certain.
+/// </param>
 [Wire(7, 12), Since(2)]
-public sealed partial record OrderAnswered(OperatorOutcome Outcome, [Max(400)] string Why) : ClientAnswer;
+public sealed partial record OrderAnswered(OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready = false)
+    : ClientAnswer;

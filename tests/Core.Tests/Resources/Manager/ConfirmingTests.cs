@@ -116,7 +116,8 @@ public sealed class ConfirmingTests
         KeepAll(old);
         Assert.Empty(_bench.Take<OperatorRequestDone>());
         KeepAll(state, Next);
-        Assert.Equal(new OperatorRequestDone(Next.Id, 1), Assert.Single(_bench.Take<OperatorRequestDone>()));
+        Assert.Equal(
+            new OperatorRequestDone(Next.Id, 1, WasSoAlready: true), Assert.Single(_bench.Take<OperatorRequestDone>()));
     }
 
     /// <summary>The first came before all members had reported, the second after that.</summary>

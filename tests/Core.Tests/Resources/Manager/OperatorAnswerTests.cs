@@ -24,22 +24,6 @@ public sealed class OperatorAnswerTests
         Assert.Single(Answers(listener));
     }
 
-    /// <summary>MB9: there is no error NO_OP.</summary>
-    [Theory]
-    [InlineData(OperatorAction.Standby, 1)]
-    [InlineData(OperatorAction.Unstandby, 0)]
-    public void An_order_that_finds_nothing_to_do_is_done(OperatorAction action, int inStandby)
-    {
-        for (var i = 0; i < 2; i++)
-        {
-            Command(1, action, 2);
-            _cluster.Run(3);
-        }
-
-        Assert.Equal([OperatorOutcome.Done, OperatorOutcome.Done], Answers(1).Select(answer => answer.Outcome));
-        Assert.Equal((inStandby, 3), (_cluster.Coordinator().Standby.Count, _cluster[2].View?.Nodes.Count));
-    }
-
     [Fact]
     public void One_command_too_many_is_refused_at_once()
     {

@@ -36,6 +36,14 @@ public sealed class OrdersDuringUpgradeTests
         Assert.Equal(new NodeId(2), _cluster.Where(0));
     }
 
+    /// <summary>MB9: level 1 has no word for NO_OP.</summary>
+    [Fact]
+    public void An_order_that_finds_nothing_to_change_is_only_done()
+    {
+        var answer = Give(new OperatorCommand(OperatorAction.Unstandby, new NodeId(2), 0));
+        Assert.Equal((OperatorOutcome.Done, false), (answer.Outcome, answer.WasSoAlready));
+    }
+
     private OperatorAnswer Give(OperatorCommand command)
     {
         _cluster[1].Raise(command);
