@@ -31,6 +31,24 @@ public sealed record MembershipChange(
 public static class MembershipChanges
 {
     /// <summary>
+    /// <see cref="Cluster.WatchMembershipAsync"/> for the node on this machine alone, as <c>SA_TRACK_LOCAL</c>: at
+    /// once, and again when it joins, leaves or starts again, and when it loses or regains quorum.
+    /// <see cref="Membership.Members"/> names no other node.
+    /// </summary>
+    public static async IAsyncEnumerable<Membership> LocalOnlyAsync(
+        this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        (Member? Own, bool IsQuorate)? last = null;
+        await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
+        {
+            var own = now.Members.FirstOrDefault(member => member.Name == now.Node);
+            if (last == (own, now.IsQuorate)) continue;
+            last = (own, now.IsQuorate);
+            yield return now with { Members = own is null ? [] : [own] };
+        }
+    }
+
+    /// <summary>
     /// The changes in <see cref="Cluster.WatchMembershipAsync"/>. The first comes with quorum, and names all members as
     /// joined. A view that is renewed with the same members is no change.
     /// </summary>

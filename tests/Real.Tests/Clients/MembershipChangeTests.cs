@@ -13,11 +13,21 @@ public sealed class MembershipChangeTests
     [InlineData(",ab,,A,Ab", "1 NewMembership +ab -, 1 Evicted + -, 2 NewMembership +a -a")]
     public async Task Each_change_is_told_once(string views, string told)
     {
-        var watch = views.Split(',').Select(view => new Membership("a", 0, view.Length > 1, [.. view.Select(Life)]));
-        var changes = await watch.ToAsyncEnumerable().ChangesAsync()
+        var changes = await Watch(views).ChangesAsync()
             .Select(each => $"{each.Sequence} {each.Event} +{Names(each.Joined)} -{Names(each.Left)}").ToListAsync();
         Assert.Equal(told, string.Join(", ", changes));
     }
+
+    /// <summary>MB8, LOCAL.</summary>
+    [Theory]
+    [InlineData("ba,bac,ac,aC", "a")]
+    [InlineData("ab,a,a,ac", "a; a, without quorum; a")]
+    [InlineData(",,ab,Ab,", "no members; a; a; no members")]
+    public async Task A_local_watch_tells_of_no_other_node(string views, string told) =>
+        Assert.Equal(told, string.Join("; ", await Watch(views).LocalOnlyAsync().ToListAsync()));
+
+    private static IAsyncEnumerable<Membership> Watch(string views) => views.Split(',')
+        .Select(view => new Membership("a", 0, view.Length > 1, [.. view.Select(Life)])).ToAsyncEnumerable();
 
     private static Member Life(char letter) => new($"{char.ToLowerInvariant(letter)}", char.IsUpper(letter) ? 2UL : 1);
 
