@@ -40,6 +40,10 @@ public sealed class Cluster(string? socket = null)
 
     internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
+    /// <inheritdoc cref="NumberedMembership.WatchAsync"/>
+    public IAsyncEnumerable<NumberedMembership> WatchNumberedMembershipAsync(CancellationToken cancellation = default)
+        => NumberedMembership.WatchAsync(this, cancellation);
+
     /// <inheritdoc cref="NodeLeave.WatchAsync"/>
     public IAsyncEnumerable<NodeLeave> WatchLeaveAsync(string program, CancellationToken cancellation = default) =>
         NodeLeave.WatchAsync(this, program, cancellation);

@@ -20,7 +20,10 @@ public enum MembershipEvent
 
 /// <summary>A change of the membership, compared with the last membership that had quorum.</summary>
 /// <param name="Event">What has happened.</param>
-/// <param name="Sequence">Counts the new memberships of this watch from one, without gaps.</param>
+/// <param name="Sequence">
+/// Counts the new memberships of this watch from one, without gaps. <see cref="NumberedMembership"/> has a number that
+/// is the same on all nodes.
+/// </param>
 /// <param name="Now">The whole membership after the change.</param>
 /// <param name="Joined">Of a new membership: the new members. A node that started again has left and joined.</param>
 /// <param name="Left">Of a new membership: the members that are gone.</param>

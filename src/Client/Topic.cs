@@ -169,7 +169,7 @@ public sealed class Topic
         return answer is ProgramRefused refused ? throw new RequestRefusedException(refused.Why) : answer as EventsTold;
     }
 
-    private async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
+    internal async Task<ulong> InsistAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
         while (true)
         {

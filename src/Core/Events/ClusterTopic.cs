@@ -18,6 +18,7 @@ public sealed record ClusterTopic(
         new(
             Topics.Membership, "each view with quorum",
             @"view=(?<view>\S+) members=(?<members>\S+)( remotes=(?<remotes>\S+))?"),
+        new(Topics.Lives, "each new set of members with quorum, with their incarnations", @"lives=(?<lives>\S+)"),
         new(Topics.Liveness, "each new judgement of a node", @"node=(?<node>\S+) condition=(?<condition>\S+)"),
         new(Topics.Quorum, "each node that has quorum again", @"node=(?<node>\S+) lost=(?<lost>\d+)"),
         new(

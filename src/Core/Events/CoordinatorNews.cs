@@ -33,6 +33,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     private int _mostDue;
     private Phase _phase;
     private int _underWay;
+    private bool _numbersLives;
 
     private enum Phase
     {
@@ -46,7 +47,8 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
     }
 
     public static bool IsWanted(TopicReaders topics) =>
-        topics.IsOpen(Topics.Membership) || topics.IsOpen(Topics.Liveness) || topics.IsOpen(Topics.Groups);
+        topics.IsOpen(Topics.Membership) || topics.IsOpen(Topics.Liveness) || topics.IsOpen(Topics.Groups)
+        || topics.IsOpen(Topics.Lives);
 
     /// <summary>The topics have to be compared again.</summary>
     public void Doubt()
@@ -75,13 +77,14 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         if (_judgements.Count > node.Configuration.AllNodes.Count + Topics.MaxEvents) _judgements.Clear();
     }
 
-    public void OnDone(StateOutcome outcome)
+    /// <param name="view">Null without quorum.</param>
+    public void OnDone(StateOutcome outcome, View? view)
     {
         Invariant.That(_underWay > 0 && (_phase != Phase.Asking || _underWay == 1));
         _underWay--;
         // This node has fetched the state, and the copy of the topics follows later.
         if (outcome == StateOutcome.Unknown) Doubt();
-        else if (_phase == Phase.Asking) Compare();
+        else if (_phase == Phase.Asking) Compare(view);
     }
 
     /// <param name="view">Null without quorum.</param>
@@ -102,6 +105,9 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
             Remember(view);
         }
 
+        // A topic that was just opened lacks the present members.
+        if (!_numbersLives && topics.IsOpen(Topics.Lives)) Doubt();
+        _numbersLives = topics.IsOpen(Topics.Lives);
         if (view is null || view.Coordinator != node.Self) return;
         if (_phase == Phase.Unsure && _underWay == 0 && IsWanted(topics))
         {
@@ -133,10 +139,11 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         Doubt();
     }
 
-    private void Compare()
+    private void Compare(View? view)
     {
-        Invariant.That(_due.Count == 0 && _underWay == 0);
+        Invariant.That(_due.Count == 0 && _underWay == 0 && view is not null);
         _phase = Phase.Publishing;
+        if (_numbersLives) CompareLives(view);
         var published = topics.EventsOf(Topics.Membership) is [.., var last] ? ViewOf(last.Text) : ViewId.None;
         foreach (var (id, news) in _views)
             if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
@@ -144,6 +151,22 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         foreach (var news in _sizes.Unpublished(LastLinesOf(Topics.Groups))) _due.Enqueue(news);
         if (topics.IsOpen(Topics.Liveness)) CompareNodes(LastLinesOf(Topics.Liveness));
         _mostDue = _due.Count + 2 * Topics.MaxEvents;
+    }
+
+    /// <summary>
+    /// Earlier views are not made up for. Each half of two nodes has quorum, and only the log tells which could act.
+    /// </summary>
+    private void CompareLives(View view)
+    {
+        Invariant.That(view.Coordinator == node.Self);
+        // Not by age, because a view that only hands the lead over is no new membership.
+        var lives =
+            from member in view.Members
+            orderby member.Node.Index
+            select $"{node.Configuration.NameOf(member.Node)}:{member.Incarnation}";
+        var line = $"lives={string.Join(',', lives)}";
+        if (topics.EventsOf(Topics.Lives) is not [.., var last] || last.Text != line)
+            _due.Enqueue(new(Topics.Lives, "lives", line));
     }
 
     private void CompareNodes(SortedDictionary<string, string> said)

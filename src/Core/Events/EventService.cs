@@ -77,7 +77,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                 OnChanged(changed, effects);
                 break;
             case ComponentCommandDone { Purpose: CoordinatorNews common } done:
-                common.OnDone(done.Result.Outcome);
+                common.OnDone(done.Result.Outcome, _view);
                 break;
             case ComponentCommandDone { Purpose: NewsQueue own }:
                 own.OnDone(effects);

@@ -16,11 +16,11 @@ internal sealed class ClusterTopicWorkload(IProgramStage stage, Workload workloa
     {
         // Views, judgements and groups are published by a protocol of their own.
         var topic = dice.Below(3) == 0
-            ? dice.OneOf(Topics.Membership, Topics.Liveness, Topics.Groups)
+            ? dice.OneOf(Topics.Membership, Topics.Lives, Topics.Liveness, Topics.Groups)
             : ClusterTopic.All[(int)dice.Below(ClusterTopic.All.Count)].Name;
         var open = new UseTopic(topic, TopicAct.Open, "", 0, "", Patience);
         // The present view comes again after a removal, which would hide a view that is published twice.
-        var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Audit);
+        var removes = dice.Below(10) == 0 && topic is not (Topics.Membership or Topics.Lives or Topics.Audit);
         var first = removes ? open with { Act = TopicAct.Remove, Number = null } : open;
         new Reader(this, node, dice, topic, first).Begin(first);
     }

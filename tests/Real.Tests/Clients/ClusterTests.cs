@@ -41,6 +41,22 @@ public sealed class ClusterTests : IDisposable
         await told.DisposeAsync();
     }
 
+    /// <summary>MB3: a later program begins with the present membership, under the same number.</summary>
+    [Fact]
+    public async Task Numbered_memberships_go_on_in_the_next_life_of_the_node()
+    {
+        _local.Start();
+        var watch = new Cluster(_local.Socket).WatchNumberedMembershipAsync(_patience.Token);
+        await using var told = watch.GetAsyncEnumerator();
+        await told.MoveNextAsync();
+        Assert.Equal(1UL, told.Current.Sequence);
+        _local.Crash();
+        _local.Start();
+        await told.MoveNextAsync();
+        Assert.Equal((await new Cluster(_local.Socket).GetMembershipAsync()).Members, told.Current.Members);
+        Assert.Equal((2UL, 2UL), (told.Current.Sequence, (await watch.FirstAsync()).Sequence));
+    }
+
     [Fact]
     public async Task The_membership_can_be_asked_for_once()
     {

@@ -6,9 +6,9 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// S9 for the topics of the cluster: all readers are told the same event under a number, each line has its schema, and
-/// each view comes once and in order.
+/// each view comes once and in order. MB3: no set of lives follows itself, and the last set is that of a present view.
 /// </summary>
-internal sealed class ClusterLines
+internal sealed class ClusterLines(ITruth truth)
 {
     private static readonly Dictionary<string, Regex> Schemas =
         ClusterTopic.All.ToDictionary(topic => topic.Name, topic => new Regex($"^(?:{topic.Schema})$"));
@@ -18,6 +18,19 @@ internal sealed class ClusterLines
     public static bool AreIn(string topic) => Schemas.ContainsKey(topic);
 
     public bool Has(string topic, ulong number) => _events.ContainsKey((topic, number));
+
+    /// <summary>Whether the reader has come to the end of the sequence, and no node is in that membership.</summary>
+    public bool LacksLives(ReadEvents read)
+    {
+        if (read.Topic != Topics.Lives) return false;
+        if (!_events.TryGetValue((read.Topic, read.After), out var last)) return true;
+        var told = Schemas[Topics.Lives].Match(last.Text).Groups["lives"].Value.Split(',').ToHashSet();
+        foreach (var node in truth.Nodes)
+            if (truth.ViewOf(node) is { } view
+                && told.SetEquals(view.Members.Select(each => $"{truth.Cluster.NameOf(each.Node)}:{each.Incarnation}")))
+                return false;
+        return true;
+    }
 
     /// <returns>What is wrong, as a sentence whose subject is the reader, without that subject; or null.</returns>
     public string? Judge(ReadEvents read, EventsTold told)
@@ -43,10 +56,11 @@ internal sealed class ClusterLines
                 : $"is told another event {told.Number} of '{topic}' than others are";
         if (told.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)
             return $"is told '{line}', which has not the schema of '{topic}'";
-        return topic == Topics.Membership && _events.TryGetValue((topic, told.Number - 1), out var before)
-            && ViewOf(told).CompareTo(ViewOf(before)) <= 0
-                ? $"is told '{told.Text}' after '{before.Text}'"
-                : null;
+        if (!_events.TryGetValue((topic, told.Number - 1), out var before)) return null;
+        var isStale = topic == Topics.Membership
+            ? ViewOf(told).CompareTo(ViewOf(before)) <= 0
+            : topic == Topics.Lives && told.Text.Split('=', ',').ToHashSet().SetEquals(before.Text.Split('=', ','));
+        return isStale ? $"is told '{told.Text}' after '{before.Text}'" : null;
     }
 
     private static (ulong Epoch, int Founder) ViewOf(EventTold told)

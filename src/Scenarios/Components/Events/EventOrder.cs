@@ -16,7 +16,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
     private readonly Dictionary<string, ulong> _ids = [];
     private readonly Dictionary<(string Topic, ulong Number), string> _texts = [];
     private readonly Dictionary<(string Topic, string Cursor), ulong> _cursors = [];
-    private readonly ClusterLines _cluster = new();
+    private readonly ClusterLines _cluster = new(truth);
 
     protected override User? Begin(Message first) =>
         first is PublishEvent or UseTopic or ReadEvents ? new User() : null;
@@ -24,6 +24,7 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
     protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
         from place in read.Places
         where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)
+            || _cluster.LacksLives(read)
         select $"event {place.After + 1} of '{place.Topic}'").FirstOrDefault();
 
     protected override string? Judge(User program, Message what)
