@@ -29,9 +29,13 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Commands = [typeof(CallEnded)],
     };
 
-    // Each is an open call, and the node bounds both its connections and their calls (ProgramCalls).
-    private readonly List<Watcher> _watchers = [];
-    private readonly List<Watcher> _awaited = [];
+    private static readonly Comparer<ClientCall> CallOrder = Comparer<ClientCall>.Create(
+        static (one, other) => (one.Session, one.Number).CompareTo((other.Session, other.Number)));
+
+    // The names of the programs. The node bounds connections and their calls, but one user may have 65,536 calls. A
+    // search through a list for each of them would stall the node when they end.
+    private readonly SortedDictionary<ClientCall, string> _watchers = new(CallOrder);
+    private readonly SortedSet<ClientCall> _awaited = new(CallOrder);
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
     // The shortest of the open orders; null while no order waits for programs.
@@ -42,18 +46,18 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     public int Watchers => _watchers.Count;
 
     public IEnumerable<string> Warnings =>
-        from watcher in _awaited.Take(MaxWarnings)
+        from call in _awaited.Take(MaxWarnings)
         select OneLine(_current.Step == LeaveStep.Validate
-            ? $"asks the program '{watcher.Program}' whether it may leave"
-            : $"waits for the program '{watcher.Program}' before it leaves");
+            ? $"asks the program '{_watchers[call]}' whether it may leave"
+            : $"waits for the program '{_watchers[call]}' before it leaves");
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case WatchLeave watch:
-                _watchers.Add(new Watcher(watch.Call, watch.Program));
-                if (_patience is not null) _awaited.Add(_watchers[^1]);
+                _watchers.Add(watch.Call, watch.Program);
+                if (_patience is not null) _awaited.Add(watch.Call);
                 effects.Answer(watch.Call, _current, isLast: false);
                 break;
             case LeaveProposed proposed:
@@ -63,13 +67,12 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
                 OnFinished(finish, effects);
                 effects.Answer(finish.Call, _current, isLast: true);
                 break;
-            case CallEnded ended when Find(ended.Call) is { } watcher:
-                _watchers.Remove(watcher);
-                if (_awaited.Remove(watcher)) GoOn(effects);
+            case CallEnded ended when _watchers.Remove(ended.Call):
+                if (_awaited.Remove(ended.Call)) GoOn(effects);
                 break;
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
                 foreach (var late in _awaited.Take(MaxWarnings))
-                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for the program '{late.Program}'")));
+                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for the program '{_watchers[late]}'")));
                 _awaited.Clear();
                 GoOn(effects);
                 break;
@@ -101,8 +104,8 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
 
     private void OnFinished(FinishLeaveStep finish, Effects effects)
     {
-        if (finish.Number != _current.Number) return;
-        if (Find(finish.Call with { Number = finish.Watch }) is not { } watcher || !_awaited.Remove(watcher)) return;
+        var watch = finish.Call with { Number = finish.Watch };
+        if (finish.Number != _current.Number || !_awaited.Remove(watch)) return;
         Invariant.That(_patience is not null);
         if (finish.Veto == "" || _current.Step != LeaveStep.Validate)
         {
@@ -112,7 +115,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
 
         Tell(LeaveStep.Aborted, effects);
         _current = _current with { Step = LeaveStep.Staying };
-        Decide(OneLine($"the program '{watcher.Program}' objects: {finish.Veto}"), effects);
+        Decide(OneLine($"the program '{_watchers[watch]}' objects: {finish.Veto}"), effects);
     }
 
     private void Begin(LeaveStep step, Effects effects)
@@ -120,7 +123,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Invariant.That(step > _current.Step);
         Tell(step, effects);
         _awaited.Clear();
-        if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.AddRange(_watchers);
+        if (step == LeaveStep.Validate || !_lacksQuorum) _awaited.UnionWith(_watchers.Keys);
         foreach (var warning in Warnings) effects.Raise(new LeaveHeldUp(warning));
         if (_awaited.Count > 0) Supervise(effects);
         else GoOn(effects);
@@ -153,14 +156,10 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     {
         Invariant.That(_current.Step != LeaveStep.Completed);
         _current = new LeaveStepTold(step, _current.Number + 1);
-        foreach (var watcher in _watchers) effects.Answer(watcher.Call, _current, isLast: false);
+        foreach (var call in _watchers.Keys) effects.Answer(call, _current, isLast: false);
     }
-
-    private Watcher? Find(ClientCall call) => _watchers.Find(each => each.Call == call);
 
     /// <summary>What a program says is shown in the terminal of an administrator.</summary>
     private static string OneLine(string text) =>
         string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));
-
-    private sealed record Watcher(ClientCall Call, string Program);
 }
