@@ -20,7 +20,10 @@ public enum MembershipEvent
 
 /// <summary>A change of the membership, compared with the last membership that had quorum.</summary>
 /// <param name="Event">What has happened.</param>
-/// <param name="Sequence">Counts the new memberships of this watch from one, without gaps.</param>
+/// <param name="Sequence">
+/// Counts the new memberships of this watch from one, without gaps. <see cref="NumberedMembership"/> has a number that
+/// is the same on all nodes.
+/// </param>
 /// <param name="Now">The whole membership after the change.</param>
 /// <param name="Joined">Of a new membership: the new members. A node that started again has left and joined.</param>
 /// <param name="Left">Of a new membership: the members that are gone.</param>
@@ -30,6 +33,24 @@ public sealed record MembershipChange(
 /// <summary>Turns a watch of whole memberships into one of their changes.</summary>
 public static class MembershipChanges
 {
+    /// <summary>
+    /// <see cref="Cluster.WatchMembershipAsync"/> for the node on this machine alone, as <c>SA_TRACK_LOCAL</c>: at
+    /// once, and again when it joins, leaves or starts again, and when it loses or regains quorum.
+    /// <see cref="Membership.Members"/> names no other node.
+    /// </summary>
+    public static async IAsyncEnumerable<Membership> LocalOnlyAsync(
+        this IAsyncEnumerable<Membership> watch, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        (Member? Own, bool IsQuorate)? last = null;
+        await foreach (var now in watch.WithCancellation(cancellation).ConfigureAwait(false))
+        {
+            var own = now.Members.FirstOrDefault(member => member.Name == now.Node);
+            if (last == (own, now.IsQuorate)) continue;
+            last = (own, now.IsQuorate);
+            yield return now with { Members = own is null ? [] : [own] };
+        }
+    }
+
     /// <summary>
     /// The changes in <see cref="Cluster.WatchMembershipAsync"/>. The first comes with quorum, and names all members as
     /// joined. A view that is renewed with the same members is no change.

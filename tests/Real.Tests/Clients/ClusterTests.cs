@@ -41,6 +41,22 @@ public sealed class ClusterTests : IDisposable
         await told.DisposeAsync();
     }
 
+    /// <summary>MB3: a later program begins with the present membership, under the same number.</summary>
+    [Fact]
+    public async Task Numbered_memberships_go_on_in_the_next_life_of_the_node()
+    {
+        _local.Start();
+        var watch = new Cluster(_local.Socket).WatchNumberedMembershipAsync(_patience.Token);
+        await using var told = watch.GetAsyncEnumerator();
+        await told.MoveNextAsync();
+        Assert.Equal(1UL, told.Current.Sequence);
+        _local.Crash();
+        _local.Start();
+        await told.MoveNextAsync();
+        Assert.Equal((await new Cluster(_local.Socket).GetMembershipAsync()).Members, told.Current.Members);
+        Assert.Equal((2UL, 2UL), (told.Current.Sequence, (await watch.FirstAsync()).Sequence));
+    }
+
     [Fact]
     public async Task The_membership_can_be_asked_for_once()
     {
@@ -67,6 +83,17 @@ public sealed class ClusterTests : IDisposable
         Assert.True((await _local.Node.AskAsync(stack => stack.Of<IManager>().Standby)).IsEmpty);
         var refused = await Assert.ThrowsAsync<RequestRefusedException>(() => orders.MoveAsync("vip", "only"));
         Assert.Equal("there is no resource or group 'vip'", refused.Message);
+    }
+
+    /// <summary>MB9, NO_OP.</summary>
+    [Fact]
+    public async Task An_order_says_whether_it_has_changed_something()
+    {
+        _local.Start();
+        var orders = new Cluster(_local.Socket).Orders;
+        Assert.False(await orders.UnstandbyAsync(cancellation: _patience.Token));
+        Assert.True(await orders.StandbyAsync(cancellation: _patience.Token));
+        Assert.False(await orders.StandbyAsync(cancellation: _patience.Token));
     }
 
     /// <summary>X12: the program gives the order again, and the cluster knows whether it has carried it out.</summary>

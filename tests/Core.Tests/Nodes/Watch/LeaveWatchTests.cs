@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
@@ -100,6 +101,21 @@ public sealed class LeaveWatchTests
     }
 
     [Fact]
+    public void The_log_names_the_programs_of_each_step_and_those_that_are_too_late()
+    {
+        Order(0);
+        Finish(_web);
+        _cluster.RunSeconds(7);
+        Assert.Equal(
+            [
+                "asks the program 'backup' whether it may leave", "asks the program 'web' whether it may leave",
+                "waits no longer for the program 'backup'",
+                "waits for the program 'backup' before it leaves", "waits for the program 'web' before it leaves",
+            ],
+            _cluster.Nodes[2].Raised.OfType<LeaveHeldUp>().Select(held => held.Text));
+    }
+
+    [Fact]
     public void A_program_that_dies_is_not_waited_for_and_a_new_one_is()
     {
         Order(0, isForced: true);
@@ -130,6 +146,18 @@ public sealed class LeaveWatchTests
         _cluster.RunSeconds(2);
         Assert.True(IsLeaving);
         Assert.DoesNotContain(Validate, StepsOf(_web));
+    }
+
+    /// <summary>This takes a fraction of a second. With a search through all watches it took half a minute.</summary>
+    [Fact]
+    public void All_the_watches_that_a_user_can_have_end_without_stalling_the_node()
+    {
+        var calls = Enumerable.Range(0, 1024 * 64).Select(i => new ClientCall(ulong.MaxValue, (ulong)i)).ToList();
+        foreach (var call in calls) _cluster.Nodes[2].Raise(new WatchLeave("many") { Call = call });
+        var ending = Stopwatch.StartNew();
+        foreach (var call in Enumerable.Reverse(calls)) _cluster.Nodes[2].Raise(new CallEnded(call));
+        Assert.InRange(ending.Elapsed.TotalSeconds, 0, 10);
+        Assert.Equal(2, _cluster.Nodes[2].Stack?.Of<LeaveWatch>().Watchers);
     }
 
     [Fact]
