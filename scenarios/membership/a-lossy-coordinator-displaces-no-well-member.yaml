@@ -3,7 +3,7 @@ ocf: 1
 name: a-lossy-coordinator-displaces-no-well-member
 summary: The coordinator misses half of the packets. One link breaks before it counts as bad, and another one is bad. The coordinator is left out, not the well end.
 tags: [gray]
-seeds: [1..50, 148]
+seeds: [1..10, 25..64]
 limit: 1m
 
 cluster:

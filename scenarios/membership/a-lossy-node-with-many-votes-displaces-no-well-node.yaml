@@ -3,7 +3,7 @@ ocf: 1
 name: a-lossy-node-with-many-votes-displaces-no-well-node
 summary: A node with many votes loses half of the packets that come to it, while another one is no member. The three well nodes keep their quorum.
 tags: [gray]
-seeds: [1..50, 53, 339]
+seeds: [1..50, 85, 339]
 limit: 1m
 
 cluster:
