@@ -14,8 +14,9 @@ internal static class CommandJudge
         if (command.QuorumOf != "" && machine.OwnerOf(command.QuorumOf)?.HasQuorum(editor, command.QuorumOf) != true)
             return StateOutcome.NoGroupQuorum;
         var added = 0;
-        foreach (var action in command.Actions)
+        for (var i = 0; i < command.Actions.Count; i++)
         {
+            var action = command.Actions[i];
             if (!action.Adds) continue;
             added += StateLimits.Overhead + (action.Key.Length + action.Value.Length) * 3;
             if (machine.Find(action.Key) is not { } entry) continue;

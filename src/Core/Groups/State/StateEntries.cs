@@ -3,78 +3,96 @@ using Ocf.Kernel;
 namespace Ocf.Groups;
 
 /// <summary>
-/// The entries of the replicated state in the order of their keys. A sorted dictionary cannot find all keys with a
-/// prefix, and a sorted set of entries would need a new entry for each search.
+/// The entries of the replicated state in the order of their keys, in pages. A sorted dictionary cannot find all keys
+/// with a prefix, and a single list would move most of a large state for each new key.
 /// </summary>
 internal sealed class StateEntries
 {
-    private readonly SortedSet<Place> _places = new(new ByKey());
+    private const int MaxPage = 256;
 
-    // Stands for the key that is searched, and is never in the set.
-    private readonly Place _searched = new();
+    // A page is empty only if it is the only one.
+    private readonly List<List<StateEntry>> _pages = new() { new() };
 
-    public int Count => _places.Count;
+    public int Count { get; private set; }
 
-    public IEnumerable<StateEntry> All => EntriesOf(_places);
+    public IEnumerable<StateEntry> All => Below("");
 
-    public StateEntry? Find(string key) => PlaceOf(key)?.Entry;
+    public StateEntry? Find(string key) => PlaceOf(key) is (var page, >= 0 and var index) ? _pages[page][index] : null;
 
-    /// <summary>All entries whose keys begin so.</summary>
-    public IEnumerable<StateEntry> Below(string prefix) => prefix == ""
-        ? All
-        : EntriesOf(_places.GetViewBetween(new Place { Key = prefix }, new Place { Key = prefix, IsEnd = true }));
+    /// <summary>All entries whose keys begin so. No key may be added or removed meanwhile.</summary>
+    public IEnumerable<StateEntry> Below(string prefix)
+    {
+        var (count, (page, index)) = (Count, PlaceOf(prefix));
+        for (index = index < 0 ? ~index : index; page < _pages.Count; page++, index = 0)
+            for (; index < _pages[page].Count; index++)
+            {
+                if (!_pages[page][index].Key.StartsWith(prefix, StringComparison.Ordinal)) yield break;
+                yield return _pages[page][index];
+                Invariant.That(Count == count);
+            }
+    }
 
     /// <summary>Returns the entry that had the key until now.</summary>
     public StateEntry? Put(StateEntry entry)
     {
-        if (PlaceOf(entry.Key) is not { } place) _places.Add(place = new Place { Key = entry.Key });
-        var known = place.Entry;
-        Invariant.That(known is null || known.Changed <= entry.Changed); // Conditions rely on growing revisions.
-        place.Entry = entry;
-        return known;
+        var (page, index) = PlaceOf(entry.Key);
+        var entries = _pages[page];
+        if (index >= 0)
+        {
+            var known = entries[index];
+            Invariant.That(known.Changed <= entry.Changed); // Conditions rely on growing revisions.
+            entries[index] = entry;
+            return known;
+        }
+
+        entries.Insert(~index, entry);
+        Count++;
+        if (entries.Count < MaxPage) return null;
+        _pages.Insert(page + 1, entries[(MaxPage / 2)..]);
+        entries.RemoveRange(MaxPage / 2, MaxPage / 2);
+        return null;
     }
 
     public void Remove(string key)
     {
-        _searched.Key = key;
-        var isThere = _places.Remove(_searched);
-        Invariant.That(isThere);
+        var (page, index) = PlaceOf(key);
+        Invariant.That(index >= 0);
+        var entries = _pages[page];
+        entries.RemoveAt(index);
+        Count--;
+        if (entries.Count == 0 && _pages.Count > 1) _pages.RemoveAt(page);
+        // Many pages with one entry each must not keep the room of full ones.
+        else if (entries.Count < entries.Capacity / 8) entries.TrimExcess();
     }
 
-    public void Clear() => _places.Clear();
-
-    private static IEnumerable<StateEntry> EntriesOf(SortedSet<Place> places)
+    public void Clear()
     {
-        foreach (var place in places)
+        _pages.RemoveRange(1, _pages.Count - 1);
+        _pages[0].Clear();
+        Count = 0;
+    }
+
+    /// <summary>The page for a key, and its index there or the complement of the index where it belongs.</summary>
+    private (int Page, int Index) PlaceOf(string key)
+    {
+        var first = Search(_pages, key, static page => page is [var entry, ..] ? entry.Key : "");
+        // The first page also takes the keys before its own.
+        var page = first >= 0 ? first : Math.Max(0, ~first - 1);
+        Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0);
+        return (page, Search(_pages[page], key, static entry => entry.Key));
+    }
+
+    private static int Search<T>(List<T> sorted, string key, Func<T, string> keyOf)
+    {
+        var (low, high) = (0, sorted.Count - 1);
+        while (low <= high)
         {
-            Invariant.That(place.Entry is not null && !place.IsEnd);
-            yield return place.Entry;
+            var middle = (low + high) / 2;
+            var order = string.CompareOrdinal(keyOf(sorted[middle]), key);
+            if (order == 0) return middle;
+            (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
         }
-    }
 
-    private Place? PlaceOf(string key)
-    {
-        _searched.Key = key;
-        return _places.TryGetValue(_searched, out var place) ? place : null;
-    }
-
-    private sealed class ByKey : IComparer<Place>
-    {
-        public int Compare(Place? left, Place? right) => (left, right) switch
-        {
-            ({ IsEnd: true }, { IsEnd: false }) when right.Key.StartsWith(left.Key, StringComparison.Ordinal) => 1,
-            ({ IsEnd: false }, { IsEnd: true }) when left.Key.StartsWith(right.Key, StringComparison.Ordinal) => -1,
-            _ => string.CompareOrdinal(left?.Key, right?.Key),
-        };
-    }
-
-    private sealed class Place
-    {
-        public string Key { get; set; } = "";
-
-        /// <summary>Sorts behind every key that begins with its own, and is never in the set.</summary>
-        public bool IsEnd { get; init; }
-
-        public StateEntry? Entry { get; set; }
+        return ~low;
     }
 }

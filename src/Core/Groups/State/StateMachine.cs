@@ -100,8 +100,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
             result = editor.Call(call, entry.Caller ?? default);
         else if (result.Outcome == StateOutcome.Done)
-            foreach (var action in command.Actions)
-                CarryOut(action, entry.Caller ?? default);
+            for (var i = 0; i < command.Actions.Count; i++)
+                CarryOut(command.Actions[i], entry.Caller ?? default);
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
