@@ -1,9 +1,12 @@
+using Ocf.Groups;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Events;
 
 /// <summary>This node's copy of one topic, from which its programs read.</summary>
-internal sealed class TopicCopy
+/// <remarks>An event is decoded only when it is read, because on most nodes no program reads it.</remarks>
+internal sealed class TopicCopy(ComponentContext context)
 {
     /// <summary>An answer that has reached so many characters is full.</summary>
     private const int MaxAnswer = 32 << 10;
@@ -11,7 +14,10 @@ internal sealed class TopicCopy
     /// <summary>What an event counts in an answer beside its text.</summary>
     private const int Overhead = 256;
 
-    public SortedList<ulong, (EventTold Told, ulong? Generation)> Events { get; } = [];
+    /// <summary>By their numbers.</summary>
+    public SortedList<ulong, StateEntry> Events { get; } = [];
+
+    public IEnumerable<EventTold> All => Events.Keys.Select(number => Decode(number).Told);
 
     public TopicHead Head { get; set; } = new(0, []);
 
@@ -23,7 +29,7 @@ internal sealed class TopicCopy
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         for (; last < Head.Last && size < MaxAnswer; index++)
         {
-            var (next, generation) = index < Events.Count ? Events.GetValueAtIndex(index) : default;
+            var (next, generation) = index < Events.Count ? Decode(Events.GetKeyAtIndex(index)) : default;
             Invariant.That(next is null || next.Number <= Head.Last);
             var gap = (next?.Number - 1 ?? Head.Last) - last;
             if (gap > 0 && told.Count > 0) break;
@@ -37,6 +43,19 @@ internal sealed class TopicCopy
 
         Invariant.That(lost + (ulong)told.Count <= last - place.After);
         return new EventsTold(lost, told, last);
+    }
+
+    private (EventTold Told, ulong? Generation) Decode(ulong number)
+    {
+        var entry = Events[number];
+        var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) =
+            entry.Data.Unpack<EventHeader>();
+        Invariant.That(generation is not null);
+        var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
+        var told = new EventTold(
+            number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
+            isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);
+        return (told, generation);
     }
 
     private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch

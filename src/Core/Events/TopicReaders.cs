@@ -28,7 +28,7 @@ internal sealed class TopicReaders(ComponentContext context)
     public bool IsOpen(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic)) is { Head.IsRemoved: false };
 
     public IReadOnlyList<EventTold> EventsOf(string topic) =>
-        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.Events.Values.Select(each => each.Told) ?? []];
+        [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.All ?? []];
 
     public void Read(ReadEvents read, Effects effects) =>
         Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
@@ -52,8 +52,8 @@ internal sealed class TopicReaders(ComponentContext context)
         }
 
         // A command with several events may have dropped the first one for the next.
-        foreach (var entry in changed.Written) Copy(entry, isThere: true);
-        foreach (var entry in changed.Removed) Copy(entry, isThere: false);
+        for (var i = 0; i < changed.Written.Count; i++) Copy(changed.Written[i], isThere: true);
+        for (var i = 0; i < changed.Removed.Count; i++) Copy(changed.Removed[i], isThere: false);
         if (_waiting.Count == 0) return;
         var woken = _waiting.FindAll(HasNews);
         _waiting.RemoveAll(HasNews);
@@ -110,7 +110,7 @@ internal sealed class TopicReaders(ComponentContext context)
         if (entry.Key.Contains(Topics.Cursor)) return;
         if (!Topics.TopicOf(entry.Key).SequenceEqual(_lastKey)) _lastKey = Topics.TopicOf(entry.Key).ToString();
         var key = _lastKey;
-        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy());
+        if (!_topics.TryGetValue(key, out var topic)) _topics.Add(key, topic = new TopicCopy(context));
         if (key == entry.Key)
         {
             Invariant.That(isThere);
@@ -120,16 +120,10 @@ internal sealed class TopicReaders(ComponentContext context)
             return;
         }
 
-        var (subject, publisher, priority, at, until, node, generation, _, isBinary, reference, _) =
-            entry.Data.Unpack<EventHeader>();
-        var number = StateTopic.NumberOf(entry.Key);
+        var (number, until) = (StateTopic.NumberOf(entry.Key), EventHeader.UntilOf(entry.Data));
         if (isThere)
         {
-            var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
-            var told = new EventTold(
-                number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
-                isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);
-            topic.Events[number] = (told, generation);
+            topic.Events[number] = entry;
             if (until > 0) _retained.Add((until, entry.Created), key);
         }
         else

@@ -9,7 +9,7 @@ namespace Ocf.Events;
 /// <param name="IsRemoved">The cluster publishes nothing there until a program opens the topic again.</param>
 /// <param name="Generation">How often the topic was unlinked. All generations share the numbers and the room.</param>
 [Wire]
-public sealed partial record TopicHead(
+public readonly partial record struct TopicHead(
     ulong Last, [Max(Topics.LowestPriority + 1)] IReadOnlyList<int> Kept, bool IsRemoved = false, ulong Generation = 0);
 
 /// <summary>What the replicated state keeps of an event beside its text (<see cref="EventTold"/>).</summary>
@@ -19,7 +19,7 @@ public sealed partial record TopicHead(
 /// <param name="IsBinary">The text is bytes in base64.</param>
 /// <param name="NeedsTopic">Only in a request: the publisher may not create the topic.</param>
 [Wire]
-public sealed partial record EventHeader(
+public readonly partial record struct EventHeader(
     [Max(Topics.MaxName)] string Subject,
     [Max(Topics.MaxName)] string Publisher,
     int Priority,
@@ -32,6 +32,20 @@ public sealed partial record EventHeader(
     ulong Reference = 0,
     bool NeedsTopic = false)
 {
+    /// <summary>How the wire names <see cref="Until"/>: the fifth field, a number.</summary>
+    private const uint UntilKey = 5 << 3;
+
+    /// <summary>Decodes this field alone. Each node needs it of each event, and the texts only for a reader.</summary>
+    internal static long UntilOf(Payload header)
+    {
+        var reader = new WireReader(header.Bytes.Span);
+        for (uint key; (key = reader.Key()) != 0; reader.Skip(key))
+            if (key == UntilKey)
+                return reader.Int();
+        Invariant.That(reader.IsComplete);
+        return 0;
+    }
+
     internal StateCommand Publishing(string topic, string text, string once = "") =>
         new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())], once);
 }
