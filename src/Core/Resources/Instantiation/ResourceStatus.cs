@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -42,8 +43,18 @@ public enum ResourceState
 public static class ResourceStates
 {
     /// <summary>An agent is at work on it.</summary>
-    public static bool IsChanging(this ResourceState state) => state is ResourceState.Starting or ResourceState.Stopping
-        or ResourceState.Promoting or ResourceState.Demoting or ResourceState.Departing;
+    public static bool IsChanging(this ResourceState state) => state.UnderWay() is not null;
+
+    /// <summary>The action that an agent carries out in this state; null if there is none.</summary>
+    public static AgentAction? UnderWay(this ResourceState state) => state switch
+    {
+        ResourceState.Starting => AgentAction.Start,
+        ResourceState.Stopping => AgentAction.Stop,
+        ResourceState.Promoting => AgentAction.Promote,
+        ResourceState.Demoting => AgentAction.Demote,
+        ResourceState.Departing => AgentAction.MigrateTo,
+        _ => null,
+    };
 
     /// <summary>It runs, in any role, as far as its agent knows.</summary>
     public static bool IsRunning(this ResourceState state) => state is ResourceState.Started or ResourceState.Promoted;

@@ -15,6 +15,7 @@ public sealed class ResourceTable
     private readonly IReadOnlyList<Resource> _resources;
     private readonly ResourceStatus[]?[] _byNode;
     private readonly NodeSet[] _inState;
+    private readonly NodeSet[] _changing;
     private readonly NodeSet[] _banned;
     private readonly NodeSet[] _invalid;
     private readonly NodeSet[] _demanding;
@@ -24,6 +25,7 @@ public sealed class ResourceTable
         _resources = configuration.Resources;
         _byNode = new ResourceStatus[]?[configuration.Nodes.Count];
         _inState = new NodeSet[_resources.Count * States];
+        _changing = new NodeSet[_resources.Count];
         _banned = new NodeSet[_resources.Count];
         _invalid = new NodeSet[_resources.Count];
         _demanding = new NodeSet[_resources.Count * Demands];
@@ -53,10 +55,7 @@ public sealed class ResourceTable
         In(resource, ResourceState.Started) | In(resource, ResourceState.Promoted);
 
     /// <summary>The nodes on which an agent is at work on it.</summary>
-    public NodeSet ChangingOn(int resource) =>
-        In(resource, ResourceState.Starting) | In(resource, ResourceState.Stopping)
-        | In(resource, ResourceState.Promoting) | In(resource, ResourceState.Demoting)
-        | In(resource, ResourceState.Departing);
+    public NodeSet ChangingOn(int resource) => _changing[resource];
 
     /// <summary>The nodes that count failures of the resource.</summary>
     public NodeSet FailedOn(int resource)
@@ -79,6 +78,7 @@ public sealed class ResourceTable
             if (statuses is not null)
                 Array.Clear(statuses);
         Array.Clear(_inState);
+        Array.Clear(_changing);
         Array.Clear(_banned);
         Array.Clear(_invalid);
         Array.Clear(_demanding);
@@ -92,6 +92,7 @@ public sealed class ResourceTable
         Invariant.That(before == ResourceState.Unknown || In(resource, before).Contains(node));
         _inState[resource * States + (int)before] -= node;
         _inState[resource * States + (int)status.State] += node;
+        _changing[resource] = With(_changing[resource], node, status.State.IsChanging());
         _demanding[resource * Demands + (int)demand] -= node;
         _demanding[resource * Demands + (int)status.Demands] += node;
         var threshold = _resources[resource].MigrationThreshold;

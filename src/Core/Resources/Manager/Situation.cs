@@ -147,15 +147,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>
     /// What is being done with the resource there, by an order or by the node itself; null if nothing.
     /// </summary>
-    public AgentAction? UnderWay(int resource, NodeId node) => Table[node, resource].State switch
-    {
-        ResourceState.Starting => AgentAction.Start,
-        ResourceState.Stopping => AgentAction.Stop,
-        ResourceState.Promoting => AgentAction.Promote,
-        ResourceState.Demoting => AgentAction.Demote,
-        ResourceState.Departing => AgentAction.MigrateTo,
-        _ => IsPending(resource, node) ? Pending[resource * Configuration.Nodes.Count + node.Index]?.Action : null,
-    };
+    public AgentAction? UnderWay(int resource, NodeId node) => Table[node, resource].State.UnderWay()
+        ?? (IsPending(resource, node) ? Pending[resource * Configuration.Nodes.Count + node.Index]?.Action : null);
 
     public bool IsPending(int resource, NodeId node)
     {
