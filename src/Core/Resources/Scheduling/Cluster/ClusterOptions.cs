@@ -87,7 +87,7 @@ internal sealed class ClusterOptions(Values values)
         foreach (var (name, old, older) in OldNames)
             if ((values[old] ?? values[older]) is { } value)
                 defaults = defaults.And([new(name, value)]);
-        Invariant.That(defaults.All.Length <= values.All.Length);
+        Invariant.That(defaults.All.Count <= values.All.Count);
         return defaults;
     }
 }

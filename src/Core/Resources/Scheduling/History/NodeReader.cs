@@ -37,8 +37,7 @@ internal sealed class NodeReader(ClusterState state)
     {
         Invariant.That(!node.IsOnline);
         node.Attributes = AttributesOf(node);
-        if (Array.Exists(node.Attributes.All, IsOfFailure))
-            node.Failures = Array.FindAll(node.Attributes.All, IsOfFailure);
+        if (node.Attributes.All.Any(IsOfFailure)) node.Failures = [.. node.Attributes.All.Where(IsOfFailure)];
         if (state.Options.HealthStrategy != "none")
             node.Health = new NodeHealth(state.Options).ScoreOf(node.Attributes);
         if (node.Definition.Utilization.Count > 0)

@@ -7,12 +7,14 @@ namespace Ocf.Resources.Scheduling;
 /// <remarks>Values never change, so most resources share theirs with the block of their definition.</remarks>
 internal readonly struct Values
 {
-    private Values(KeyValuePair<string, string>[] all) => All = all;
+    private Values(KeyValuePair<string, string>[] all) => Pairs = all;
 
     /// <summary>In the order of the names. There are few, and most are looked up more often than added.</summary>
-    public KeyValuePair<string, string>[] All => field ?? [];
+    public IReadOnlyList<KeyValuePair<string, string>> All => Pairs;
 
-    public string? this[string name] => Find(All, name) is >= 0 and var index ? All[index].Value : null;
+    private KeyValuePair<string, string>[] Pairs => field ?? [];
+
+    public string? this[string name] => Find(Pairs, name) is >= 0 and var index ? Pairs[index].Value : null;
 
     public static Values Of(params KeyValuePair<string, string>[] pairs) => default(Values).And(pairs);
 
@@ -20,9 +22,9 @@ internal readonly struct Values
     public Values And(IReadOnlyList<KeyValuePair<string, string>> more)
     {
         if (more.Count == 0) return this;
-        if (All.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
-        var (all, count) = (new KeyValuePair<string, string>[All.Length + more.Count], All.Length);
-        All.CopyTo(all, 0);
+        if (Pairs.Length == 0 && more is KeyValuePair<string, string>[] own && IsInOrder(own)) return new Values(own);
+        var (all, count) = (new KeyValuePair<string, string>[Pairs.Length + more.Count], Pairs.Length);
+        Pairs.CopyTo(all, 0);
         for (var i = 0; i < more.Count; i++)
         {
             Invariant.That(more[i].Key.Length > 0);
