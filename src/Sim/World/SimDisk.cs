@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Scenarios;
@@ -29,9 +28,6 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private readonly Queue<Pending> _cache = new();
     private readonly WireWriter _writer = new();
     private readonly List<int> _firstLives = [1];
-
-    // Records are immutable, so bytes that one start has decoded need not be decoded by the next. Never enumerated.
-    private readonly Dictionary<byte[], Record?> _decoded = [];
     private StoreImage _image = new();
     private DiskFaultKind _how;
     private SpanDistribution _drain;
@@ -196,20 +192,6 @@ internal sealed class SimDisk : IDisk, IWorldPart
     public StoreReading Open() => _image.Open();
 
     public bool IsDamaged => _image.IsDamaged;
-
-    public List<Record> Decode(StoreReading reading)
-    {
-        var records = new List<Record>(reading.Records.Count);
-        if (_decoded.Count > 2 * reading.Records.Count) _decoded.Clear();
-        foreach (var bytes in reading.Records)
-        {
-            ref var record = ref CollectionsMarshal.GetValueRefOrAddDefault(_decoded, bytes, out _);
-            records.Add(record ??= _world.Format.DecodeRecord(bytes)
-                ?? throw new InvariantViolation($"a record of {bytes.Length} bytes cannot be read back"));
-        }
-
-        return records;
-    }
 
     private void Keep(in Pending done)
     {

@@ -168,7 +168,7 @@ internal sealed class SimNode : IWorldPart, IClock
         var ports = new Ports(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs);
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
-        _host.Start(Disk.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);
+        _host.Start(_world.Records.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);
         new MembershipWatcher(_world, Id).Begin(_host, Programs);
         EndIfHalted(_host);
     }

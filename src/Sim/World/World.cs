@@ -27,7 +27,7 @@ internal sealed class World : IHostObserver
         (Configuration, Files) = (configuration, [configuration]);
         Locks = new LockLedger(configuration);
         _buildStack = buildStack;
-        Format = format;
+        (Format, Records) = (format, new DecodedRecords(format));
         Choices = choices;
         Options = options;
         Simulation = new Simulation(OrderOf(options.Reordering, choices));
@@ -57,6 +57,8 @@ internal sealed class World : IHostObserver
     public List<ClusterConfiguration> Files { get; }
 
     public IWireFormat Format { get; }
+
+    public DecodedRecords Records { get; }
 
     public IChoices Choices { get; }
 
