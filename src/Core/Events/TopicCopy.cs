@@ -5,7 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>This node's copy of one topic, from which its programs read.</summary>
-/// <remarks>An event is decoded only when it is read, because on most nodes no program reads it.</remarks>
+/// <remarks>The answer for an event is made only when it is read, because on most nodes no program reads it.</remarks>
 internal sealed class TopicCopy(ComponentContext context)
 {
     /// <summary>An answer that has reached so many characters is full.</summary>

@@ -84,7 +84,7 @@ internal sealed class TopicLog
                 break;
             case TopicAct.Clear when call.Now > 0:
                 foreach (var entry in Events.ToArray())
-                    if (EventHeader.UntilOf(entry.Data) is > 0 and var until && until <= call.Now)
+                    if (HeaderOf(entry).Until is > 0 and var until && until <= call.Now)
                         Drop(entry);
                 break;
             case TopicAct.Clear when _state.Find(StateTopic.KeyOf(_key, number)) is { } entry:

@@ -120,7 +120,7 @@ internal sealed class TopicReaders(ComponentContext context)
             return;
         }
 
-        var (number, until) = (StateTopic.NumberOf(entry.Key), EventHeader.UntilOf(entry.Data));
+        var (number, until) = (StateTopic.NumberOf(entry.Key), entry.Data.Unpack<EventHeader>().Until);
         if (isThere)
         {
             topic.Events[number] = entry;

@@ -32,20 +32,6 @@ public readonly partial record struct EventHeader(
     ulong Reference = 0,
     bool NeedsTopic = false)
 {
-    /// <summary>How the wire names <see cref="Until"/>: the fifth field, a number.</summary>
-    private const uint UntilKey = 5 << 3;
-
-    /// <summary>Decodes this field alone. Each node needs it of each event, and the texts only for a reader.</summary>
-    internal static long UntilOf(Payload header)
-    {
-        var reader = new WireReader(header.Bytes.Span);
-        for (uint key; (key = reader.Key()) != 0; reader.Skip(key))
-            if (key == UntilKey)
-                return reader.Int();
-        Invariant.That(reader.IsComplete);
-        return 0;
-    }
-
     internal StateCommand Publishing(string topic, string text, string once = "") =>
         new([], [new StateAction(StateActionKind.Publish, Topics.KeyOf(topic), text, Data: this.Pack())], once);
 }
