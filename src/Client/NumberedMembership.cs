@@ -14,7 +14,8 @@ public sealed record NumberedMembership(ulong Sequence, IReadOnlyList<Member> Me
 {
     /// <summary>
     /// The last membership with quorum, and each further one, until the caller stops. While the node is down or has no
-    /// quorum the call waits. It then tells the memberships that the others have had meanwhile.
+    /// quorum the call waits. It then tells the memberships that the others have had meanwhile, as far as they are
+    /// kept: a jump of the sequence says how many are not.
     /// </summary>
     internal static async IAsyncEnumerable<NumberedMembership> WatchAsync(
         Cluster cluster, [EnumeratorCancellation] CancellationToken cancellation)

@@ -139,6 +139,7 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         UseTopic { Act: TopicAct.Unlink } use when ClusterEntry.IsMeant(use.Topic) =>
             "the topics of the cluster keep their names",
         UseTopic { Topic: Topics.Audit, Act: TopicAct.Clear or TopicAct.Remove } => "the audit trail cannot be erased",
+        UseTopic { Topic: Topics.Lives, Act: TopicAct.Clear or TopicAct.Remove } => "the sequence must have no gaps",
         UseTopic { Act: TopicAct.Acknowledge or TopicAct.Forget, Cursor: "" } => "a cursor needs a name",
         ReadEvents read when read.Subjects.Any(filter => filter is [_, .. var middle, _] && middle.Contains('*')) =>
             "a '*' stands only at the beginning or the end of a filter",

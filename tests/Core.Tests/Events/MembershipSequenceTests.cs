@@ -41,6 +41,16 @@ public sealed class MembershipSequenceTests
         AssertAllKnow(First);
     }
 
+    [Theory]
+    [InlineData(TopicAct.Clear)]
+    [InlineData(TopicAct.Remove)]
+    public void The_sequence_cannot_be_erased(TopicAct act)
+    {
+        AssertAllKnow(First);
+        new TestProgram(_cluster, 1).Ask(new UseTopic(Topics.Lives, act, "", 1, "", TimeSpan.FromSeconds(9)));
+        AssertAllKnow(First);
+    }
+
     [Fact]
     public void The_sequence_outlives_all_nodes()
     {

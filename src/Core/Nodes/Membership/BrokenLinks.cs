@@ -15,9 +15,13 @@ internal sealed class BrokenLinks
 
     // By node index: the other ends of its links that were bad or broken.
     private NodeSet[] _troubled = [];
+    private Instant? _overdueAt;
 
     /// <summary>The ends of the links that have been broken for too long.</summary>
     public NodeSet GivenUp { get; private set; }
+
+    /// <summary>A link was given up two heartbeats ago, and both its ends are members still.</summary>
+    public bool IsOverdue { get; private set; }
 
     /// <summary>The ends of the links that may yet heal.</summary>
     public NodeSet Open { get; private set; }
@@ -49,7 +53,9 @@ internal sealed class BrokenLinks
         if (_breaks.Count == 0) Array.Clear(_troubled);
         AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(picture, members, contacts);
         GivenUp = FindGivenUp(now, timing);
-        Open = NodeSet.Empty;
+        if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(timing.Heartbeat + timing.Heartbeat, LookDue.Instance);
+        _overdueAt = GivenUp.IsEmpty ? null : _overdueAt ?? now + timing.Heartbeat + timing.Heartbeat;
+        (IsOverdue, Open) = (_overdueAt <= now, NodeSet.Empty);
         foreach (var (one, other, _) in _breaks)
         {
             // A node that has lost one member is not waited for by the next.

@@ -47,7 +47,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The same, if the others have most votes without them; else none.</summary>
     public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
-    /// <summary>The best connected group has most votes, with the owner or without.</summary>
+    /// <summary>The best connected group has most votes, with the owner or without. False for an excluded owner.</summary>
     public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
 
     /// <summary>Takes a new picture, or the same at a later time.</summary>
@@ -118,9 +118,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (_hasEarlierRelease) return group.Lowest;
         var oldest = First(group);
         var connected = group & _precedence.MembersWith(oldest) - WithOpenBreaks;
-        // The end that stays may not have heard the evidence, and would then take itself for left over
-        // (the-end-of-a-cut-that-stays-need-not-know-why).
-        if (!_broken.GivenUp.IsEmpty && _lossy.Contains(First(_broken.GivenUp))) connected -= _broken.GivenUp;
+        // The end that stays may not have heard the evidence (the-end-of-a-cut-that-stays-need-not-know-why). An end
+        // that has heard it leads, because the others may wait for it (the-end-of-a-cut-that-knows-why-leads).
+        if (_broken.IsOverdue && _lossy.Contains(First(_broken.GivenUp))) connected -= _broken.GivenUp - self;
         return connected.IsEmpty ? oldest : First(connected);
     }
 
