@@ -53,8 +53,9 @@ internal sealed class BrokenLinks
         if (_breaks.Count == 0) Array.Clear(_troubled);
         AtFault = _breaks.Count == 0 ? NodeSet.Empty : FindAtFault(picture, members, contacts);
         GivenUp = FindGivenUp(now, timing);
-        if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(timing.Heartbeat + timing.Heartbeat, LookDue.Instance);
-        _overdueAt = GivenUp.IsEmpty ? null : _overdueAt ?? now + timing.Heartbeat + timing.Heartbeat;
+        var twoBeats = timing.Heartbeat + timing.Heartbeat;
+        if (!GivenUp.IsEmpty && _overdueAt is null) effects.After(twoBeats, LookDue.Instance);
+        _overdueAt = GivenUp.IsEmpty ? null : _overdueAt ?? now + twoBeats;
         (IsOverdue, Open) = (_overdueAt <= now, NodeSet.Empty);
         foreach (var (one, other, _) in _breaks)
         {

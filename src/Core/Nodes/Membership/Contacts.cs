@@ -47,7 +47,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The same, if the others have most votes without them; else none.</summary>
     public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
-    /// <summary>The best connected group has most votes, with the owner or without. False for an excluded owner.</summary>
+    /// <summary>The best connected group has most votes, with the owner or not. False for an excluded owner.</summary>
     public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
 
     /// <summary>Takes a new picture, or the same at a later time.</summary>

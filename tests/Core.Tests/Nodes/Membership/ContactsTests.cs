@@ -75,11 +75,12 @@ public sealed class ContactsTests
 
     /// <summary>
     /// 0 and 6 have lost contact, and others lose many heartbeats of 0. If the older one stayed, a well node would be
-    /// fenced: seed 5078958 of drawn clusters.
+    /// fenced: seed 5078958 of drawn clusters. The broken link counts as one of the bad links.
     /// </summary>
     [Theory]
     [InlineData("0", "0", "123456")]
-    [InlineData("0", "", "012345")]
+    [InlineData("0", "", "123456")]
+    [InlineData("", "", "012345")]
     public void Of_two_nodes_without_contact_the_one_with_several_bad_links_is_excluded(
         string doubts1, string doubts2, string group)
     {
