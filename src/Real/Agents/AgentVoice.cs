@@ -24,7 +24,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     private readonly string _home;
     private readonly string _notes;
     private readonly string _self;
-    private readonly ClientPort _port;
+    private readonly Action<Event> _post;
     private readonly IHostObserver? _next;
     private readonly ulong _session;
     private readonly FileStream _said;
@@ -42,11 +42,13 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
     private volatile bool _isEnding;
 
     /// <param name="home">The folder of <see cref="AgentCommands"/>.</param>
+    /// <param name="post">Does not wait with programs, or the result of an agent could overtake what it said.</param>
     /// <param name="next">Watches the node too.</param>
     public AgentVoice(
-        string home, ClusterConfiguration configuration, NodeId self, ClientPort port, IHostObserver? next)
+        string home, ClusterConfiguration configuration, NodeId self, ClientPort port, Action<Event> post,
+        IHostObserver? next)
     {
-        (_configuration, _self, _port, _next) = (configuration, configuration.NameOf(self), port, next);
+        (_configuration, _self, _post, _next) = (configuration, configuration.NameOf(self), post, next);
         _members = NodeSet.Of(self);
         _home = home;
         _notes = Path.Combine(home, "notes");
@@ -100,7 +102,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
         lock (_gate)
             if (_values.ContainsKey(name) == isPromoted)
                 return;
-        _port.Post(new SetAttribute(name, isPromoted ? resource.Agent : null, TimeSpan.Zero));
+        _post(new SetAttribute(name, isPromoted ? resource.Agent : null, TimeSpan.Zero));
     }
 
     public void Dispose()
@@ -185,7 +187,7 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
             if (SaidAttribute.Parse(line, _notes) is not { } said) continue;
             ulong number;
             lock (_gate) _asked.Add(number = ++_last, said);
-            _port.Post(RequestOf(said) with { Call = new ClientCall(_session, number) });
+            _post(RequestOf(said) with { Call = new ClientCall(_session, number) });
         }
     }
 

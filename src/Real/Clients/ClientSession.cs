@@ -115,7 +115,7 @@ internal sealed class ClientSession(
         for (var count = 1; count <= ended.Count; count++)
         {
             port.Post(ended[count - 1]);
-            // A program with many locks must not push the heartbeats out of the node's queue.
+            // A program with many locks must not keep other programs waiting for all of them.
             if (count % ProgramCalls.MaxWaiting == 0)
                 await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }

@@ -3,11 +3,13 @@ namespace Ocf.Real;
 /// <summary>
 /// Where sockets and the threads of disks and child processes leave work for the one thread of a node. Only datagrams
 /// may be refused when it is full: losing one is what networks do. Replies and commands are bounded by what was asked,
-/// so they are always taken; of "durable up to here" only the last one counts.
+/// so they are always taken; of "durable up to here" only the last one counts. What programs ask waits apart, so
+/// that no datagram waits behind it.
 /// </summary>
 internal sealed class Mailbox(IGate gate)
 {
     private readonly Queue<Work> _work = new();
+    private readonly Queue<Work> _asked = new();
     private long? _durable;
     private bool _stopping;
     private int _messages;
@@ -33,6 +35,13 @@ internal sealed class Mailbox(IGate gate)
         return true;
     }
 
+    public void PostAsked(Work work)
+    {
+        using var hold = new GateHold(gate);
+        _asked.Enqueue(work);
+        gate.Pulse();
+    }
+
     public void PostDurable(long sequence)
     {
         using var hold = new GateHold(gate);
@@ -52,7 +61,8 @@ internal sealed class Mailbox(IGate gate)
     public void Wait(int milliseconds)
     {
         using var hold = new GateHold(gate);
-        if (!_stopping && _durable is null && _work.Count == 0 && milliseconds != 0) gate.Wait(milliseconds);
+        if (!_stopping && _durable is null && _work.Count + _asked.Count == 0 && milliseconds != 0)
+            gate.Wait(milliseconds);
     }
 
     /// <summary>Takes what there is to do. False when there is to be no more.</summary>
@@ -68,5 +78,11 @@ internal sealed class Mailbox(IGate gate)
         }
 
         return !_stopping;
+    }
+
+    public bool TryTakeAsked(out Work work)
+    {
+        using var hold = new GateHold(gate);
+        return _asked.TryDequeue(out work) && !_stopping;
     }
 }

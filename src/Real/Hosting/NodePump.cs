@@ -15,6 +15,11 @@ internal sealed class NodePump : IDisposable
     /// <summary>Steps between two looks at the timers, so that a flood of packets cannot starve an alarm.</summary>
     private const int BatchSize = 64;
 
+    /// <summary>
+    /// What programs ask gets so long in a turn. A count is not enough, because one request may read the whole state.
+    /// </summary>
+    public static readonly TimeSpan ProgramShare = TimeSpan.FromMilliseconds(2);
+
     private readonly Mailbox _mailbox;
     private readonly Work[] _batch = new Work[BatchSize];
     private readonly RealClock _clock;
@@ -66,6 +71,12 @@ internal sealed class NodePump : IDisposable
     /// <summary>Runs on the node's thread, between two steps: the way to read a component's state.</summary>
     public void PostCall(Action call) => Enqueue(new Work(WorkKind.Call, 0, default, null, call));
 
+    /// <summary>What a program asks. Everything that is not posted in this way may overtake it.</summary>
+    public void PostAsked(Event asked) => _mailbox.PostAsked(new Work(WorkKind.Command, 0, default, asked, null));
+
+    /// <summary>Runs on the node's thread, after what programs have asked before.</summary>
+    public void PostAsked(Action call) => _mailbox.PostAsked(new Work(WorkKind.Call, 0, default, null, call));
+
     public void PostDurable(long sequence) => _mailbox.PostDurable(sequence);
 
     /// <summary>Stops the thread after the step at hand. What still waits is forgotten, as in a crash.</summary>
@@ -114,10 +125,22 @@ internal sealed class NodePump : IDisposable
         }
 
         Array.Clear(_batch, 0, count);
+        ServePrograms(host);
         Flush();
         _clock.Fire(host);
         Flush();
         return true;
+    }
+
+    private void ServePrograms(NodeHost host)
+    {
+        var began = _clock.Now;
+        for (var i = 0; i < BatchSize && !host.IsHalted && _mailbox.TryTakeAsked(out var asked); i++)
+        {
+            Flush();
+            Deliver(host, asked);
+            if (_clock.Now - began >= ProgramShare) return;
+        }
     }
 
     private void Flush()

@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Plugins;
 using Ocf.Real;
 
@@ -21,6 +22,36 @@ public sealed class ClientPortTests
         Assert.False(waiting.IsCompleted);
         busy.IsCongested = false;
         await waiting.WaitAsync(TimeSpan.FromSeconds(20));
+    }
+
+    /// <summary>A heartbeat that waited behind all the calls of one user would come too late.</summary>
+    [Fact]
+    public async Task What_programs_ask_is_overtaken_by_the_work_of_the_node()
+    {
+        using var local = new LocalNode().Start();
+        var node = local.Node;
+        var (asked, own) = await node.AskAsync(_ =>
+        {
+            for (var call = 1UL; call <= 1000; call++) node.Clients.Post(new WatchMembership { Call = new(0, call) });
+            return (node.Clients.CatchUpAsync(), node.AskAsync(stack => stack.Of<MembershipWatch>().Watchers));
+        });
+        Assert.InRange(await own, 1, 64);
+        await asked;
+        Assert.Equal(1000, await node.AskAsync(stack => stack.Of<MembershipWatch>().Watchers));
+    }
+
+    [Fact]
+    public async Task A_long_request_is_the_last_one_of_its_turn()
+    {
+        using var local = new LocalNode().Start();
+        var (node, done) = (local.Node, 0);
+        var own = await node.AskAsync(_ =>
+        {
+            node.Pump.PostAsked(() => Thread.Sleep(2 * NodePump.ProgramShare));
+            node.Pump.PostAsked(() => done++);
+            return node.AskAsync(_ => done);
+        });
+        Assert.Equal(0, await own);
     }
 
     private sealed class Busy : IComponent, IBacklog
