@@ -48,7 +48,10 @@ public abstract record ClientAnswer : Message
 /// <summary>One request of one program, with all the answers to it.</summary>
 /// <param name="Session">The connection; no two of one life of a node have the same number.</param>
 /// <param name="Number">Chosen by the program.</param>
-public readonly record struct ClientCall(ulong Session, ulong Number);
+public readonly record struct ClientCall(ulong Session, ulong Number) : IComparable<ClientCall>
+{
+    public int CompareTo(ClientCall other) => (Session, Number).CompareTo((other.Session, other.Number));
+}
 
 /// <summary>An answer on its way to a program.</summary>
 /// <param name="IsLast">No more answers to this call will follow.</param>

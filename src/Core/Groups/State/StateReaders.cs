@@ -9,7 +9,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>The changes of so many commands are kept for programs that come back.</summary>
     private const int MaxRecent = 1000;
 
-    private readonly List<(ClientCall Call, ReadState Watch)> _watches = [];
+    private readonly SortedDictionary<ClientCall, ReadState> _watches = [];
     private readonly Queue<Change> _recent = new();
 
     // Every later change is among the recent ones.
@@ -20,8 +20,8 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
 
     public void Answer(ReadState read, Effects effects)
     {
-        Invariant.That(!_watches.Exists(each => each.Call == read.Call));
-        if (read.IsWatch) _watches.Add((read.Call, read));
+        Invariant.That(!_watches.ContainsKey(read.Call));
+        if (read.IsWatch) _watches.Add(read.Call, read);
         if (_recentAfter == ulong.MaxValue) _recentAfter = machine.At.Position;
         if (read is { IsWatch: true, After: > 0 } && read.After >= _recentAfter && read.After <= machine.At.Position)
             TellSince(read, effects);
@@ -29,11 +29,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             TellAll(read, effects);
     }
 
-    public void End(ClientCall call)
-    {
-        var ended = _watches.RemoveAll(each => each.Call == call);
-        Invariant.That(ended <= 1);
-    }
+    public void End(ClientCall call) => _watches.Remove(call);
 
     /// <summary>A command has been applied.</summary>
     public void OnApplied(Effects effects)

@@ -29,13 +29,9 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         Commands = [typeof(CallEnded)],
     };
 
-    private static readonly Comparer<ClientCall> CallOrder = Comparer<ClientCall>.Create(
-        static (one, other) => (one.Session, one.Number).CompareTo((other.Session, other.Number)));
-
-    // The names of the programs. The node bounds connections and their calls, but one user may have 65,536 calls. A
-    // search through a list for each of them would stall the node when they end.
-    private readonly SortedDictionary<ClientCall, string> _watchers = new(CallOrder);
-    private readonly SortedSet<ClientCall> _awaited = new(CallOrder);
+    // The names of the programs.
+    private readonly SortedDictionary<ClientCall, string> _watchers = [];
+    private readonly SortedSet<ClientCall> _awaited = [];
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
     // The shortest of the open orders; null while no order waits for programs.

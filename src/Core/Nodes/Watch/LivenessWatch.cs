@@ -18,7 +18,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
         Commands = [typeof(CallEnded)],
     };
 
-    private readonly List<ClientCall> _watchers = [];
+    private readonly SortedSet<ClientCall> _watchers = [];
     private PeerEvidence?[] _last = new PeerEvidence?[node.Configuration.AllNodes.IndexLimit];
 
     public IEnumerable<StatusValue> Status =>

@@ -25,7 +25,7 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
         Commands = [typeof(WatchMembership), typeof(CallEnded)],
     };
 
-    private readonly List<ClientCall> _watchers = [];
+    private readonly SortedSet<ClientCall> _watchers = [];
     private MajorityRule _majority = new(configuration.Nodes);
     private MembershipTold _current = new(configuration.NameOf(self), 0, false, []);
     private QuorumDecided? _decided;
