@@ -191,6 +191,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 if (happened is Reconfigured changed) _node.Configuration = changed.Next;
                 _member.OnChanged(happened);
                 break;
+            case WatchesDue:
+                _readers.TellThoseBehind(effects);
+                break;
             case DecisionsWanted wanted:
                 _decisions.OnWanted(wanted);
                 break;
@@ -282,8 +285,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private void OnReplaced(Effects effects)
     {
         Invariant.That(_machine.At == _log.Snapshot.At);
-        var last = _machine.LastOf(_self);
-        if (last.Life == _requests.Life)
+        if (_machine.LastOf(_self) is var last && last.Life == _requests.Life)
         {
             _requests.OnReplaced(last.Number, _machine.ResultOf, effects);
             _components.OnReplaced(last.Number, effects);

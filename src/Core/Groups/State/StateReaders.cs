@@ -9,14 +9,20 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
     /// <summary>The changes of so many commands are kept for programs that come back.</summary>
     private const int MaxRecent = 1000;
 
+    /// <summary>So many watches are told the whole state in one step. Thousands would hold up the heartbeats.</summary>
+    private const int MaxToldAtOnce = 4;
+
     private readonly SortedDictionary<ClientCall, ReadState> _watches = [];
+
+    // Watches that have yet to be told a state that was replaced. They hear of no change before that.
+    private readonly SortedDictionary<ClientCall, ReadState> _behind = [];
     private readonly Queue<Change> _recent = new();
 
     // Every later change is among the recent ones.
     private ulong _recentAfter = ulong.MaxValue;
 
     /// <summary>How many programs watch.</summary>
-    public int Watches => _watches.Count;
+    public int Watches => _watches.Count + _behind.Count;
 
     public void Answer(ReadState read, Effects effects)
     {
@@ -29,7 +35,11 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
             TellAll(read, effects);
     }
 
-    public void End(ClientCall call) => _watches.Remove(call);
+    public void End(ClientCall call)
+    {
+        if (!_watches.Remove(call)) _behind.Remove(call);
+        Invariant.That(!_behind.ContainsKey(call));
+    }
 
     /// <summary>A command has been applied.</summary>
     public void OnApplied(Effects effects)
@@ -49,7 +59,22 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _recent.Clear();
         _recentAfter = machine.At.Position;
         Invariant.That(_recentAfter > 0);
-        foreach (var (_, watch) in _watches) TellAll(watch, effects);
+        foreach (var (call, watch) in _watches) _behind.Add(call, watch);
+        _watches.Clear();
+        TellThoseBehind(effects);
+    }
+
+    public void TellThoseBehind(Effects effects)
+    {
+        foreach (var (call, watch) in _behind.Take(MaxToldAtOnce).ToArray())
+        {
+            Invariant.That(watch.IsWatch);
+            _behind.Remove(call);
+            _watches.Add(call, watch);
+            TellAll(watch, effects);
+        }
+
+        if (_behind.Count > 0) effects.After(TimeSpan.FromMilliseconds(1), new WatchesDue());
     }
 
     private void TellAll(ReadState read, Effects effects)
