@@ -54,9 +54,9 @@ public sealed record LinkQuality(
     /// <summary>Packets of more bytes than this vanish; 0 if all sizes pass.</summary>
     public long DropLarger { get; init; }
 
-    /// <summary>Heartbeats suffer from it: many are lost, or late.</summary>
-    public bool IsPoor => Loss.PerMillion + Corrupt.PerMillion >= 100_000 || DropLarger > 0
-        || Latency.Second >= TimeSpan.FromMilliseconds(100);
+    /// <summary>Heartbeats suffer from it: many are lost, or late. An even delay makes none late.</summary>
+    public bool IsPoor(TimeSpan token) => Loss.PerMillion + Corrupt.PerMillion >= 100_000 || DropLarger > 0
+        || Latency.Second - Latency.First >= token;
 
     public LinkQuality With(LinkChange change) => new(
         change.Latency ?? Latency,

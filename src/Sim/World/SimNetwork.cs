@@ -140,7 +140,7 @@ internal sealed class SimNetwork
         return bad;
     }
 
-    private static bool IsPoor(LinkState link) => link.IsCut || link.Quality.IsPoor;
+    private bool IsPoor(LinkState link) => link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token);
 
     private Travelling Encode(int level, Message message)
     {
