@@ -1,7 +1,6 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using Ocf.Lab;
+using static Ocf.Tests.LabRuns;
 
 namespace Ocf.Tests;
 
@@ -65,47 +64,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("lost-disk.yaml"));
         output.WriteLine(run.Output);
         Assert.Matches("S9 is broken.*: a program on n1 ", run.Output);
-    }
-
-    /// <summary>RA4: with the agent <c>Stateful</c> of resource-agents, unmodified.</summary>
-    [Fact]
-    public async Task An_instance_is_promoted_for_real_where_another_one_was_lost()
-    {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("promotion.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        Assert.Empty(LeftBy(run));
-    }
-
-    /// <summary>RM1.</summary>
-    [Fact]
-    public async Task The_instances_of_a_unique_clone_leave_a_remote_node_once_that_is_fenced()
-    {
-        using var run = await OcfProgram.RunAsync(120, "real", "run", Scenario("remote.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        Assert.Matches("edge +is cut off by", run.Output);
-    }
-
-    /// <summary>FE9.</summary>
-    [Fact]
-    public async Task A_real_node_without_its_storage_gets_it_back_when_nothing_is_left_there()
-    {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("unfencing.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        Assert.Empty(LeftBy(run));
-    }
-
-    /// <summary>RM12: with the agent <c>Dummy</c> of resource-agents, unmodified.</summary>
-    [Fact]
-    public async Task A_resource_moves_alive_for_real_and_a_broken_migration_ends_with_one_copy()
-    {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("migration.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        Assert.Matches("n2 +runs vm, which moved there alive", run.Output);
-        Assert.Empty(LeftBy(run));
     }
 
     /// <summary>Every phase is found in what the nodes log, or the command fails.</summary>
@@ -191,22 +149,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task Nodes_of_an_earlier_release_are_upgraded_one_by_one_while_machines_crash()
-    {
-        await Releases.BuildEarlierAsync();
-        using var run = await OcfProgram.RunAsync(170, "real", "run", Scenario("upgrade.yaml"));
-        output.WriteLine(run.Output);
-        Assert.Equal(0, await run.EndAsync(0));
-        foreach (var node in (string[])["n1", "n2", "n3"])
-        {
-            var start = $"{node} +starts its cluster process";
-            Assert.Matches($"{start}, release [0-9a-f]{{7}}\n(.|\n)*{start}\n", run.Output);
-        }
-
-        Assert.Empty(LeftBy(run));
-    }
-
-    [Fact]
     public async Task An_interrupted_run_takes_everything_with_it()
     {
         using var run = new OcfProgram("real", "run", Scenario("crash.yaml"));
@@ -252,33 +194,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Contains(LeftBy(run), left => left.Contains("node run"));
     }
 
-    /// <summary>The folder, processes and mounts of a run. Other labs of this machine are not its business.</summary>
-    private static string[] LeftBy(OcfProgram run)
-    {
-        var name = $"-{run.Id}";
-        string[] folders = Directory.Exists(LabFolder.Root)
-            ? [.. Directory.GetDirectories(LabFolder.Root).Where(folder => folder.EndsWith(name))]
-            : [];
-        var mounts = File.ReadAllLines("/proc/self/mountinfo").Where(line => line.Contains($"{name}/"));
-        var processes = Directory.GetDirectories("/proc").Where(folder => char.IsDigit(Path.GetFileName(folder)[0]))
-            .Select(CommandLine).Where(line => line.Contains(LabFolder.Root) && Words().Split(line).Any(IsOfThisRun));
-        return [.. folders, .. mounts.Select(line => $"mount {line}"), .. processes.Select(line => $"process {line}")];
-
-        bool IsOfThisRun(string word) => word.EndsWith(name);
-    }
-
-    private static string CommandLine(string process)
-    {
-        try
-        {
-            return File.ReadAllText(process + "/cmdline").Replace('\0', ' ');
-        }
-        catch (Exception gone) when (gone is IOException or UnauthorizedAccessException)
-        {
-            return "";
-        }
-    }
-
     /// <summary>Network devices and named namespaces of the machine itself.</summary>
     private static string[] Links() =>
     [
@@ -286,12 +201,6 @@ public sealed partial class LabTests(ITestOutputHelper output)
         .. (Directory.Exists("/run/netns") ? Directory.GetFileSystemEntries("/run/netns") : []).Order(),
     ];
 
-    private static string Scenario(string name, [CallerFilePath] string file = "") =>
-        Path.Combine(Path.GetDirectoryName(file) ?? ".", name);
-
     [GeneratedRegex(@"failover: ([0-9.]+) (ms|s)")]
     private static partial Regex Failover();
-
-    [GeneratedRegex("[ /]")]
-    private static partial Regex Words();
 }

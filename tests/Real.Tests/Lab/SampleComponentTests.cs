@@ -5,7 +5,6 @@ namespace Ocf.Tests;
 /// checker, metric, facts, workload, verb, status and story. One scenario runs it in both worlds, as a plug-in of the
 /// program that is deployed.
 /// </summary>
-[Collection(typeof(AloneCollection))]
 public sealed class SampleComponentTests(ITestOutputHelper output)
 {
     [Theory, InlineData("sim"), InlineData("real")]

@@ -1,0 +1,24 @@
+using static Ocf.Tests.LabRuns;
+
+namespace Ocf.Tests;
+
+/// <summary>A rolling upgrade in a lab. Needs what <see cref="LabTests"/> need.</summary>
+[Long]
+public sealed class LabUpgradeTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task Nodes_of_an_earlier_release_are_upgraded_one_by_one_while_machines_crash()
+    {
+        await Releases.BuildEarlierAsync();
+        using var run = await OcfProgram.RunAsync(170, "real", "run", Scenario("upgrade.yaml"));
+        output.WriteLine(run.Output);
+        Assert.Equal(0, await run.EndAsync(0));
+        foreach (var node in (string[])["n1", "n2", "n3"])
+        {
+            var start = $"{node} +starts its cluster process";
+            Assert.Matches($"{start}, release [0-9a-f]{{7}}\n(.|\n)*{start}\n", run.Output);
+        }
+
+        Assert.Empty(LeftBy(run));
+    }
+}
