@@ -18,15 +18,18 @@ internal sealed partial class MutatedCore(bool hasHandMade = false)
         for (var attempt = 0; attempt < 30; attempt++)
         {
             var compilation = Build(root, folder);
+            // The files with mutants are asked first, which takes a fraction of the time of a whole compilation.
+            var errors = ErrorsAmong(compilation.SyntaxTrees
+                .Where(tree => SwitchCall().IsMatch(tree.ToString()))
+                .SelectMany(tree => compilation.GetSemanticModel(tree).GetDiagnostics()));
             using var image = new MemoryStream();
-            var emitted = compilation.Emit(image);
-            if (emitted.Success)
+            if (errors.Count == 0) errors = ErrorsAmong(compilation.Emit(image).Diagnostics);
+            if (errors.Count == 0)
             {
                 Mutants = [.. Mutants.Where(mutant => !_refused.Contains(mutant.Id))];
                 return image.ToArray();
             }
 
-            var errors = emitted.Diagnostics.Where(found => found.Severity == DiagnosticSeverity.Error).ToList();
             var before = _refused.Count;
             foreach (var error in errors) _refused.UnionWith(Around(error));
             if (_refused.Count == before) throw new InvalidOperationException(string.Join('\n', errors));
@@ -34,6 +37,9 @@ internal sealed partial class MutatedCore(bool hasHandMade = false)
 
         throw new InvalidOperationException("too much does not compile");
     }
+
+    private static List<Diagnostic> ErrorsAmong(IEnumerable<Diagnostic> diagnostics) =>
+        [.. diagnostics.Where(found => found.Severity == DiagnosticSeverity.Error)];
 
     private CSharpCompilation Build(string root, string? folder)
     {
