@@ -16,7 +16,7 @@ public sealed class MuseumSearch
 
     /// <summary>Else only some that are found and shrunk in a second or two, and nothing is written.</summary>
     private static readonly string Wanted =
-        Asked ?? "a-promise-is-not-written,running-resources-are-not-probed,a-stop-under-way-counts-as-done";
+        Asked ?? "quorum-is-never-lost,running-resources-are-not-probed,a-stop-under-way-counts-as-done";
 
     [Fact]
     public void Each_is_found_by_a_blind_search_and_shrinks()
