@@ -78,6 +78,7 @@ public sealed partial class TutorialTests : IDisposable
         start.ArgumentList.Add(command);
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("GIT_")).ToArray())
             start.Environment.Remove(name);
+        start.Environment.Remove("RunAnalyzers"); // ./test sets it, and a reader does not.
         start.Environment["CustomAfterMicrosoftCommonTargets"] =
             Path.Combine(ProgramRun.Root, "tests/Cli.Tests/unchanged-projects.targets");
         start.Environment["OriginalTree"] = ProgramRun.Root;
