@@ -5,6 +5,7 @@ using static Ocf.Tests.ThreadPriorities;
 namespace Ocf.Tests;
 
 /// <summary>LV7: a busy node shares the processors with its programs, and they cannot hold up its heartbeats.</summary>
+[Collection(typeof(AloneCollection))]
 public sealed class SporadicPriorityTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
