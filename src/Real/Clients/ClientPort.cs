@@ -25,6 +25,9 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     public IMessageReader Codec => codec;
 
+    /// <summary>Whether so many requests wait for the node that the next one must wait in its socket.</summary>
+    public Func<bool> IsCrowded { get; init; } = () => false;
+
     /// <summary>Begins a session without a socket.</summary>
     /// <returns>What its calls name.</returns>
     public ulong Open(IClientSession session)

@@ -65,6 +65,8 @@ internal sealed class ClientSession(
 
                 if (ask?.Request is ClientRequest { Needs: ClientAccess.Use })
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
+                // Else a program could fill the queue by asking a little on each of ever new connections.
+                if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
                 if (ask?.Request is ChangeState change) ask = ask with { Request = Signed(change) };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)

@@ -35,6 +35,15 @@ internal sealed class Mailbox(IGate gate)
         return true;
     }
 
+    public int Asked
+    {
+        get
+        {
+            using var hold = new GateHold(gate);
+            return _asked.Count;
+        }
+    }
+
     public void PostAsked(Work work)
     {
         using var hold = new GateHold(gate);

@@ -20,6 +20,9 @@ internal sealed class NodePump : IDisposable
     /// </summary>
     public static readonly TimeSpan ProgramShare = TimeSpan.FromMilliseconds(2);
 
+    /// <summary>With so many requests in the queue, each connection adds only one until the queue has passed.</summary>
+    public const int MaxAsked = 1024;
+
     private readonly Mailbox _mailbox;
     private readonly Work[] _batch = new Work[BatchSize];
     private readonly RealClock _clock;
@@ -76,6 +79,8 @@ internal sealed class NodePump : IDisposable
 
     /// <summary>Runs on the node's thread, after what programs have asked before.</summary>
     public void PostAsked(Action call) => _mailbox.PostAsked(new Work(WorkKind.Call, 0, default, null, call));
+
+    public bool IsCrowded() => _mailbox.Asked >= MaxAsked;
 
     public void PostDurable(long sequence) => _mailbox.PostDurable(sequence);
 

@@ -89,7 +89,10 @@ internal sealed class RealNode : IDisposable
             SawRole = (resource, isPromoted) => _voice?.TellRole(resource, isPromoted),
         };
         Stack = Composition.Build(configuration, self);
-        Clients = new ClientPort(Pump.PostAsked, Pump.PostAsked, Pump.Poller, Codec, Stack);
+        Clients = new ClientPort(Pump.PostAsked, Pump.PostAsked, Pump.Poller, Codec, Stack)
+        {
+            IsCrowded = Pump.IsCrowded,
+        };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients);
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
         _host = new NodeHost(self, Stack, ports, _voice);

@@ -95,8 +95,8 @@ internal sealed class ControlCommands
         }
     }
 
-    /// <summary>A clean stop of this node, which no program can veto.</summary>
-    public void Leave(TimeSpan patience) => _node.Pump.PostCommand(
+    /// <summary>A clean stop of this node, which no program can veto. It overtakes no release of a lock.</summary>
+    public void Leave(TimeSpan patience) => _node.Pump.PostAsked(
         new OperatorCommand(OperatorAction.Leave, _node.Self, 0) { IsForced = true, Patience = patience });
 
     private static ControlAnswer Tell(NextConfiguration running) =>

@@ -41,6 +41,23 @@ public sealed class ClientPortTests
     }
 
     [Fact]
+    public async Task Requests_wait_in_their_socket_while_the_queue_is_crowded()
+    {
+        using var local = new LocalNode().Start();
+        using var client = await local.ConnectAsync();
+        using var quick = new ManualResetEventSlim();
+        var node = local.Node;
+        for (var i = 0; i < 20 * NodePump.MaxAsked; i++) node.Pump.PostAsked(() => quick.Wait(NodePump.ProgramShare));
+        for (var call = 1UL; call <= 10; call++) await client.AskAsync(call, new WatchMembership());
+        await Task.Delay(200);
+        var before = new TaskCompletionSource<int>(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.Pump.PostAsked(() => before.SetResult(node.Stack.Of<MembershipWatch>().Watchers));
+        quick.Set();
+        Assert.Equal(0, await before.Task);
+        for (var call = 1UL; call <= 10; call++) Assert.Equal(call, (await client.HearAsync())?.Call);
+    }
+
+    [Fact]
     public async Task A_long_request_is_the_last_one_of_its_turn()
     {
         using var local = new LocalNode().Start();
