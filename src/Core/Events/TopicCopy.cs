@@ -17,7 +17,7 @@ internal sealed class TopicCopy(ComponentContext context)
     /// <summary>By their numbers.</summary>
     public SortedList<ulong, StateEntry> Events { get; } = [];
 
-    public IEnumerable<EventTold> All => Events.Keys.Select(number => Decode(number).Told);
+    public IEnumerable<EventTold> All => Events.Select(each => ToTold(each.Key, each.Value.Data.Unpack<EventHeader>()));
 
     public TopicHead Head { get; set; } = new(0, []);
 
@@ -29,14 +29,17 @@ internal sealed class TopicCopy(ComponentContext context)
         while (index > 0 && Events.GetKeyAtIndex(index - 1) > last) index--;
         for (; last < Head.Last && size < MaxAnswer; index++)
         {
-            var (next, generation) = index < Events.Count ? Decode(Events.GetKeyAtIndex(index)) : default;
-            Invariant.That(next is null || next.Number <= Head.Last);
-            var gap = (next?.Number - 1 ?? Head.Last) - last;
+            var isKept = index < Events.Count;
+            var number = isKept ? Events.GetKeyAtIndex(index) : Head.Last;
+            Invariant.That(number <= Head.Last);
+            var gap = (isKept ? number - 1 : number) - last;
             if (gap > 0 && told.Count > 0) break;
-            (lost, last) = (lost + gap, next?.Number ?? Head.Last);
-            if (next is null || next.Priority > read.Priority) continue;
-            if (generation != (place.Generation ?? Head.Generation)) continue;
-            if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, next.Subject))) continue;
+            (lost, last) = (lost + gap, number);
+            if (!isKept) continue;
+            var header = Events[number].Data.Unpack<EventHeader>();
+            if (header.Priority > read.Priority || header.Generation != (place.Generation ?? Head.Generation)) continue;
+            if (read.Subjects.Count > 0 && !read.Subjects.Any(filter => Matches(filter, header.Subject))) continue;
+            var next = ToTold(number, header);
             told.Add(next);
             size += Overhead + next.Text.Length + (next.Bytes?.Bytes.Length ?? 0);
         }
@@ -45,17 +48,15 @@ internal sealed class TopicCopy(ComponentContext context)
         return new EventsTold(lost, told, last);
     }
 
-    private (EventTold Told, ulong? Generation) Decode(ulong number)
+    private EventTold ToTold(ulong number, EventHeader header)
     {
         var entry = Events[number];
-        var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) =
-            entry.Data.Unpack<EventHeader>();
+        var (subject, publisher, priority, at, _, node, generation, _, isBinary, reference, _) = header;
         Invariant.That(generation is not null);
         var name = node is { } known && context.Knows(known) ? context.Configuration.NameOf(known) : "";
-        var told = new EventTold(
+        return new EventTold(
             number, isBinary ? "" : entry.Value, subject, priority, publisher, name, at, entry.Created, reference,
             isBinary ? new Payload(Convert.FromBase64String(entry.Value)) : null);
-        return (told, generation);
     }
 
     private static bool Matches(ReadOnlySpan<char> filter, ReadOnlySpan<char> subject) => filter switch
