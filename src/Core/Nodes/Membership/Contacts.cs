@@ -87,9 +87,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         var spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= spared;
         // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote),
-        // and a new life may have a new disk, whose vote does not count (a-slow-disk-is-kept-beside-a-new-disk).
-        if (!spared.IsEmpty && view is not null
-            && !HaveMostVotes(OwnGroup(out var isLeftOver) & view.InSameLifeAs(picture)) && !isLeftOver)
+        // and a newcomer may have a new disk, whose vote does not count (a-slow-disk-is-kept-beside-a-new-disk).
+        if (view is not null && !spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isOut) & view.Nodes) && !isOut)
             _nodes |= spared;
         Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes));
     }
