@@ -13,14 +13,15 @@ public sealed class HealthyNodeTests
             """
             ocf: 1
             name: gray
-            summary: The packets of the coordinator take up to three seconds.
+            summary: One member misses many packets of the coordinator, and then another one misses most.
             seeds: 1..60
             limit: 50s
             cluster:
               nodes: {count: 5}
               fencing: [{id: pdu, agent: "sim:power-switch"}]
             steps:
-              - {at: 30s, link: {from: n1, both-ways: true, latency: 0ms..3s}, for: 3m}
+              - {at: 20s, link: {from: n1, to: n3, loss: 30%}, for: 3m}
+              - {at: 30s, link: {from: n1, to: n2, loss: 70%}, for: 3m}
             expect:
               invariants: [no-needless-fencing]
             """,

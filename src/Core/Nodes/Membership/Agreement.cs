@@ -166,6 +166,12 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             return true;
         }
 
+        if (accept.IsNew && state.Contacts.LearnOfNewDisk(from))
+        {
+            GiveUp(effects);
+            return true;
+        }
+
         proposal.Add(from, accept);
         if (from == state.Self)
         {

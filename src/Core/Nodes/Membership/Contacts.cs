@@ -18,6 +18,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private readonly BrokenLinks _broken = new();
     private NodeSet _nodes = NodeSet.Of(self);
     private NodeSet _heard;
+    private NodeSet _spared;
+    private NodeSet _newDisks;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
     private bool _isExcluded;
@@ -84,12 +86,11 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
         _lossy = view?.Level >= DoubtsSince ? FindLossy(links) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
-        var spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
-        _nodes -= spared;
-        // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote),
-        // and a newcomer may have a new disk, whose vote does not count (a-slow-disk-is-kept-beside-a-new-disk).
-        if (view is not null && !spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isOut) & view.Nodes) && !isOut)
-            _nodes |= spared;
+        _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
+        _nodes -= _spared;
+        // A node that is heard may not be ready to join (a-slow-disk-is-kept-while-a-rebooted-member-cannot-vote).
+        if (!_spared.IsEmpty && !HaveMostVotes(OwnGroup(out var isLeftOver) - _newDisks) && !isLeftOver)
+            (_nodes, _spared) = (_nodes | _spared, NodeSet.Empty);
         Invariant.That(_nodes.Contains(self) && _heard.Contains(_nodes));
     }
 
@@ -140,7 +141,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (view is null) return false;
         if (view.Id != _latest.View)
         {
-            _latest = (view.Id, now);
+            (_latest, _newDisks) = ((view.Id, now), NodeSet.Empty);
             effects.After(configuration.Timing.Consensus, LookDue.Instance);
         }
 
@@ -164,6 +165,18 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (_replacedAt is null) effects.After(configuration.Timing.Token, LookDue.Instance);
         _replacedAt ??= now;
         return now - _replacedAt.Value >= configuration.Timing.Token;
+    }
+
+    /// <summary>
+    /// The vote of a node with a new disk does not count yet. True if that is news while a slow disk is left out: the
+    /// view may need that one after all (a-slow-disk-is-kept-beside-a-new-disk).
+    /// </summary>
+    public bool LearnOfNewDisk(NodeId node)
+    {
+        Invariant.That(!_spared.Overlaps(_nodes));
+        var isNews = !_newDisks.Contains(node);
+        _newDisks += node;
+        return isNews && !_spared.IsEmpty;
     }
 
     public void Take(ClusterConfiguration next) => configuration = next;
