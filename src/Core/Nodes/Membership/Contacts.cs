@@ -69,7 +69,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         var excluded = view?.Level >= DoubtsSince && (Members.IsEmpty || Members.Contains(self))
             ? links.ExcludedFrom(view, isSpent)
             : NodeSet.Empty;
-        excluded |= Refused(picture, refused, picture.Reachable - excluded);
+        // A stalled disk keeps a node from taking its refusals back (a-deposed-coordinator-keeps-no-node-out).
+        excluded |= Refused(picture, refused, picture.Reachable - excluded - (SlowDisks - Members - self));
         if (HasBeenReplaced(now, view, effects)) excluded += self;
         _isExcluded = excluded.Contains(self);
         // What an excluded node says it hears may be long gone.

@@ -17,7 +17,9 @@ namespace Ocf.Scenarios;
 internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLasted)
 {
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
-    private NodeSet _hadQuorum;
+
+    // By node: the last of its lives in which it had quorum; zero if there is none.
+    private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
 
     // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
@@ -50,12 +52,15 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     {
         ref var since = ref _unquorateSince[node.Index];
         var hasWaited = truth.Now - since > truth.Cluster.Timing.Patience.Ticks;
-        if (truth.Quorate(node)) (_hadQuorum, since) = (_hadQuorum + node, null);
-        else if (_hadQuorum.Contains(node)) since ??= truth.Now;
+        if (truth.Quorate(node)) (_quorateLife[node.Index], since) = (truth.LifeOf(node), null);
+        else if (_quorateLife[node.Index] > 0) since ??= truth.Now;
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
 
-    /// <summary>A node that is well keeps its quorum while the nodes that are well have most votes.</summary>
+    /// <summary>
+    /// A node that is well keeps its quorum while the nodes that are well have most votes. With wait-for-all
+    /// a new life needs all nodes (a-restarted-node-waits-for-a-stalled-disk-without-quorum).
+    /// </summary>
     private bool MayLoseQuorum(NodeId node)
     {
         // Until all its members have new votes, a view counts by the old ones.
@@ -68,6 +73,8 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
             if (DiskOf(each) != _countedDisk[each.Index]) uncounted += each;
         }
 
+        if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
+            && !well.Contains(truth.Cluster.MemberNodes)) return true;
         // A link that is down may cost either end, also if the other end is slower than this one.
         foreach (var other in truth.Cluster.AllNodes - well)
         foreach (var third in well - node)
