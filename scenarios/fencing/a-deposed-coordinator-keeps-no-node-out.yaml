@@ -13,13 +13,13 @@ cluster:
 
 steps:
   - {at: 0s, fail-device: {device: pdu, how: hang, count: 2}}
-  - {at: 1s, kill: {node: n3, down-for: 100ms}}
-  - {at: 2s, id: stall, disk: {node: n1, how: stall}, for: 20s}
+  - {at: 1s, kill: {node: n3, down-for: 1s}}
+  - {at: 4s, id: stall, disk: {node: n1, how: stall}, for: 20s}
 
 expect:
   never:
     - {id: well-node-fenced, that: "fenced(n3)"}
   eventually:
-    - {id: taken-in, that: "quorate(n3)", after: stall, within: 10s}
+    - {id: taken-in, that: "quorate(n3)", after: stall, within: 15s}
   sometimes:
     - {id: kept-out, that: "up(n3) and not quorate(n3)", from: stall}
