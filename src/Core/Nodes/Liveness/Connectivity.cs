@@ -57,6 +57,23 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return ends - node;
     }
 
+    /// <summary>Those of the nodes that lose large packets on several links, in either direction.</summary>
+    public NodeSet NarrowAmong(NodeSet nodes)
+    {
+        var narrow = NodeSet.Empty;
+        foreach (var node in nodes & Reachable)
+        {
+            var ends = Said[node.Index].Narrow & Reachable;
+            foreach (var peer in Reachable)
+                if (Said[peer.Index].Narrow.Contains(node))
+                    ends += peer;
+            if (ends.Count > 1) narrow += node;
+        }
+
+        Invariant.That(nodes.Contains(narrow));
+        return narrow;
+    }
+
     /// <summary>The picture as if there were no other nodes than these.</summary>
     public Connectivity Among(NodeSet nodes)
     {

@@ -19,7 +19,7 @@ public sealed class HeartbeatLiveness(
     private readonly FailureDetector _peers = new(members - self, timing, detectors);
     private readonly DiskWatch _disk = new(timing);
     private readonly RoundTrips _trips = new(self, members);
-    private readonly SizeProbes _probes = new();
+    private readonly SizeProbes _probes = new(self);
     private readonly Farewell _farewell = new(timing);
     private readonly Fitness _fitness = new(configuration, timing);
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
@@ -150,7 +150,7 @@ public sealed class HeartbeatLiveness(
         if (heartbeat.Incarnation > peer.Incarnation)
         {
             peer = peer.Next(heartbeat.Incarnation, _peers.Lossy.Contains(from));
-            _probes.Forget(from);
+            if (heartbeat.Level < SizeProbes.Level) _probes.Forget(from);
         }
 
         if (heartbeat.Echo is { } echo) _trips.Hear(now, from, heartbeat.Round, echo);
@@ -276,10 +276,11 @@ public sealed class HeartbeatLiveness(
         var round = 1 + _beats / BeatHistory.BeatsInRound;
         var (said, isSlow, narrow) = (_heard[self.Index], _peers.Processor.IsSlow, _probes.Settled & Doubts);
         if (said.Round != round || said.Hears != Hears || said.Doubts != Doubts || said.HasSlowProcessor != isSlow
-            || said.Narrow != narrow || !ReferenceEquals(_told, _beacon))
+            || said.Narrow != narrow || said.HasStalled != _probes.HasStalled || !ReferenceEquals(_told, _beacon))
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
-                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow);
+                _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow,
+                _probes.HasStalled);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

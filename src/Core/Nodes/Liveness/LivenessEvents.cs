@@ -17,6 +17,7 @@ namespace Ocf.Nodes;
 /// <param name="HasSlowProcessor">Many alarms of the sender are late.</param>
 /// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
 /// <param name="Narrow">Those of the doubted nodes of which the sender has long got no large packets.</param>
+/// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -31,7 +32,8 @@ public sealed partial record Heartbeat(
     [Since(2)] NodeSet Refuses = default,
     [Since(2)] bool HasSlowProcessor = false,
     [Since(2)] Echo? Echo = null,
-    [Since(2)] NodeSet Narrow = default) : Message
+    [Since(2)] NodeSet Narrow = default,
+    [Since(2)] bool HasStalled = false) : Message
 {
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
@@ -51,7 +53,8 @@ public sealed partial record Heartbeat(
         && Configuration == other.Configuration;
 
     internal bool JudgesAs(Heartbeat other) =>
-        Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow;
+        Doubts == other.Doubts && HasSlowProcessor == other.HasSlowProcessor && Narrow == other.Narrow
+        && HasStalled == other.HasStalled;
 }
 
 /// <summary>"I leave on purpose": spares the others the wait for my silence.</summary>

@@ -5,13 +5,13 @@ namespace Ocf.Nodes;
 /// <summary>
 /// Finds links that carry heartbeats and lose large packets (paper 4.2.1), as a router with a small MTU does. When a
 /// delivery stalls, each of its two ends asks the other for a large and a small probe. If only small ones come, both
-/// ends test all their links, which shows the end that is at fault.
+/// ends test all their links, which shows the end that is at fault. <see cref="RoutineProbes"/> begin such tests too.
 /// </summary>
 /// <remarks>
 /// One large probe ends a test, and the next pair is asked for when the last has come. More probes would fill a slow
 /// link, and stall more deliveries (probes-do-not-choke-a-slow-network).
 /// </remarks>
-internal sealed class SizeProbes
+internal sealed class SizeProbes(NodeId self)
 {
     public const int Level = 2;
 
@@ -22,6 +22,10 @@ internal sealed class SizeProbes
 
     private static readonly SizeProbe Small = new();
     private static readonly SizeProbe Large = new(new Payload(new byte[SizeProbe.MaxPadding]));
+    private static readonly SizeProbe RoutineSmall = Small with { IsRoutine = true };
+    private static readonly SizeProbe RoutineLarge = Large with { IsRoutine = true };
+
+    private readonly RoutineProbes _routine = new(self);
 
     // By node index: the small probes in a row that came without a large one.
     private int[] _missed = [];
@@ -29,6 +33,7 @@ internal sealed class SizeProbes
     private NodeSet _awaited;
     private NodeSet _proven;
     private NodeSet _losing;
+    private NodeSet _stalled;
     private int _beats;
     private int _steadyBeats;
 
@@ -41,20 +46,27 @@ internal sealed class SizeProbes
     /// </summary>
     public NodeSet Settled => _steadyBeats == BeatsInToken ? Narrow : NodeSet.Empty;
 
+    /// <summary>A delivery has stalled on one of the settled links. Until then they harm nothing.</summary>
+    public bool HasStalled => Settled.Overlaps(_stalled);
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case DeliveryStalled stalled:
-                _tested |= stalled.Peers - _proven;
+                OnStalled(stalled.Peers);
                 break;
             case ProbesAsked { IsForAll: true }:
                 TestAll();
                 break;
-            case ProbesAsked:
+            case ProbesAsked asked:
+                if (asked.HasStalled) OnStalled(NodeSet.Of(input.From));
                 _tested |= NodeSet.Of(input.From) - _proven;
                 effects.Send(input.From, Large);
                 effects.Send(input.From, Small);
+                break;
+            case SizeProbe { IsRoutine: true } probe:
+                _routine.Hear(input.From, probe);
                 break;
             case SizeProbe probe:
                 Hear(input.From, probe, effects);
@@ -71,29 +83,57 @@ internal sealed class SizeProbes
         _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
         Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
         _beats = (_beats + 1) % BeatsOfProof;
-        if (_beats == 0) _proven = NodeSet.Empty;
+        if (_beats == 0) (_proven, _stalled) = (NodeSet.Empty, _stalled & (_tested | Narrow));
         if (_beats % BeatsInToken == 0) _awaited = NodeSet.Empty; // The question or the answer may have been lost.
-        _tested = (_tested | _losing) & peers;
-        foreach (var peer in _tested)
-            if (heard[peer.Index] is { HasSlowProcessor: true } or { Level: < Level })
-                _tested -= peer;
-        if (!_awaited.Contains(_tested)) effects.Send(_tested - _awaited, new ProbesAsked(IsForAll: false));
+        foreach (var peer in _routine.TakeIncomplete())
+            (MissedOf(peer), _tested, _proven) = (Math.Max(1, MissedOf(peer)), _tested + peer, _proven - peer);
+        _tested = AbleToAnswer((_tested | _losing) & peers, heard);
+        foreach (var peer in _tested - _awaited) effects.Send(peer, new ProbesAsked(false, _stalled.Contains(peer)));
         _awaited |= _tested;
+        var routine = AbleToAnswer(_routine.BesideNewBreaks(peers, heard), heard);
+        if (_beats == 0) routine |= _routine.BeginPeriod(AbleToAnswer(peers, heard));
+        effects.Send(routine, RoutineLarge);
+        effects.Send(routine, RoutineSmall);
         Invariant.That(Narrow.Contains(_losing));
     }
 
-    /// <summary>A new life may be on another machine, which answers no probe before it has joined.</summary>
+    /// <summary>A life on a new disk answers no probe before it has joined. Any other must pass a test.</summary>
     public void Forget(NodeId peer)
     {
         Invariant.That(!_losing.Contains(peer) || peer.Index < _missed.Length);
-        if (peer.Index < _missed.Length) _missed[peer.Index] = 0;
-        (_losing, Narrow) = (_losing - peer, Narrow - peer);
+        (MissedOf(peer), _losing, Narrow) = (0, _losing - peer, Narrow - peer);
+    }
+
+    private ref int MissedOf(NodeId peer)
+    {
+        Invariant.That(peer != self);
+        NodeSet.Of(peer).MakeRoomIn(ref _missed);
+        return ref _missed[peer.Index];
+    }
+
+    private NodeSet AbleToAnswer(NodeSet peers, Heartbeat[] heard)
+    {
+        Invariant.That(!peers.Contains(self));
+        foreach (var peer in peers)
+            if (heard[peer.Index] is { HasSlowProcessor: true } or { Level: < Level })
+                peers -= peer;
+        return heard[self.Index].Level < Level ? NodeSet.Empty : peers;
+    }
+
+    /// <summary>
+    /// The first stall has a proven link tested again. That tells the other end, which may be the only one to miss
+    /// large packets.
+    /// </summary>
+    private void OnStalled(NodeSet peers)
+    {
+        _proven -= peers - _stalled;
+        (_tested, _stalled) = (_tested | (peers - _proven), _stalled | peers);
+        Invariant.That((_tested | _proven).Contains(peers));
     }
 
     private void Hear(NodeId from, SizeProbe probe, Effects effects)
     {
-        NodeSet.Of(from).MakeRoomIn(ref _missed);
-        ref var missed = ref _missed[from.Index];
+        ref var missed = ref MissedOf(from);
         if (probe.Padding.Bytes.IsEmpty) (missed, _awaited) = (Math.Min(missed + 1, MissedToDoubt), _awaited - from);
         else (missed, _tested, _proven) = (-1, _tested - from, _proven + from); // The small probe of its pair follows.
         var losing = missed == MissedToDoubt ? _losing + from : _losing - from;
@@ -110,13 +150,16 @@ internal sealed class SizeProbes
 
 /// <summary>Asks for a large and a small <see cref="SizeProbe"/>.</summary>
 /// <param name="IsForAll">Large probes of the receiver were lost, so it is to test all its links.</param>
+/// <param name="HasStalled">A message between the two nodes was repeated in vain.</param>
 [Wire(1, 5), Since(SizeProbes.Level)]
-public sealed partial record ProbesAsked(bool IsForAll) : Message;
+public sealed partial record ProbesAsked(bool IsForAll, bool HasStalled = false) : Message;
 
 /// <summary>Shows that packets of its size come through.</summary>
 /// <param name="Padding">Empty, or enough to fill the largest packet that a node sends.</param>
+/// <param name="IsRoutine">The receiver has not asked for this probe.</param>
 [Wire(1, 6), Since(SizeProbes.Level)]
-public sealed partial record SizeProbe([Max(SizeProbe.MaxPadding)] Payload Padding = default) : Message
+public sealed partial record SizeProbe([Max(SizeProbe.MaxPadding)] Payload Padding = default, bool IsRoutine = false)
+    : Message
 {
     public const int MaxPadding = 1232;
 }

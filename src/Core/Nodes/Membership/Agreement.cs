@@ -254,7 +254,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         Invariant.That(proposal.Epoch == promise.Epoch && promise.Founder == state.Self);
         var contacts = state.Contacts;
-        var yielding = contacts.Dispensable | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
+        var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
         var view = proposal.ToView(state.Self, yielding);
         Invariant.That(view.Level == promise.Level); // What is in force must outlive each member.
         Proposal = null;

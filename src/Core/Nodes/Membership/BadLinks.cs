@@ -23,7 +23,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
 
     /// <summary>
     /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst
-    /// of losses, and delay each agreement. A member stays as long as no contact is lost and large packets pass.
+    /// of losses, and delay each agreement. A member stays as long as no contact is lost and no delivery stalls.
     /// Where the others are no majority, these nodes are as good as any.
     /// </summary>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
@@ -71,5 +71,6 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         return true;
     }
 
-    private NodeSet HeardInFullBy(NodeId node) => picture.Said[node.Index].Hears - picture.Said[node.Index].Narrow;
+    private NodeSet HeardInFullBy(NodeId node) =>
+        picture.Said[node.Index] is var said && said.HasStalled ? said.Hears - said.Narrow : said.Hears;
 }

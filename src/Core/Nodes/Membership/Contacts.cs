@@ -19,6 +19,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     private NodeSet _nodes = NodeSet.Of(self);
     private NodeSet _heard;
     private NodeSet _spared;
+    private NodeSet _narrow;
     private NodeSet _newDisks;
     private (ViewId View, Instant Since) _latest;
     private bool _hasEarlierRelease;
@@ -48,6 +49,12 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     /// <summary>The same, if the others have most votes without them; else none.</summary>
     public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
+
+    /// <summary>
+    /// Members that the next failover will leave out, for a slow disk or lost large packets. They must not coordinate
+    /// then, because a new coordinator does not know what they run.
+    /// </summary>
+    public NodeSet UnfitToLead => Dispensable | _narrow;
 
     /// <summary>The best connected group has most votes, with the owner or not. False for an excluded owner.</summary>
     public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
@@ -86,6 +93,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
         _lossy = view?.Level >= DoubtsSince ? FindLossy(links) : NodeSet.Empty;
+        var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
+        _narrow = hasSuccessor ? picture.NarrowAmong(_lossy & Members) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;

@@ -42,6 +42,10 @@ internal sealed class Grace(MembershipState state)
         var timing = state.Timing;
         var grace = isLeftOver ? timing.Consensus : TimeSpan.Zero;
         if (state.IsView(group)) return state.IsRenewalDue ? grace : timing.Consensus;
+        // The coordinator may only be the first to miss a dead node. A proposal of another member would fail, and cost
+        // the coordinator its knowledge of what lost nodes run (lost-large-packets-are-found-before-a-failover).
+        if (state is { View.Coordinator: var coordinator, Contacts: { HasLostMember: true, HasGoneMember: false } }
+            && state.Contacts.WithOpenBreaks.Contains(coordinator)) return grace + timing.Join;
         if (group == state.View?.Nodes || state.Contacts.HasLostMember) return grace;
         if (group == state.Contacts.Nodes) return grace + timing.Join;
         // A majority fences a node that has not joined within the patience, so the agreement must begin before that.

@@ -209,6 +209,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
         {
             var founder = _promise.Founder;
             var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
+            // Its view would not come through (a-node-that-loses-large-packets-stays-out-after-a-reboot).
+            waits &= isLeftOver || _state.Connectivity?.NarrowAmong(NodeSet.Of(founder) - group).IsEmpty != false;
             if (waits && _state.LifeOf(founder) == _promise.FounderLife) return;
             _state.Phase = MembershipPhase.Stable;
         }
@@ -238,8 +240,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
 
-    /// <summary>The coordinator has a slow disk. The next view has it as the youngest member.</summary>
-    private bool IsHandOverDue => View is { } view && _state.Contacts.Dispensable.Contains(view.Coordinator);
+    /// <summary>The next view has the present coordinator as the youngest member.</summary>
+    private bool IsHandOverDue => View is { } view && _state.Contacts.UnfitToLead.Contains(view.Coordinator);
 
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>
     private void Await(NodeId leader, TimeSpan deadline, Instant now, Effects effects)

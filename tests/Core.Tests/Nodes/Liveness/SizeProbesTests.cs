@@ -10,7 +10,7 @@ public sealed class SizeProbesTests
     private int _probes;
 
     [Fact]
-    public void Probes_are_sent_only_for_a_stall_and_are_few_if_they_arrive()
+    public void Probes_are_asked_for_only_after_a_stall_and_are_few_if_they_arrive()
     {
         Narrow((_, _) => false);
         _cluster.RunSeconds(5);
@@ -71,6 +71,24 @@ public sealed class SizeProbesTests
         Assert.Equal(5, Members);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Routine_probes_find_a_narrow_node_which_stays_until_a_delivery_stalls(bool isSender)
+    {
+        _cluster.RunSeconds(5);
+        Narrow((from, to) => (isSender ? from : to).Index == 2);
+        _cluster.RunSeconds(26);
+        Assert.StartsWith("gets no large packets from", Assert.Single(WarningsOf(isSender ? 0 : 2)));
+        Assert.Equal(5, Members);
+
+        // Only the sender of the lost packets sees the stall, and only their receiver misses probes.
+        if (isSender) _cluster.Nodes[2].Raise(new DeliveryStalled(NodeSet.Of(new NodeId(0))));
+        else Stall();
+        _cluster.RunSeconds(1);
+        Assert.Equal(4, Members);
+    }
+
     private int Members => _cluster.Views.Last(each => each.Node.Index == 0).View.Nodes.Count;
 
     private void Stall() => _cluster.Nodes[0].Raise(new DeliveryStalled(NodeSet.Of(new NodeId(2))));
@@ -78,7 +96,7 @@ public sealed class SizeProbesTests
     private void Narrow(Func<NodeId, NodeId, bool> isNarrow) => _cluster.Lose = (from, to, message) =>
     {
         if (message is not SizeProbe probe) return false;
-        _probes++;
+        if (!probe.IsRoutine) _probes++;
         return !probe.Padding.Bytes.IsEmpty && isNarrow(from, to);
     };
 

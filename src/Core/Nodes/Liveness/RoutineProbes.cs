@@ -1,0 +1,60 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Chooses the links that get a pair of <see cref="SizeProbe"/> though no delivery has stalled (paper 4.2.1). To probe
+/// all links all the time would cost as much as the heartbeats.
+/// </summary>
+internal sealed class RoutineProbes(NodeId self)
+{
+    private NodeSet _lastEnds;
+    private NodeSet _probedEnds;
+    private NodeSet _small;
+    private NodeSet _large;
+
+    public void Hear(NodeId from, SizeProbe probe)
+    {
+        Invariant.That(probe.IsRoutine && from != self);
+        if (probe.Padding.Bytes.IsEmpty) _small += from;
+        else _large += from;
+    }
+
+    /// <summary>The peers of which only the small probe has come since the last beat.</summary>
+    public NodeSet TakeIncomplete()
+    {
+        var incomplete = _small - _large;
+        _small = _large = NodeSet.Empty;
+        return incomplete;
+    }
+
+    /// <summary>
+    /// The next peer by number. That ring enters and leaves each node and each site, so their faults are known in time
+    /// (lost-large-packets-are-found-before-a-failover).
+    /// </summary>
+    public NodeSet BeginPeriod(NodeSet peers)
+    {
+        Invariant.That(!peers.Contains(self));
+        _probedEnds &= _lastEnds;
+        var later = peers - NodeSet.FirstNodes(self.Index);
+        return peers.IsEmpty ? peers : NodeSet.Of((later.IsEmpty ? peers : later).Lowest);
+    }
+
+    /// <summary>
+    /// The other links of the ends of a link that has been broken for two beats. They may show which end is at fault
+    /// (the-end-of-a-cut-that-loses-large-packets-is-left-out).
+    /// </summary>
+    /// <param name="heard">By node index: the last heartbeat of each node.</param>
+    public NodeSet BesideNewBreaks(NodeSet peers, Heartbeat[] heard)
+    {
+        Invariant.That(heard[self.Index].Hears.Contains(peers));
+        var (alive, ends) = (peers + self, NodeSet.Empty);
+        foreach (var peer in peers) alive |= heard[peer.Index].Hears;
+        foreach (var node in peers + self)
+            if (alive - heard[node.Index].Hears - node is { IsEmpty: false } missed)
+                ends |= missed + node;
+        var due = (ends & _lastEnds) - _probedEnds;
+        (_lastEnds, _probedEnds) = (ends, _probedEnds | due);
+        return due.Contains(self) ? peers : due & peers;
+    }
+}
