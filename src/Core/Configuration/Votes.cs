@@ -6,19 +6,24 @@ namespace Ocf.Configuration;
 internal readonly struct Votes
 {
     private readonly int[] _of;
+    private readonly NodeSet _withOne;
 
     public Votes(IReadOnlyList<NodeConfiguration> nodes)
     {
         _of = new int[nodes.Count];
-        for (var i = 0; i < _of.Length; i++) All += _of[i] = nodes[i].Votes;
+        foreach (var node in NodeSet.FirstNodes(_of.Length))
+        {
+            All += _of[node.Index] = nodes[node.Index].Votes;
+            if (_of[node.Index] == 1) _withOne += node;
+        }
     }
 
     public int All { get; }
 
     public int Of(NodeSet members)
     {
-        var votes = 0;
-        foreach (var node in members & NodeSet.FirstNodes(_of.Length)) votes += _of[node.Index];
+        var votes = (members & _withOne).Count;
+        foreach (var node in (members - _withOne) & NodeSet.FirstNodes(_of.Length)) votes += _of[node.Index];
         return votes;
     }
 

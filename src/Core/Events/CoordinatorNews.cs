@@ -144,7 +144,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
         Invariant.That(_due.Count == 0 && _underWay == 0 && view is not null);
         _phase = Phase.Publishing;
         if (_numbersLives) CompareLives(view);
-        var published = topics.EventsOf(Topics.Membership) is [.., var last] ? ViewOf(last.Text) : ViewId.None;
+        var published = ViewOf(topics.LastTextOf(Topics.Membership) ?? "");
         foreach (var (id, news) in _views)
             if (id.CompareTo(published) > 0 && id.CompareTo(_published) > 0)
                 _due.Enqueue(news);
@@ -165,8 +165,7 @@ internal sealed class CoordinatorNews(ComponentContext node, TopicReaders topics
             orderby member.Node.Index
             select $"{node.Configuration.NameOf(member.Node)}:{member.Incarnation}";
         var line = $"lives={string.Join(',', lives)}";
-        if (topics.EventsOf(Topics.Lives) is not [.., var last] || last.Text != line)
-            _due.Enqueue(new(Topics.Lives, "lives", line));
+        if (topics.LastTextOf(Topics.Lives) != line) _due.Enqueue(new(Topics.Lives, "lives", line));
     }
 
     private void CompareNodes(SortedDictionary<string, string> said)

@@ -19,6 +19,8 @@ internal sealed class TopicCopy(ComponentContext context)
 
     public IEnumerable<EventTold> All => Events.Select(each => ToTold(each.Key, each.Value.Data.Unpack<EventHeader>()));
 
+    public string? LastText => Events.Count == 0 ? null : Events.GetValueAtIndex(Events.Count - 1).Value;
+
     public TopicHead Head { get; set; } = new(0, []);
 
     /// <summary>The events that follow what a program knows, up to the next gap. Both may be none.</summary>

@@ -30,6 +30,8 @@ internal sealed class TopicReaders(ComponentContext context)
     public IReadOnlyList<EventTold> EventsOf(string topic) =>
         [.. _topics.GetValueOrDefault(Topics.KeyOf(topic))?.All ?? []];
 
+    public string? LastTextOf(string topic) => _topics.GetValueOrDefault(Topics.KeyOf(topic))?.LastText;
+
     public void Read(ReadEvents read, Effects effects) =>
         Read(new Reader(read, [.. read.Places.Select(place => (Topics.KeyOf(place.Topic), place))]), effects);
 

@@ -85,8 +85,8 @@ public sealed class NodeHost
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
         Write(_boot = StoreOwner.Note(last, incarnation, level, Self, configuration));
         var started = StoreOwner.StartOf(_boot) with { Boot = machine, Date = date, Speaks = Speaks, Level = level };
-        for (var i = 0; i < _stack.Components.Length; i++)
-            Tell(i, _routes.RecordsOf(i, records) is [_, ..] own ? started with { Records = own } : started, _written);
+        foreach (var (component, own) in _routes.ByOwner(records).Index())
+            Tell(component, own is null ? started : started with { Records = own }, _written);
         Drain();
     }
 

@@ -69,15 +69,14 @@ public sealed class Routes
         return family < _byFamily.Length ? _byFamily[family] : -1;
     }
 
-    /// <summary>Those of a store's records that belong to a component, in the same order.</summary>
-    public IReadOnlyList<Record> RecordsOf(int component, IReadOnlyList<Record> records)
+    /// <summary>By component: its own records in a store, in the same order; null if it has none.</summary>
+    public List<Record>?[] ByOwner(IReadOnlyList<Record> records)
     {
-        Invariant.That(component >= 0);
-        List<Record>? own = null;
-        for (var i = 0; i < records.Count; i++)
-            if (OwnerOf(records[i].Tag) == component)
-                (own ??= []).Add(records[i]);
-        return own ?? (IReadOnlyList<Record>)[];
+        var owned = new List<Record>?[Kinds.Length];
+        foreach (var record in records)
+            if (OwnerOf(record.Tag) is >= 0 and var owner)
+                (owned[owner] ??= []).Add(record);
+        return owned;
     }
 
     private int[] FindHearers(Type type) =>

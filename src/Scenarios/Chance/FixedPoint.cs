@@ -16,11 +16,21 @@ internal static class FixedPoint
     /// <summary>The largest multiple of its minimum that a heavy-tailed draw may reach.</summary>
     private const long TailLimit = 1000;
 
+    private const int MaxPower = 10;
+    private const int KeptPlaces = 10;
+
     // 2 ^ (2 ^ -i) for i = 1, 2, ... with 16 places.
     private static readonly long[] Roots =
     [
         92682, 77936, 71468, 68438, 66971, 66250, 65892, 65714,
         65625, 65580, 65558, 65547, 65542, 65539, 65537, 65537,
+    ];
+
+    // By the whole part of a power and its first places: the factor for these. Each packet may need a power.
+    private static readonly int[] Beginnings =
+    [
+        .. from first in Enumerable.Range(0, MaxPower << KeptPlaces)
+           select (int)WithRoots(One << (first >> KeptPlaces), first << 16 - KeptPlaces, 0, KeptPlaces),
     ];
 
     /// <summary>-ln(fraction / 2^32).</summary>
@@ -36,8 +46,8 @@ internal static class FixedPoint
         long places = 0;
         for (var place = 0; place < 16; place++)
         {
-            mantissa = mantissa * mantissa >> 31;
-            var carry = (int)(mantissa >> 32);
+            mantissa = unchecked(mantissa * mantissa) >> 31;
+            var carry = unchecked((int)(mantissa >> 32));
             mantissa >>= carry;
             places = places << 1 | (long)carry;
         }
@@ -49,9 +59,15 @@ internal static class FixedPoint
     public static long Power(long least, long log, long exponentThousandths)
     {
         var power = log * 1000 / exponentThousandths;
-        if (power >> 16 >= 10) return least * TailLimit;
-        var factor = One << (int)(power >> 16);
-        for (var i = 0; i < Roots.Length; i++) factor = factor * (One + (Roots[i] - One) * (power >> 15 - i & 1)) >> 16;
+        if (power >> 16 >= MaxPower) return least * TailLimit;
+        var factor = WithRoots(Beginnings[power >> 16 - KeptPlaces], power, KeptPlaces, 16);
         return least * Math.Min(factor, TailLimit * One) >> 16;
+    }
+
+    /// <summary>The factor times the root for each of these binary places that the power has.</summary>
+    private static long WithRoots(long factor, long power, int first, int end)
+    {
+        for (var i = first; i < end; i++) factor = factor * (One + (Roots[i] - One) * (power >> 15 - i & 1)) >> 16;
+        return factor;
     }
 }

@@ -1,15 +1,21 @@
 namespace Ocf.Scenarios;
 
 /// <summary>The meters of one run, in either world.</summary>
-public sealed class MeterPanel(ITruth truth, Testbed testbed)
+public sealed class MeterPanel
 {
-    private readonly (string Name, IMeter Meter)[] _meters =
-        [.. testbed.Metrics.Select(metric => (metric.Name, metric.Begin(truth)))];
+    private readonly (string Name, IMeter Meter)[] _meters;
+    private readonly IMeter[] _looking;
+
+    public MeterPanel(ITruth truth, Testbed testbed)
+    {
+        _meters = [.. testbed.Metrics.Select(metric => (metric.Name, metric.Begin(truth)))];
+        _looking = [.. _meters.Select(each => each.Meter).Where(meter => meter is not Metric.LastLook)];
+    }
 
     /// <summary>Something has changed.</summary>
     public void Look()
     {
-        foreach (var (_, meter) in _meters) meter.Look();
+        foreach (var meter in _looking) meter.Look();
     }
 
     /// <summary>By the names of the metrics that the run had to do with.</summary>

@@ -16,7 +16,7 @@ public sealed record Metric(string Name, MetricUnit Unit, string Meaning, Func<I
         string name, MetricUnit unit, string meaning, Func<ITruth, IReadOnlyList<long>?> measure) =>
         new(name, unit, meaning, truth => new LastLook(truth, measure));
 
-    private sealed class LastLook(ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure) : IMeter
+    internal sealed class LastLook(ITruth truth, Func<ITruth, IReadOnlyList<long>?> measure) : IMeter
     {
         public void Look()
         {

@@ -149,11 +149,10 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
         foreach (var piece in snapshot.Pieces)
         {
-            foreach (var entry in piece.Entries) Put(entry);
+            foreach (var entry in piece.Entries) Replace(entry);
             foreach (var result in piece.Results) Keep(result);
         }
 
-        _changes.Clear();
         Invariant.That(Digest == snapshot.Head.Digest);
     }
 
@@ -244,14 +243,18 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             entry.Key, next.Value, At.Position, At.Position, next.Caller, true, [.. entry.Waiting.Skip(1)]), reason);
     }
 
-    public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set)
+    public void Put(StateEntry entry, StateChangeReason reason = StateChangeReason.Set) =>
+        _changes.Add(new StateChange(entry.Key, Replace(entry), entry, reason));
+
+    /// <summary>Returns the entry that had the key until now.</summary>
+    private StateEntry? Replace(StateEntry entry)
     {
         Invariant.That(entry.Created <= entry.Changed && (entry.Holder is not null || entry.Waiting.Count == 0));
         Invariant.That(entry.Changed <= At.Position);
         var known = _entries.Put(entry);
         if (known is not null) Account(known, -1);
         Account(entry, 1);
-        _changes.Add(new StateChange(entry.Key, known, entry, reason));
+        return known;
     }
 
     private void NoteCaller(ProgramCall caller)

@@ -50,6 +50,7 @@ internal sealed class StateReaders(ComponentContext node, StateMachine machine)
         _recent.Enqueue(change);
         if (_recent.Count > MaxRecent) _recentAfter = _recent.Dequeue().Revision;
         Invariant.That(_recentAfter < _recent.Peek().Revision);
+        if (_watches.Count == 0) return;
         foreach (var (_, watch) in _watches) Tell(watch, change, effects);
     }
 

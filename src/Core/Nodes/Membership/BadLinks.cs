@@ -7,6 +7,9 @@ namespace Ocf.Nodes;
 /// <param name="heard">The owner of the picture, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
 {
+    // Empty in most pictures, which then need no look at each pair of nodes.
+    private readonly NodeSet _ends = EndsIn(picture);
+
     /// <summary>
     /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by
     /// them too (a-lossy-node-with-many-votes-displaces-no-well-node).
@@ -15,10 +18,10 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     {
         Invariant.That(heard.Contains(peers));
         var lossy = NodeSet.Empty;
-        foreach (var node in heard)
+        foreach (var node in heard & _ends)
             if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
                 lossy += node;
-        return votes.AreMostlyWith(heard - lossy) ? lossy : NodeSet.Empty;
+        return lossy.IsEmpty || votes.AreMostlyWith(heard - lossy) ? lossy : NodeSet.Empty;
     }
 
     /// <summary>
@@ -31,7 +34,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     {
         Invariant.That(view.Contains(picture.Self));
         var members = view.Nodes;
-        if (!votes.AreMostlyWith(members)) return NodeSet.Empty;
+        if (_ends.IsEmpty || !votes.AreMostlyWith(members)) return NodeSet.Empty;
         // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
         var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
         foreach (var node in picture.Reachable | members)
@@ -44,6 +47,16 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
             if (IsInContactWithAll(node, others))
                 bad -= node;
         return bad;
+    }
+
+    private static NodeSet EndsIn(Connectivity picture)
+    {
+        Invariant.That(picture.Said.Length <= NodeSet.Capacity);
+        var ends = NodeSet.Empty;
+        foreach (var node in NodeSet.FirstNodes(picture.Said.Length))
+            if (picture.Said[node.Index].Doubts is { IsEmpty: false } doubts)
+                ends |= doubts + node;
+        return ends;
     }
 
     private bool IsBad(NodeId node, NodeSet members, NodeSet staying)

@@ -217,7 +217,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     {
         var candidates = among;
         foreach (var chosen in group) candidates &= _of[chosen.Index];
-        while (!candidates.IsEmpty)
+        while (!AreAllInContact(candidates))
         {
             var (best, most) = (candidates.Lowest, -1);
             var sound = candidates - _lossy;
@@ -232,6 +232,16 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
             group += best;
             candidates &= _of[best.Index];
         }
+
+        group |= candidates;
+    }
+
+    private bool AreAllInContact(NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            if (!(_of[node.Index] + node).Contains(nodes))
+                return false;
+        return true;
     }
 
     /// <summary>
@@ -257,8 +267,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// </summary>
     private NodeSet Refused(Connectivity picture, NodeSet own, NodeSet judges)
     {
-        var refused = NodeSet.Empty;
-        foreach (var node in _nodes)
+        var (named, refused) = (own, NodeSet.Empty);
+        foreach (var judge in judges) named |= picture.Said[judge.Index].Refuses;
+        foreach (var node in _nodes & named)
         {
             var count = 0;
             var peers = (Members.Contains(node) ? judges & Members : judges) - node;

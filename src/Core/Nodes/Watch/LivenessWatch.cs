@@ -35,6 +35,7 @@ public sealed class LivenessWatch(ComponentContext node) : IComponent, IDescribe
                 Invariant.That(judged.Peer != node.Self);
                 NodeSet.Of(judged.Peer).MakeRoomIn(ref _last);
                 _last[judged.Peer.Index] = judged.Evidence;
+                if (_watchers.Count == 0) break;
                 foreach (var watcher in _watchers)
                     effects.Answer(watcher, new LivenessTold([judged.Evidence]), isLast: false);
                 break;
