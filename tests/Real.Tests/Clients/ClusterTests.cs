@@ -51,6 +51,8 @@ public sealed class ClusterTests : IDisposable
         await told.MoveNextAsync();
         Assert.Equal(1UL, told.Current.Sequence);
         _local.Crash();
+        await told.MoveNextAsync();
+        Assert.Equal((1UL, MembershipEvent.Evicted), (told.Current.Sequence, told.Current.Event));
         _local.Start();
         await told.MoveNextAsync();
         Assert.Equal((await new Cluster(_local.Socket).GetMembershipAsync()).Members, told.Current.Members);

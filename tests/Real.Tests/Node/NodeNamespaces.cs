@@ -34,6 +34,9 @@ internal sealed class NodeNamespaces : IDisposable
         return ["netns", "exec", name];
     }
 
+    /// <summary>Changes the node's port of the bridge, with the words of <c>ip link set</c>.</summary>
+    public void SetPort(string node, string setting) => Ip($"-n {_bridge} link set port-{node} {setting}");
+
     public void Dispose()
     {
         foreach (var name in _made) Ip($"netns del {name}");

@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Ocf.Kernel;
 
 namespace Ocf.Groups;
@@ -76,17 +75,24 @@ internal sealed class StateEntries
     /// <summary>The page for a key, and its index there or the complement of the index where it belongs.</summary>
     private (int Page, int Index) PlaceOf(string key)
     {
+        var first = Search(_pages, key, static page => page is [var entry, ..] ? entry.Key : "");
         // The first page also takes the keys before its own.
-        var later = CollectionsMarshal.AsSpan(_pages)[1..].BinarySearch(new Sought(key));
-        var page = later >= 0 ? later + 1 : ~later;
+        var page = first >= 0 ? first : Math.Max(0, ~first - 1);
         Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0);
-        return (page, CollectionsMarshal.AsSpan(_pages[page]).BinarySearch(new Sought(key)));
+        return (page, Search(_pages[page], key, static entry => entry.Key));
     }
 
-    private readonly struct Sought(string key) : IComparable<StateEntry>, IComparable<List<StateEntry>>
+    private static int Search<T>(List<T> sorted, string key, Func<T, string> keyOf)
     {
-        public int CompareTo(StateEntry? entry) => string.CompareOrdinal(key, entry?.Key);
+        var (low, high) = (0, sorted.Count - 1);
+        while (low <= high)
+        {
+            var middle = (low + high) / 2;
+            var order = string.CompareOrdinal(keyOf(sorted[middle]), key);
+            if (order == 0) return middle;
+            (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
+        }
 
-        public int CompareTo(List<StateEntry>? page) => CompareTo(page?[0]);
+        return ~low;
     }
 }

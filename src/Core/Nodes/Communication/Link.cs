@@ -236,7 +236,7 @@ public sealed class Link(NodeId self, NodeSet members, TimingOptions timing) : I
         public void Begin(ulong peer, ulong stream)
         {
             Invariant.That(peer > Peer || (peer == Peer && stream > Stream));
-            _early.AsSpan().Clear();
+            _early = null;
             Peer = peer;
             Stream = stream;
             Next = 1;
