@@ -14,7 +14,7 @@ cluster:
     - {id: app, agent: "ocf:heartbeat:Dummy", prefer: {n5: 100}}
 
 steps:
-  - {at: 3s, link: {from: n1, drop-larger: 400B}, for: 50s}
+  - {at: 3s, link: {from: n1, drop-larger: 175B}, for: 50s}
   - {at: 30s..31s, id: dead, power-off: n5}
 
 expect:
@@ -23,3 +23,5 @@ expect:
     - {id: fenced-without-harm, that: "fenced(n1)", until: dead}
   eventually:
     - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 3s}
+  sometimes:
+    - {id: failed-over, that: "fenced(n5)"}

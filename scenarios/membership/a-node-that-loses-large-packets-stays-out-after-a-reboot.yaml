@@ -16,8 +16,12 @@ steps:
   - {at: 30s, power-on: n1}
 
 expect:
+  never:
+    - {id: well-node-fenced, that: "fenced(n2) or fenced(n3) or fenced(n4) or fenced(n5)"}
   eventually:
     - {id: left-out, that: "fenced(n1)", after: narrow, within: 17s}
     - {id: back, that: "done(narrow) and quorate(n1)", after: narrow, within: 65s}
+  sometimes:
+    - {id: without-it, that: "members(n2) == [n2, n3, n4, n5]"}
   limits:
     - {metric: shared_view_count, max: "<= 5"}

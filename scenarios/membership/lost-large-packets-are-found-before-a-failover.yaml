@@ -3,7 +3,7 @@ ocf: 1
 name: lost-large-packets-are-found-before-a-failover
 summary: Routine probes show that a member gets no large packets. It stays while that harms nothing, and does not delay the next failover.
 tags: [gray, mtu]
-seeds: [1..30, 31]
+seeds: [1..30, 31..50]
 limit: 2m
 
 cluster:
@@ -23,3 +23,5 @@ expect:
     - {id: fenced-without-harm, that: "fenced(n3)", until: dead}
   eventually:
     - {id: recovered, that: "running(app) and fenced(n5)", after: dead, within: 3s}
+  sometimes:
+    - {id: left-out, that: "fenced(n3)"}

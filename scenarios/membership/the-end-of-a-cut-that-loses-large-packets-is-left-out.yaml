@@ -13,10 +13,12 @@ cluster:
 
 steps:
   - {at: 3s, link: {from: n4, to: n2, drop-larger: 400B}, for: 20s}
-  - {at: 5s..6s, id: cut, drop: {from: n2, to: n5}, for: 15s}
+  - {at: 7s..8s, id: cut, drop: {from: n2, to: n5}, for: 15s}
 
 expect:
   never:
     - {id: well-node-fenced, that: "fenced(n5)"}
   eventually:
     - {id: left-out, that: "fenced(n2)", after: cut, within: 10s}
+  sometimes:
+    - {id: without-it, that: "members(n1) == [n1, n3, n4, n5]"}

@@ -18,8 +18,9 @@ public static class EventWords
     public static Event? Inner(Event? content) => content is Data data ? data.Payload : content;
 
     /// <summary>"I live", and being reminded to say so: most of a run, and they say nothing else.</summary>
-    public static bool IsBeat(Event? content) => content is Heartbeat or BeatDue or SilenceDue;
+    public static bool IsBeat(Event? content) =>
+        content is Heartbeat or BeatDue or SilenceDue or SizeProbe { IsRoutine: true };
 
     /// <summary>A message that says something besides "I live" and "I heard you".</summary>
-    public static bool IsTelling(Event? content) => content is Message and not (Heartbeat or Acknowledge);
+    public static bool IsTelling(Event? content) => content is Message and not Acknowledge && !IsBeat(content);
 }

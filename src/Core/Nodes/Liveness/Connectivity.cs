@@ -57,21 +57,25 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return ends - node;
     }
 
-    /// <summary>Those of the nodes that lose large packets on several links, in either direction.</summary>
-    public NodeSet NarrowAmong(NodeSet nodes)
+    /// <summary>The peers whose link with a node loses large packets, in either direction.</summary>
+    public NodeSet NarrowLinksOf(NodeId node, NodeSet peers)
+    {
+        var ends = Said[node.Index].Narrow & peers;
+        foreach (var peer in peers & Reachable)
+            if (Said[peer.Index].Narrow.Contains(node))
+                ends += peer;
+        return ends - node;
+    }
+
+    /// <summary>Those of the members that have narrow links to most of them; none if most are like that.</summary>
+    public NodeSet NarrowAmong(NodeSet members)
     {
         var narrow = NodeSet.Empty;
-        foreach (var node in nodes & Reachable)
-        {
-            var ends = Said[node.Index].Narrow & Reachable;
-            foreach (var peer in Reachable)
-                if (Said[peer.Index].Narrow.Contains(node))
-                    ends += peer;
-            if (ends.Count > 1) narrow += node;
-        }
-
-        Invariant.That(nodes.Contains(narrow));
-        return narrow;
+        foreach (var node in members & Reachable)
+            if (2 * NarrowLinksOf(node, members).Count > members.Count)
+                narrow += node;
+        Invariant.That(narrow.IsEmpty || members.Count > 2); // One link does not say which end is at fault.
+        return 2 * narrow.Count < members.Count ? narrow : NodeSet.Empty;
     }
 
     /// <summary>The picture as if there were no other nodes than these.</summary>

@@ -210,7 +210,7 @@ public sealed class HeartbeatLiveness(
         Doubts = (_disk.IsSlow ? _peers.Lossy + self : _peers.Lossy) | (_probes.Narrow & _others);
         if (!NoteSilence(now, effects)) Beat(now, effects);
         if (!said.JudgesAs(_heard[self.Index])) Tell(effects);
-        _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, effects);
+        _probes.Beat(_peers.Processor.IsSlow ? NodeSet.Empty : Hears, _heard, _trips, _peers.Pace.Heartbeat, effects);
         if (_beacon.Level >= NetworkBeat.Level) Reports.Networks?.Beat(Hears, _incarnation, _beats, effects);
         _peers.ArmSilence(now, effects);
         Reports.TellChanges(now, effects);

@@ -19,6 +19,16 @@ internal sealed class RoundTrips(NodeId self, NodeSet nodes)
     /// <summary>The last round trip to that peer; null before the first one.</summary>
     public TimeSpan? To(NodeId peer) => _last[peer.Index];
 
+    /// <summary>Those of the peers to which the last round trip was shorter than that.</summary>
+    public NodeSet Within(TimeSpan limit, NodeSet peers)
+    {
+        Invariant.That(nodes.Contains(peers));
+        foreach (var peer in peers)
+            if (To(peer) is not { } trip || trip >= limit)
+                peers -= peer;
+        return peers;
+    }
+
     public void Take(NodeSet next)
     {
         Invariant.That(next.Contains(self));

@@ -20,11 +20,11 @@ internal sealed class RoutineProbes(NodeId self)
         else _large += from;
     }
 
-    /// <summary>The peers of which only the small probe has come since the last beat.</summary>
+    /// <summary>The peers of which only the small probe has come.</summary>
     public NodeSet TakeIncomplete()
     {
         var incomplete = _small - _large;
-        _small = _large = NodeSet.Empty;
+        (_small, _large) = (NodeSet.Empty, _large - _small); // A beat may fall between the two.
         return incomplete;
     }
 

@@ -78,7 +78,7 @@ internal sealed class SizeProbes(NodeId self)
 
     /// <summary>A narrow link is tested until it has healed.</summary>
     /// <param name="heard">By node index: the last heartbeat of each peer.</param>
-    public void Beat(NodeSet peers, Heartbeat[] heard, Effects effects)
+    public void Beat(NodeSet peers, Heartbeat[] heard, RoundTrips trips, TimeSpan heartbeat, Effects effects)
     {
         _steadyBeats = Math.Min(_steadyBeats + 1, BeatsInToken);
         Narrow = _steadyBeats == BeatsInToken ? _losing : Narrow | _losing;
@@ -92,6 +92,8 @@ internal sealed class SizeProbes(NodeId self)
         _awaited |= _tested;
         var routine = AbleToAnswer(_routine.BesideNewBreaks(peers, heard), heard);
         if (_beats == 0) routine |= _routine.BeginPeriod(AbleToAnswer(peers, heard));
+        // A large probe would hold up the heartbeats of a slow link (a-slow-link-gets-no-routine-probes).
+        routine = trips.Within(new TimeSpan(heartbeat.Ticks / 4), routine);
         effects.Send(routine, RoutineLarge);
         effects.Send(routine, RoutineSmall);
         Invariant.That(Narrow.Contains(_losing));

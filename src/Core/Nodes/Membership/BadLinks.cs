@@ -42,9 +42,9 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
                 bad += node;
         var others = (staying & heard) - bad;
         if (!votes.AreMostlyWith(others)) return NodeSet.Empty;
-        if (isSpent) return bad;
-        foreach (var node in bad & members)
-            if (IsInContactWithAll(node, others))
+        foreach (var node in bad)
+            if (((members.Contains(node) && !isSpent) || IsOnlyNarrow(node, others))
+                && IsInContactWithAll(node, others))
                 bad -= node;
         return bad;
     }
@@ -73,6 +73,11 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         // newcomer has less credit, because it delays an agreement (one-bad-link-keeps-no-node-out).
         return !votes.AreMostlyWith((members & heard) - ends + node) || (!members.Contains(node) && ends.Count > 1);
     }
+
+    /// <summary>All messages may still fit these links (a-narrow-tunnel-costs-no-member-in-a-restart).</summary>
+    private bool IsOnlyNarrow(NodeId node, NodeSet peers) =>
+        picture.NarrowLinksOf(node, peers) is { IsEmpty: false } narrow
+        && narrow.Contains(picture.BadLinksOf(node, peers, peers & picture.Reachable));
 
     private bool IsInContactWithAll(NodeId node, NodeSet others)
     {

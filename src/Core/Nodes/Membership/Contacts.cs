@@ -51,7 +51,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public NodeSet Dispensable => HaveMostVotes(_heard - SlowDisks) ? SlowDisks : NodeSet.Empty;
 
     /// <summary>
-    /// Members that the next failover will leave out, for a slow disk or lost large packets. They must not coordinate
+    /// Members that the next failover may leave out, for a slow disk or lost large packets. They must not coordinate
     /// then, because a new coordinator does not know what they run.
     /// </summary>
     public NodeSet UnfitToLead => Dispensable | _narrow;
@@ -94,7 +94,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
         _lossy = view?.Level >= DoubtsSince ? FindLossy(links) : NodeSet.Empty;
         var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
-        _narrow = hasSuccessor ? picture.NarrowAmong(_lossy & Members) : NodeSet.Empty;
+        _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & picture.NarrowAmong(Members) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
         _spared = HasLostMember && !Dispensable.Contains(self) ? Dispensable & _nodes : NodeSet.Empty;
         _nodes -= _spared;

@@ -210,7 +210,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
             var founder = _promise.Founder;
             var waits = _agreement.CanInstall && (Reachable - _state.Refusals.Nodes).Contains(founder);
             // Its view would not come through (a-node-that-loses-large-packets-stays-out-after-a-reboot).
-            waits &= isLeftOver || _state.Connectivity?.NarrowAmong(NodeSet.Of(founder) - group).IsEmpty != false;
+            waits &= isLeftOver || group.Contains(founder)
+                || _state.Connectivity?.NarrowAmong(group + founder).Contains(founder) != true;
             if (waits && _state.LifeOf(founder) == _promise.FounderLife) return;
             _state.Phase = MembershipPhase.Stable;
         }

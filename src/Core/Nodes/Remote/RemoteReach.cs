@@ -56,6 +56,6 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
             if (_majority.IsQuorate(contacts)) best &= contacts;
         }
 
-        return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks - picture.NarrowAmong(best);
+        return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks - picture.NarrowAmong(members);
     }
 }

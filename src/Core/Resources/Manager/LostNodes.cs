@@ -16,6 +16,9 @@ internal sealed class LostNodes(ManagerView view)
     private readonly NodeSet[] _mayRun =
         [.. Enumerable.Repeat(view.Configuration.AllNodes, view.Configuration.Resources.Count)];
 
+
+    // By resource: the members that did not run it when the last view began.
+    private readonly NodeSet[] _idle = new NodeSet[view.Configuration.Resources.Count];
     private View? _last;
 
     /// <summary>By resource: the nodes that may run it, if they are neither members nor off.</summary>
@@ -28,15 +31,21 @@ internal sealed class LostNodes(ManagerView view)
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
         Invariant.That(_last is null || _last.Nodes.Contains(reports.Reported));
         var reported = _last is null ? NodeSet.Empty : _last.Nodes & reports.Reported;
+        var staying = NodeSet.Empty;
+        foreach (var node in begun.Nodes)
+            if (_last?.IncarnationOf(node) == begun.IncarnationOf(node))
+                staying += node;
         for (var i = 0; i < _mayRun.Length; i++)
         {
-            if (!isKnown) _mayRun[i] = view.Configuration.AllNodes;
+            if (!isKnown) (_mayRun[i], _idle[i]) = (view.Configuration.AllNodes, NodeSet.Empty);
             _mayRun[i] |= begun.Nodes;
             if (!isKnown) continue;
-            var idle = reports.Table.In(i, ResourceState.Stopped) & reported - begun.Nodes;
+            // A member gets no order before it has reported (lost-large-packets-are-found-before-a-failover).
+            var idle = (reports.Table.In(i, ResourceState.Stopped) & reported) | (_idle[i] - reported);
             foreach (var node in idle)
-                if (!actions.HasOn(i, node))
-                    _mayRun[i] -= node;
+                if (actions.HasOn(i, node))
+                    idle -= node;
+            (_mayRun[i], _idle[i]) = (_mayRun[i] - (idle - begun.Nodes), idle & staying);
             Invariant.That(_mayRun[i].Contains(begun.Nodes)); // They may start it from now on.
         }
 
