@@ -15,7 +15,7 @@ internal sealed record MessageRates(
         var (beats, others, lost) = (new long[seconds], new long[seconds], new long[seconds]);
         foreach (var happened in recording.Events)
             if (happened.Content is Message)
-                (EventWords.IsBeat(happened.Content) ? beats : others)[happened.Time / TimeSpan.TicksPerSecond]++;
+                (happened.Content is Nodes.Heartbeat ? beats : others)[happened.Time / TimeSpan.TicksPerSecond]++;
         foreach (var packet in recording.Lost) lost[packet.Time / TimeSpan.TicksPerSecond]++;
         return new MessageRates(beats, others, lost);
     }

@@ -30,7 +30,8 @@ internal sealed class NodeNamespaces : IDisposable
         Ip($"link add name lan netns {name} type veth peer name port-{node} netns {_bridge}");
         Ip($"-n {_bridge} link set port-{node} master lan up");
         Ip($"-n {name} addr add {AddressOf(node)}/24 dev lan");
-        Ip($"-n {name} link set lan up");
+        // A train of packets would pass a virtual link in one piece, whatever its MTU.
+        Ip($"-n {name} link set lan gso_max_segs 1 up");
         return ["netns", "exec", name];
     }
 
