@@ -10,6 +10,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 {
     private NodeSet _promised;
     private Instant _promisedAt;
+    private Instant _viewDueFrom;
     private TimeSpan _patience;
     private Instant _proposeFrom;
     private int _rejections;
@@ -60,7 +61,10 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         var awaited = Proposal is null ? state.PeersIn(promise.View) : Proposal.Missing - state.Self;
         if (Proposal is not null) effects.Send(awaited, Proposal.Propose);
         else SendAccept(state.Phase == MembershipPhase.Promised ? awaited + promise.Founder : awaited, effects);
-        if (!awaited.IsEmpty && now - (Proposal?.AskedAt ?? _promisedAt) >= state.Timing.Heartbeat)
+
+        // A view is not late before any peer has it. A stall has a member with narrow links fenced.
+        if (awaited.IsEmpty) _viewDueFrom = now;
+        else if (now - (Proposal?.AskedAt ?? _viewDueFrom) >= state.Timing.Heartbeat)
             effects.Raise(new DeliveryStalled(awaited));
         effects.After(state.Timing.Repetition, due);
     }
@@ -111,6 +115,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
 
         // A node that sees a better partition would not stay for long.
         if (!state.Group(now, effects, out var isLeftOver).Contains(from) && !isLeftOver) return;
+        // The promised view may be on its way. A node that it leaves out must not draw some of its members away.
+        if (state.Phase == MembershipPhase.Promised && !_promised.Contains(from)
+            && now - _promisedAt < state.Timing.Heartbeat && state.Contacts.HaveMostVotes(_promised)) return;
         // The link drops what a node says to another before the two are in contact; the proposer asks again soon.
         var newcomers = propose.Members - (state.View?.Nodes ?? NodeSet.Empty) - state.Self;
         if (state.Connectivity?.Reachable.Contains(newcomers) == false) return;
@@ -126,7 +133,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(promise.IsFor(propose, from)); // Else a repetition of it would be rejected.
         state.Tell(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
-        (_promised, _promisedAt) = (propose.Members, now);
+        (_promised, _promisedAt, _viewDueFrom) = (propose.Members, now, now);
         _patience = state.Deadline(propose.Members) + state.Timing.Heartbeat;
         SendAccept(NodeSet.Of(from), effects);
         effects.After(state.Timing.Repetition, new RepeatDue(promise.Epoch));

@@ -224,7 +224,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         else if (_grace.IsOver(now, group, isLeftOver, effects))
         {
             var leader = _state.Contacts.Leader(group);
-            if (leader != _state.Self) Await(leader, _state.Deadline(group), now, effects);
+            if (leader != _state.Self) Await(leader, group, now, effects);
             else if (_agreement.MayProposeAt(now) && !WaitsForLink(group)) _agreement.Begin(group & Reachable, effects);
         }
     }
@@ -245,12 +245,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private bool IsHandOverDue => View is { } view && _state.Contacts.UnfitToLead.Contains(view.Coordinator);
 
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>
-    private void Await(NodeId leader, TimeSpan deadline, Instant now, Effects effects)
+    private void Await(NodeId leader, NodeSet group, Instant now, Effects effects)
     {
-        Invariant.That(leader != _state.Self && deadline > TimeSpan.Zero);
+        Invariant.That(leader != _state.Self && group.Contains(leader));
         // The leader may wait for a broken link, and then spend the whole deadline on a proposal that fails
-        // (a-leader-that-waits-for-a-stalled-disk-is-not-refused).
-        if (deadline > _state.Timing.Consensus) deadline += _state.Timing.Patience;
+        // (a-leader-that-waits-for-a-stalled-disk-is-not-refused). And behind such a link the leader may know of a
+        // member that this node takes for gone.
+        var deadline = _state.Deadline(group);
+        if (deadline > _state.Timing.Consensus || !Reachable.Contains(group)) deadline += _state.Timing.Patience;
         if (_awaited is not { } awaited || awaited.Leader != leader)
         {
             _awaited = (leader, now);

@@ -65,6 +65,7 @@ internal sealed class Precedence(NodeSet configured)
     /// <summary>
     /// A member of the owner's view that has not moved on is in it, or about to be. If it is not there soon, it has
     /// promised another view since. The others do not count it as a member, so this node must not wait for its lead.
+    /// The last word of a member that is no longer heard proves nothing of that.
     /// </summary>
     private static ViewId LastViewOf(NodeId node, Connectivity picture, View? view, bool isNew)
     {
@@ -72,7 +73,8 @@ internal sealed class Precedence(NodeSet configured)
         var its = ViewId.FromPacked(said.Beacon);
         if (view is null || its.CompareTo(view.Id) > 0) return its;
         if (node == picture.Self) return view.Id;
-        return isNew && view.IncarnationOf(node) == said.Incarnation ? view.Id : its;
+        var mayHaveInstalled = isNew || !picture.Hears.Contains(node);
+        return mayHaveInstalled && view.IncarnationOf(node) == said.Incarnation ? view.Id : its;
     }
 
     /// <param name="Age">How many members of its view are older, as far as known.</param>
