@@ -40,10 +40,12 @@ internal sealed class LostNodes(ManagerView view)
             if (!isKnown) (_mayRun[i], _idle[i]) = (view.Configuration.AllNodes, NodeSet.Empty);
             _mayRun[i] |= begun.Nodes;
             if (!isKnown) continue;
-            // A member gets no order before it has reported (lost-large-packets-are-found-before-a-failover).
+            // A member gets no order before it has reported (lost-large-packets-are-found-before-a-failover). But
+            // the first part of its report may say that a probe has found the resource.
             var idle = (reports.Table.In(i, ResourceState.Stopped) & reported) | (_idle[i] - reported);
             foreach (var node in idle)
-                if (actions.HasOn(i, node))
+                if (actions.HasOn(i, node)
+                    || reports.Table[node, i].State is not (ResourceState.Stopped or ResourceState.Unknown))
                     idle -= node;
             (_mayRun[i], _idle[i]) = (_mayRun[i] - (idle - begun.Nodes), idle & staying);
             Invariant.That(_mayRun[i].Contains(begun.Nodes)); // They may start it from now on.
