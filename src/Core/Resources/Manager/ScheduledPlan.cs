@@ -65,7 +65,7 @@ internal sealed class ScheduledPlan
     public bool TryGoOn(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         Invariant.That(_situation.Reported.Contains(node));
-        if (!_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
+        if (IsHeld(resource) || !_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
@@ -89,6 +89,7 @@ internal sealed class ScheduledPlan
             foreach (var node in BusyWith(i))
                 if (_situation.UnderWay(i, node) is { } action && !_steps.Contain(action, i, node))
                     _isOvertaken[_model.Related[i]] = true;
+        _steps.MarkEarly(_situation, _isOvertaken);
         Invariant.That(_model.Related.Length == _isOvertaken.Length);
     }
 

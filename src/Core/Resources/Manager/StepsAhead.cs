@@ -91,6 +91,26 @@ internal sealed class StepsAhead(SchedulerModel model)
         }
     }
 
+    /// <summary>
+    /// Marks the resources related to a start or promotion that is under way, though the schedule has other steps
+    /// first. That action is one of an earlier schedule (a-resource-fails-while-its-dependent-starts).
+    /// </summary>
+    public void MarkEarly(in Situation situation, bool[] byRelated)
+    {
+        Invariant.That(byRelated.Length == model.Related.Length);
+        foreach (ref var step in _steps.AsSpan())
+        {
+            // A probe on a node that has just joined is no reason to hold the recovery of other instances.
+            step.FollowsChange = false;
+            foreach (var index in step.After)
+                step.FollowsChange |= _steps[index] is var first
+                    && (first.FollowsChange || (first.Action != AgentAction.Monitor && IsOpen(first)));
+            if (step is { FollowsChange: true, Action: AgentAction.Start or AgentAction.Promote } && IsOpen(step)
+                && situation.UnderWay(step.Resource, step.Node) == step.Action)
+                byRelated[model.Related[step.Resource]] = true;
+        }
+    }
+
     private bool IsAnyAhead(int[] steps)
     {
         Invariant.That(steps.Length > 0);
@@ -135,5 +155,8 @@ internal sealed class StepsAhead(SchedulerModel model)
     {
         /// <summary>Whether it waits for another step, as of the last look.</summary>
         public bool Waits { get; set; }
+
+        /// <summary>Whether it waited for a step other than a probe when the plan was made.</summary>
+        public bool FollowsChange { get; set; }
     }
 }
