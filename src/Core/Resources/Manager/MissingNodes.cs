@@ -13,6 +13,7 @@ internal sealed class MissingNodes(ManagerView view)
     private NodeSet _heard;
     private bool _hasLasted;
     private bool _isPatienceOver;
+    private bool _waitsForBadLinks;
     private Instant _patientUntil;
     private bool _deadtimeRuns;
     private int _additions;
@@ -48,7 +49,8 @@ internal sealed class MissingNodes(ManagerView view)
         effects.After(timing.Join + timing.Join, new ViewLasted(begun.Id, false));
         // One whose disk is slow is left out at first, and has to write a promise to be back.
         var isSlow = _contacts?.SlowDisks.Overlaps(_heard - begun.Nodes) == true;
-        var patience = (HasBadLinks() ? 4 : isSlow ? 2 : 1) * timing.Patience;
+        _waitsForBadLinks = HasMemberWithBadLinks();
+        var patience = (_waitsForBadLinks ? 4 : isSlow ? 2 : 1) * timing.Patience;
         effects.After(patience, new ViewLasted(begun.Id, true));
         Invariant.That(!Missed.Overlaps(begun.Nodes));
     }
@@ -87,7 +89,7 @@ internal sealed class MissingNodes(ManagerView view)
             case AgreementHeldUp:
                 return OnAgreementHeldUp(input.Now, effects);
             case ViewLasted lasted:
-                return OnViewLasted(input.Now, lasted);
+                return OnViewLasted(input.Now, lasted, effects);
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
             default:
@@ -98,22 +100,33 @@ internal sealed class MissingNodes(ManagerView view)
     }
 
     /// <summary>
-    /// Most nodes lose many heartbeats of this node. A node that others hear is then absent by the fault of this node,
-    /// and the others get the time to go on without this one.
+    /// Most nodes lose many heartbeats of a member. A node that others hear may then be absent by the fault of that
+    /// member, and gets time to join or to go on without it (nodes-that-still-doubt-a-healed-member-are-not-fenced).
     /// </summary>
-    private bool HasBadLinks()
+    private bool HasMemberWithBadLinks()
     {
         if (_contacts is not { Hears: var heard }) return false;
         Invariant.That(!heard.Contains(view.Self));
-        var bad = _contacts.BadLinksOf(view.Self, heard, heard).Count;
-        return bad > 1 && 2 * bad > heard.Count;
+        foreach (var member in view.Members & (heard + view.Self))
+            if (_contacts.BadLinksOf(member, heard + view.Self, heard + view.Self).Count is > 1 and var bad
+                && 2 * bad > heard.Count)
+                return true;
+        return false;
     }
 
-    private bool OnViewLasted(Instant now, ViewLasted lasted)
+    private bool OnViewLasted(Instant now, ViewLasted lasted, Effects effects)
     {
         Invariant.That(lasted.View.CompareTo(view.Id) <= 0);
         if (lasted.View != view.Current?.Id) return false;
         _hasLasted = true;
+        if (lasted.IsPatienceOver && !_waitsForBadLinks && HasMemberWithBadLinks())
+        {
+            // The evidence has come since the view began.
+            _waitsForBadLinks = true;
+            effects.After(3 * view.Configuration.Timing.Patience, lasted);
+            return false;
+        }
+
         _isPatienceOver |= lasted.IsPatienceOver && now >= _patientUntil;
         if (!IsRegrouping || !_isPatienceOver || !view.IsQuorate) return false;
         IsRegrouping = false;
