@@ -28,9 +28,6 @@ internal sealed class SimNetwork
     private readonly SimLink[] _links;
     private readonly Travelling[] _last;
     private readonly WireWriter _writer = new();
-
-    // Routine probes have a stream of their own, so that they do not reshuffle the fates of all later messages.
-    private readonly Dice _routineDice;
     private int[] _encoded = new int[WireForm.FamilySize];
     private Message? _written;
     private NodeSet _unplugged;
@@ -38,7 +35,6 @@ internal sealed class SimNetwork
     public SimNetwork(World world, NetworkModel model)
     {
         _world = world;
-        _routineDice = new Dice(world.Choices, "link", "routine");
         var count = _width = world.Configuration.Nodes.Count;
         _links = new SimLink[count * count];
         _last = new Travelling[count];
@@ -46,9 +42,7 @@ internal sealed class SimNetwork
         {
             var name = $"{i / count}>{i % count}";
             var usual = model.QualityOf(new NodeId((byte)(i / count)), new NodeId((byte)(i % count)));
-            _links[i] = new SimLink(
-                new LinkState(usual, world.Configuration.NetworkCount), new Dice(world.Choices, "link", name),
-                new SimWire(world, name));
+            _links[i] = new SimLink(world, name, new LinkState(usual, world.Configuration.NetworkCount));
         }
 
         Cables = new Cables(
@@ -184,7 +178,7 @@ internal sealed class SimNetwork
     {
         Sent++;
         var link = _links[from.Index * _width + to.Index];
-        var (dice, quality) = (sent.Original is SizeProbe { IsRoutine: true } ? _routineDice : link.Dice, link.Quality);
+        var (dice, quality) = (link.DiceFor(sent.Original), link.Quality);
         long waits = 0;
         if (link.IsCut || (link.Wire is { } wire && !Carries(from, wire, quality, sent.Original, out waits))
             || (sent.Original is NetworkBeat beat

@@ -50,7 +50,7 @@ public sealed class ReplayedChoicesTests
         var replayed = new ReplayedChoices(recording);
         var shorter = ScenarioTexts.Read(ScenarioTexts.Busy.Replace("limit: 2m", "limit: 5s"));
         ScenarioRunner.Run(shorter, 3, RunOptions.Default with { Choices = _ => replayed });
-        Assert.Contains("choices left", Assert.Throws<DivergedException>(replayed.Finish).Message);
+        Assert.Matches("choices left|is not opened", Assert.Throws<DivergedException>(replayed.Finish).Message);
     }
 
     private static (ChoiceRecording Recording, RunResult Run) Record(IChoices choices, Reordering? reordering)

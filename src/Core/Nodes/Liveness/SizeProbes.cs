@@ -90,13 +90,14 @@ internal sealed class SizeProbes(NodeId self)
         _tested = AbleToAnswer((_tested | _losing) & peers, heard);
         foreach (var peer in _tested - _awaited) effects.Send(peer, new ProbesAsked(false, _stalled.Contains(peer)));
         _awaited |= _tested;
-        var routine = AbleToAnswer(_routine.BesideNewBreaks(peers, heard), heard);
-        if (_beats == 0) routine |= _routine.BeginPeriod(AbleToAnswer(peers, heard));
+        Invariant.That(Narrow.Contains(_losing));
         // A large probe would hold up the heartbeats of a slow link (a-slow-link-gets-no-routine-probes).
-        routine = trips.Within(new TimeSpan(heartbeat.Ticks / 4), routine);
+        var routine = _routine.BesideNewBreaks(peers, heard);
+        if (routine.IsEmpty && _beats > 0) return;
+        var quick = AbleToAnswer(trips.Within(new TimeSpan(heartbeat.Ticks / 4), peers), heard);
+        routine = (routine & quick) | (_beats == 0 ? _routine.BeginPeriod(quick) : NodeSet.Empty);
         effects.Send(routine, RoutineLarge);
         effects.Send(routine, RoutineSmall);
-        Invariant.That(Narrow.Contains(_losing));
     }
 
     /// <summary>A life on a new disk answers no probe before it has joined. Any other must pass a test.</summary>
