@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Ocf.Groups;
-using Ocf.Hosting;
 using Ocf.Nodes;
 
 namespace Ocf.Client;
@@ -45,8 +44,9 @@ public sealed class Cluster(string? socket = null)
         => NumberedMembership.WatchAsync(this, cancellation);
 
     /// <inheritdoc cref="NodeLeave.WatchAsync"/>
-    public IAsyncEnumerable<NodeLeave> WatchLeaveAsync(string program, CancellationToken cancellation = default) =>
-        NodeLeave.WatchAsync(this, program, cancellation);
+    public IAsyncEnumerable<NodeLeave> WatchLeaveAsync(
+        string program, bool allMembers = false, CancellationToken cancellation = default) =>
+        NodeLeave.WatchAsync(this, program, allMembers, cancellation);
 
     /// <summary>Events that programs publish and read under a name. Only administrators make a new topic.</summary>
     public Topic Topic(string name) => new(this, name);
@@ -243,7 +243,7 @@ public sealed class Cluster(string? socket = null)
     }
 
     internal Task<Connection> ConnectAsync(CancellationToken cancellation) =>
-        Connection.OpenAsync(socket ?? FindSocket(), cancellation);
+        Connection.OpenAsync(socket ?? NodeSocket.Find(), cancellation);
 
     private async Task UntilAsync(bool isQuorate, CancellationToken cancellation)
     {
@@ -278,23 +278,4 @@ public sealed class Cluster(string? socket = null)
             ? new Membership(
                 told.Node, told.View, told.IsQuorate,
                 [.. told.Members.Select(member => new Member(member.Name, member.Incarnation))])
-            : null;
-
-    private static string FindSocket()
-    {
-        if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } named) return named;
-        var sockets = Directory.Exists(ClientFrames.SocketFolder)
-            ? Directory.GetFiles(ClientFrames.SocketFolder, "*.sock")
-            : [];
-        return sockets switch
-        {
-            [var only] => only,
-            [] => throw new NodeUnavailableException(
-                $"no node runs on this machine: there is no socket in {ClientFrames.SocketFolder}; start one with "
-                + "'ocf node run', or name its socket in OCF_SOCKET"),
-            _ => throw new NodeUnavailableException(
-                $"several nodes run on this machine ({string.Join(", ", sockets.Order(StringComparer.Ordinal))}); name "
-                + "the socket of one in OCF_SOCKET"),
-        };
-    }
-}
+            : null;}

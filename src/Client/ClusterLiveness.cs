@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Client;
@@ -13,18 +14,23 @@ public sealed class ClusterLiveness
 
     internal ClusterLiveness(Cluster cluster) => _cluster = cluster;
 
-    /// <summary>The judgement of each other configured node now.</summary>
+    /// <summary>The judgement of each other configured node now, and then of each router.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public async Task<IReadOnlyList<PeerEvidence>> GetAsync(CancellationToken cancellation = default)
     {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new GetLiveness(), cancellation).ConfigureAwait(false);
-        return await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: LivenessTold told }
-            ? told.Peers
-            : throw new NodeUnavailableException("the node ended before it answered");
+        var peers = new List<PeerEvidence>();
+        foreach (var (index, request) in new ClientRequest[] { new GetLiveness(), new WatchRouters() }.Index())
+        {
+            await connection.AskAsync(request, cancellation, 1 + (ulong)index).ConfigureAwait(false);
+            peers.AddRange(await ReadAsync(connection, cancellation).ConfigureAwait(false)
+                ?? throw new NodeUnavailableException("the node ended before it answered"));
+        }
+
+        return peers;
     }
 
-    /// <summary>The last judgement of each node that was ever heard, and then each change.</summary>
+    /// <summary>The last judgement of each node that was ever heard and of each router, then each change.</summary>
     /// <exception cref="NodeUnavailableException">
     /// The node on this machine has ended, or this program did not read for so long that changes were lost.
     /// </exception>
@@ -33,9 +39,19 @@ public sealed class ClusterLiveness
     {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(new WatchLiveness(), cancellation).ConfigureAwait(false);
-        while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: LivenessTold told })
-            foreach (var peer in told.Peers)
+        await connection.AskAsync(new WatchRouters(), cancellation, 2).ConfigureAwait(false);
+        while (await ReadAsync(connection, cancellation).ConfigureAwait(false) is { } peers)
+            foreach (var peer in peers)
                 yield return peer;
         throw new NodeUnavailableException("the node has ended, or changes were lost");
     }
+
+    private static async Task<IReadOnlyList<PeerEvidence>?> ReadAsync(
+        Connection connection, CancellationToken cancellation) =>
+        (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer switch
+        {
+            LivenessTold told => told.Peers,
+            RoutersTold told => told.Routers,
+            _ => null,
+        };
 }

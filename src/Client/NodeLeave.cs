@@ -3,7 +3,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Client;
 
-/// <summary>One step of an order that the node on this machine is to leave the cluster.</summary>
+/// <summary>One step of an order that a node is to leave the cluster.</summary>
 public sealed class NodeLeave
 {
     private const ulong Watch = 1;
@@ -12,11 +12,13 @@ public sealed class NodeLeave
 
     private string _veto = "";
 
-    private NodeLeave(LeaveStep step) => Step = step;
+    private NodeLeave(LeaveStep step, string node) => (Step, OtherNode) = (step, node == "" ? null : node);
 
     /// <summary>How far the order has come.</summary>
     public LeaveStep Step { get; }
 
+    /// <summary>The name of the member that is to leave; null for the node on this machine.</summary>
+    public string? OtherNode { get; }
     /// <summary>Has the order refused, once the program asks for the next step.</summary>
     /// <param name="reason">For the operator. The first 200 bytes are kept.</param>
     /// <exception cref="InvalidOperationException">The step is not <see cref="LeaveStep.Validate"/>.</exception>
@@ -27,27 +29,29 @@ public sealed class NodeLeave
     }
 
     /// <summary>
-    /// The present step and each further one, until the node has left. The node waits in the steps Validate and Start
-    /// until the program asks for the next step, for a limited time. The watch outlives a node that crashes.
+    /// The present step and each further one, until the node on this machine has left. A node waits in the steps
+    /// Validate and Start until the program asks for the next step, for a limited time. The watch outlives a node that
+    /// crashes: the step Staying then ends all steps that were open.
     /// </summary>
     /// <param name="cluster">Has the socket of the node.</param>
     /// <param name="program">A name for operators. The first 64 bytes are kept.</param>
+    /// <param name="allMembers">Also the steps of the other members. A remote node tells only its own.</param>
     /// <param name="cancellation">Ends the watch.</param>
     internal static async IAsyncEnumerable<NodeLeave> WatchAsync(
-        Cluster cluster, string program, [EnumeratorCancellation] CancellationToken cancellation)
+        Cluster cluster, string program, bool allMembers, [EnumeratorCancellation] CancellationToken cancellation)
     {
         while (true)
         {
             using var connection = await cluster.WaitForNodeAsync(cancellation).ConfigureAwait(false);
             var call = Watch;
-            await connection.AskAsync(new WatchLeave(program), cancellation, call).ConfigureAwait(false);
+            await connection.AskAsync(new WatchLeave(program, allMembers), cancellation, call).ConfigureAwait(false);
             while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { } told)
             {
-                if (told is not { Call: Watch, Answer: LeaveStepTold(var step, var number) }) continue;
-                var leave = new NodeLeave(step);
+                if (told is not { Call: Watch, Answer: LeaveStepTold(var step, var number, var node) }) continue;
+                var leave = new NodeLeave(step, node);
                 yield return leave;
-                if (step == LeaveStep.Completed) yield break;
-                var finish = new FinishLeaveStep(Watch, number, leave._veto);
+                if (step == LeaveStep.Completed && node == "") yield break;
+                var finish = new FinishLeaveStep(Watch, number, leave._veto, node);
                 await connection.AskAsync(finish, cancellation, ++call).ConfigureAwait(false);
             }
 

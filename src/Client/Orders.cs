@@ -37,6 +37,20 @@ public sealed class Orders
     public Task<bool> UnstandbyAsync(string? node = null, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Unstandby, "", node, cancellation);
 
+    /// <summary>
+    /// Has a node leave the cluster, now and after each start. A node stays, and runs nothing, while quorum needs it.
+    /// </summary>
+    /// <param name="node">Its name.</param>
+    /// <param name="cancellation">Ends the wait, not the order.</param>
+    public Task<bool> LockNodeAsync(string node, CancellationToken cancellation = default) =>
+        GiveAsync(OperatorAction.Lock, "", node, cancellation);
+
+    /// <summary>Lets a locked node be a member again. This does not start a node that has left.</summary>
+    /// <param name="node">Its name.</param>
+    /// <param name="cancellation">Ends the wait, not the order.</param>
+    public Task<bool> UnlockNodeAsync(string node, CancellationToken cancellation = default) =>
+        GiveAsync(OperatorAction.Unlock, "", node, cancellation);
+
     /// <summary>Lets a resource or group run.</summary>
     /// <param name="resource">Its id.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>

@@ -20,6 +20,8 @@ public static class LabLimits
             refused.Add($"{scenario.FileName}:{rule.Line}: this link of 'network' {NotForReal}: {netem}");
         if (scenario.Cluster.AllNodes != NodeSet.FirstNodes(scenario.Cluster.AllNodes.Count))
             refused.Add($"{scenario.FileName}: a 'number' {NotForReal}: the lab numbers its machines itself");
+        foreach (var router in scenario.Cluster.Properties.Routers.Where(router => router.Contains(':')))
+            refused.Add($"{scenario.FileName}: the router {router} {NotForReal}: a lab has only IPv4");
         foreach (var device in scenario.Cluster.Fencing.Where(device => device.IsWatchdog))
             refused.Add($"{scenario.FileName}: '{device.Id}' {NotForReal}: the nodes share the machine's one watchdog");
         foreach (var resource in scenario.Cluster.Resources)

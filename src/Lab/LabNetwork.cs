@@ -8,13 +8,16 @@ namespace Ocf.Lab;
 /// <summary>
 /// The lab's switches: a bridge for each network, in the lab's own network namespace, which has no way out. Cables are
 /// cut there by nftables, one rule for each direction of each pair, so the nodes notice nothing but silence. A pulled
-/// cable also takes the ports of the bridges down.
+/// cable also takes the ports of the bridges down. The namespace of the lab has the addresses of the routers.
 /// </summary>
 internal sealed class LabNetwork
 {
+    private const string Gateway = "10.77.0.254";
+
     private readonly LabShell _shell;
     private readonly NodeSet _all;
     private readonly int[] _networks;
+    private readonly IReadOnlyList<string> _routers;
     private NodeSet _unplugged;
 
     /// <param name="usual">What links are like at the start, and are again when they are healed.</param>
@@ -24,6 +27,7 @@ internal sealed class LabNetwork
         _shell = shell;
         _all = cluster.AllNodes;
         _networks = [.. Enumerable.Range(0, cluster.NetworkCount)];
+        _routers = cluster.Properties.Routers;
         var links = new List<LinkState>();
         foreach (var from in _all)
             foreach (var to in _all)
@@ -35,6 +39,8 @@ internal sealed class LabNetwork
         });
         _shell.Run("ip link set lo up");
         RunForEach(network => $"ip link add lab{network} type bridge; ip link set lab{network} up");
+        foreach (var router in _routers)
+            _shell.Run($"ip addr replace {Gateway}/24 dev lab0; ip addr replace {router}/32 dev lo");
         Apply();
     }
 
@@ -47,7 +53,8 @@ internal sealed class LabNetwork
         $"ip link add {PortOf(node, network)} type veth peer name eth{network} netns {process}; " +
         $"ip link set {PortOf(node, network)} master lab{network} {StateOf(node)}; " +
         $"nsenter -t {process} -n sh -ec 'ip link set lo up; " +
-        $"ip addr add {AddressOf(node, network)}/24 dev eth{network}; ip link set eth{network} up'");
+        $"ip addr add {AddressOf(node, network)}/24 dev eth{network}; ip link set eth{network} up" +
+        (network == 0 && _routers.Count > 0 ? $"; ip route add default via {Gateway}'" : "'"));
 
     private static string PortOf(NodeId node, int network) => $"port{node.Index}-{network}";
 
@@ -64,6 +71,10 @@ internal sealed class LabNetwork
             foreach (var to in _all - from)
                 foreach (var network in _networks)
                     Write(rules, from, to, network);
+        rules.Append("}\nchain routers { type filter hook input priority 0; policy accept;\n");
+        foreach (var node in _all)
+            if (!Cables.HasRoute(node))
+                rules.Append($"ip saddr {AddressOf(node, 0)} drop\n");
         rules.Append("}\n}\n");
         _shell.Run($"nft -f - <<'END'\n{rules}END");
         var before = _unplugged;

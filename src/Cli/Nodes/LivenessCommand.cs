@@ -18,7 +18,7 @@ internal static class LivenessCommand
                 await foreach (var peer in peers)
                 {
                     var trip = peer.RoundTrip is { } took ? $" (round trip {took.TotalMilliseconds:F2} ms)" : "";
-                    terminal.Output.WriteLine($"{peer.Node}: {peer.Verdict}{trip}");
+                    terminal.Output.WriteLine($"{(peer.IsRouter ? "router " : "")}{peer.Node}: {peer.Verdict}{trip}");
                     foreach (var network in peer.Networks) terminal.Output.WriteLine(LineOf(network));
                     terminal.Output.Flush();
                 }

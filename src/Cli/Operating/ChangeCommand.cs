@@ -42,7 +42,7 @@ internal static class ChangeCommand
         foreach (var argument in arguments) command.Add(argument);
         var lifetime = LifetimeOption.Create();
         if (kind.HasLifetime) command.Add(lifetime);
-        var force = new Option<bool>("--force") { Description = "Let no program on that node veto it" };
+        var force = new Option<bool>("--force") { Description = "Let no program veto it" };
         if (kind.Action == OperatorAction.Leave) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {

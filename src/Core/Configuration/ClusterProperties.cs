@@ -15,6 +15,11 @@ public sealed record ClusterProperties(
     TimeSpan DcDeadtime,
     int Stickiness)
 {
+    public const int MaxRouters = 16;
+
+    /// <summary>The IP addresses that each node pings.</summary>
+    public IReadOnlyList<string> Routers { get; init; } = [];
+
     /// <summary>How the capacity of the nodes counts.</summary>
     public PlacementStrategy PlacementStrategy { get; init; }
 

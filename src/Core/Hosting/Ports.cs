@@ -4,10 +4,11 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// The whole boundary between a node and the world, on one page. The simulator and the real world implement these
-/// six and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
+/// seven and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
 /// </summary>
 public sealed record Ports(
-    IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients)
+    IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
+    IPinger Pinger)
 {
     internal Alarm Dated(Alarm alarm) => alarm is DatedAlarm dated ? dated with { Date = Clock.Date } : alarm;
 
@@ -21,6 +22,9 @@ public sealed record Ports(
                 break;
             case AgentCall call:
                 Agents.Ask(component, call);
+                break;
+            case PingCall call:
+                Pinger.Ask(component, call);
                 break;
             case Answered answered:
                 Clients.Tell(answered, standing);
@@ -79,6 +83,12 @@ public interface IPowerSwitch
 public interface IAgentRunner
 {
     void Ask(int component, AgentCall call);
+}
+
+/// <summary>Routers; answered through <see cref="NodeHost.OnReply"/>.</summary>
+public interface IPinger
+{
+    void Ask(int component, PingCall call);
 }
 
 /// <summary>Programs on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>

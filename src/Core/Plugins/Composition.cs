@@ -30,6 +30,7 @@ public static class Composition
         MembershipWatch.Kind,
         LivenessWatch.Kind,
         LeaveWatch.Kind,
+        RouterWatch.Kind,
         GroupMessaging.Kind,
         GroupQuorum.Kind,
         ReplicatedState.With(

@@ -43,6 +43,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>The node has left cleanly.</summary>
     public event Action? Left;
 
+    /// <summary>The node is no member any more, though it may still say goodbye.</summary>
+    public bool HasLeft { get; private set; }
     /// <summary>This life of the node counts as over.</summary>
     public event Action? Overruled;
 
@@ -74,6 +76,9 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case PeerJudged { Evidence: var peer }:
                 log.Notice("liveness", $"{peer.Node}: {peer.Verdict}");
                 break;
+            case RouterJudged { Evidence: var router }:
+                log.Notice("liveness", $"router {router.Node}: {router.Verdict}");
+                break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided);
                 break;
@@ -98,9 +103,6 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case ConfigurationDiffers differs when differs.IsRelease || Environment.TickCount64 > _differUntil:
                 log.Error("config", _strangers.Of(differs));
                 break;
-            case NodeDeparted departed:
-                log.Notice("leave", $"{Name(departed.Node)} runs nothing any more and leaves");
-                break;
             case ConfigurationAgreed agreed:
                 ExpectDifferences();
                 Agreed?.Invoke(agreed);
@@ -109,18 +111,35 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 log.Error("fence", $"this node {over.Why}; it begins a new life");
                 Overruled?.Invoke();
                 break;
+            default:
+                OnLeaving(raised);
+                break;
+        }
+
+        Changed?.Invoke();
+    }
+
+    private void OnLeaving(Event raised)
+    {
+        switch (raised)
+        {
+            case NodeDeparted departed:
+                log.Notice("leave", $"{Name(departed.Node)} runs nothing any more and leaves");
+                break;
             case LeaveHeldUp held:
                 log.Notice("leave", $"this node {held.Text}");
                 break;
+            case LockObeyed:
+                log.Notice("leave", "this node is locked and leaves; 'ocf node unlock' on a member lets it return");
+                break;
             case LeftCluster:
+                HasLeft = true;
                 log.Notice("leave", "left the cluster");
                 break;
             case GoodbyeSaid:
                 Left?.Invoke();
                 break;
         }
-
-        Changed?.Invoke();
     }
 
     /// <summary>An agent ended. Health checks that found what they should are not worth a line.</summary>

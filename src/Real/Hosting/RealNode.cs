@@ -93,7 +93,7 @@ internal sealed class RealNode : IDisposable
         {
             IsCrowded = Pump.IsCrowded,
         };
-        var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients);
+        var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
         _host = new NodeHost(self, Stack, ports, _voice);
         _removal = new NodeRemoval(Stack, _host.OnCommand);

@@ -250,7 +250,7 @@ internal sealed class ControlCommands
 
         var done = new ControlAnswer(Outcome: answer.Outcome, WasSoAlready: answer.WasSoAlready);
         // A node that has left may be gone, and has nothing that could fall short.
-        if (request.NoWait || action == OperatorAction.Leave) return done;
+        if (request.NoWait || action == OperatorAction.Leave || _events.HasLeft) return done;
         var status = (await TellStatusAsync().ConfigureAwait(false)).Status;
         return done with { Shortfall = status?.ShortfallOf(request) };
     }

@@ -70,7 +70,9 @@ public sealed record NodeStatus(
                 return why;
         }
 
-        return null;
+        return order.Do == "lock" && View?.Has(order.Node ?? Node) == true
+            ? "the node stays a member while quorum needs its vote, or while it is under maintenance"
+            : null;
     }
 }
 

@@ -5,8 +5,9 @@ using Ocf.Resources;
 namespace Ocf.Scenarios;
 
 /// <summary>
-/// Programs that are asked before their node leaves, and veto, agree, hang or die. MODEL: one program in eight is an
-/// operator instead, and orders a member to leave. A step of the scenario must start that node again.
+/// Programs that are asked before a node leaves, and veto, agree, hang or die. MODEL: one program in eight is an
+/// operator instead, and orders a member to leave. A step of the scenario must start that node again. One in four of
+/// the others watches all members.
 /// </summary>
 internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
 {
@@ -16,7 +17,7 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
     protected override void BeginOn(NodeId node, Dice dice)
     {
         if (dice.Below(8) == 0) new Operator(this, node, dice).Begin(new WatchMembership());
-        else new Watcher(this, node, dice).Begin(new WatchLeave("watcher"));
+        else new Watcher(this, node, dice).Begin(new WatchLeave("watcher", OfAllMembers: dice.Below(4) == 0));
     }
 
     private sealed class Operator(LeaveWorkload workload, NodeId node, Dice dice) : JudgedProgram(workload, node, dice)
@@ -41,11 +42,12 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
         private readonly IProgramStage _stage;
         private readonly NodeId _node;
         private readonly bool _hangs;
-        private LeaveStepTold? _last;
-        private bool _hasReplied;
 
-        // A node without quorum does not wait for the work.
-        private bool _lacksQuorum;
+        // By the name of the node that leaves, which is empty for the own node.
+        private readonly SortedDictionary<string, LeaveStepTold> _last = new(StringComparer.Ordinal);
+        private readonly List<LeaveStepTold> _open = [];
+        // A node without quorum does not wait for the work. The program assumes so until it has heard otherwise.
+        private bool _lacksQuorum = true;
 
         // Until then the node must wait for its work. The margin is for answers that are late and clocks that drift.
         private long _worksUntil;
@@ -55,29 +57,39 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
 
         protected override void TakeTurn()
         {
-            if (_hangs || _hasReplied || _last is not { Step: LeaveStep.Validate or LeaveStep.Start }) return;
-            (_hasReplied, _worksUntil) = (true, 0);
-            Ask(new FinishLeaveStep(Place, _last.Number, Dice.Below(3) == 0 ? "it is busy" : ""));
+            if (_hangs || _open is not [var told, ..]) return;
+            _open.RemoveAt(0);
+            if (told.Node == "") _worksUntil = 0;
+            Ask(new FinishLeaveStep(Place, told.Number, Dice.Below(3) == 0 ? "it is busy" : "", told.Node));
         }
 
         protected override void Hear(ClientAnswer answer)
         {
             if (answer is MembershipTold { Members: [_, ..] } membership) _lacksQuorum = !membership.IsQuorate;
             if (_lacksQuorum) _worksUntil = 0;
-            if (answer is not LeaveStepTold told || told.Number == _last?.Number) return;
-            if (_last is null) Ask(new WatchMembership());
-            if (_last is { Step: var last } && !MayFollow(last, told.Step)) Blame($"is told {told.Step} after {last}");
+            if (answer is not LeaveStepTold told) return;
+            var last = _last.GetValueOrDefault(told.Node);
+            if (told.Number == last?.Number) return;
+            _last[told.Node] = told;
+            _open.RemoveAll(each => each.Node == told.Node);
+            if (told.Step is LeaveStep.Validate or LeaveStep.Start) _open.Add(told);
+            if (last is not null && !MayFollow(last.Step, told)) Blame($"is told {told.Step} after {last.Step}");
+            if (told.Node != "") return;
+
+            if (last is null) Ask(new WatchMembership());
             if (_stage.Now < _worksUntil) Blame("has yet to finish its work, and its node has left");
-            if (_last is not null && told.Step == LeaveStep.Start && !_lacksQuorum)
+            if (last is not null && told.Step == LeaveStep.Start && !_lacksQuorum)
                 _worksUntil = _stage.Now + Patience.Ticks / 4;
-            (_last, _hasReplied) = (told, false);
         }
 
-        private static bool MayFollow(LeaveStep last, LeaveStep next) => last switch
+        /// <summary>Another member may be lost in any step, and may come back.</summary>
+        private static bool MayFollow(LeaveStep last, LeaveStepTold next) => (last, next.Step) switch
         {
-            LeaveStep.Validate => next is LeaveStep.Start or LeaveStep.Aborted,
-            LeaveStep.Start => next is LeaveStep.Completed,
-            _ => last != LeaveStep.Completed && next is LeaveStep.Validate or LeaveStep.Start,
+            (LeaveStep.Validate, LeaveStep.Completed) => next.Node != "",
+            (LeaveStep.Validate, var step) => step is LeaveStep.Start or LeaveStep.Aborted,
+            (LeaveStep.Start, var step) => step is LeaveStep.Completed,
+            (_, LeaveStep.Validate or LeaveStep.Start) => last != LeaveStep.Completed || next.Node != "",
+            _ => false,
         };
 
         private void Blame(string what) => _stage.Blame($"a program on {_stage.Cluster.NameOf(_node)} {what}");

@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
@@ -113,6 +114,7 @@ internal sealed class OptionsReader(ValueReader values)
             SymmetricCluster = values.Flag(properties.Take("symmetric-cluster"), "'symmetric-cluster'", true),
             ShutdownLock = values.Flag(properties.Take("shutdown-lock"), "'shutdown-lock'", false),
             ShutdownLockLimit = TimeOrZero("shutdown-lock-limit"),
+            Routers = ReadRouters(properties.Take("routers")),
             SickNodeHandover = TimeOrZero("sick-node-handover"),
             PriorityFencingDelay = TimeOrZero("priority-fencing-delay"),
             BatchLimit = Limit("batch-limit", 0, least: 0),
@@ -127,6 +129,25 @@ internal sealed class OptionsReader(ValueReader values)
 
         int Limit(string key, int otherwise, int least) =>
             values.Number(properties.Take(key), $"'{key}'", otherwise, least, 1000);
+    }
+
+    private string[] ReadRouters(YamlNode? node)
+    {
+        var routers = new List<string>();
+        foreach (var each in values.List(node, "'routers'"))
+        {
+            if (values.Scalar(each, "a router")?.Value is not { } text) continue;
+            // .NET would take "10.1" for 10.0.0.1.
+            var fault = !IPAddress.TryParse(text, out var address) || (!text.Contains(':') && $"{address}" != text)
+                ? $"'{text}' is no IP address; write one such as 10.0.0.254"
+                : routers.Contains(text) ? $"the router {text} is named twice"
+                : routers.Count == ClusterProperties.MaxRouters ? $"at most {routers.Count} routers can be named"
+                : null;
+            if (fault is null) routers.Add(text);
+            else values.Diagnostics.Error(each.Place, Codes.BadCluster, fault);
+        }
+
+        return routers.Count == 0 ? [] : [.. routers];
     }
 
     private PlacementStrategy ReadStrategy(YamlNode? node) => values.Word(

@@ -20,7 +20,11 @@ public static class ClusterList
         return
         [
             .. from each in PropertiesIn(schema.RootElement).EnumerateObject()
-               let value = (given?.Find(each.Name) as YamlScalar)?.Value
+               let value = given?.Find(each.Name) switch
+               {
+                   YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
+                   var other => (other as YamlScalar)?.Value,
+               }
                select new PropertyValue(
                    each.Name, value ?? $"{each.Value.GetProperty("default")}".ToLowerInvariant(), value is not null,
                    each.Value.GetProperty("description").GetString() ?? ""),

@@ -26,6 +26,8 @@ public sealed record SetProperties(IReadOnlyList<string> Words) : FileEdit
                 return EditFault.Misread(
                     $"'{word}' is no property; write NAME=VALUE, such as no-quorum-policy=freeze");
             file = file.Put("properties", name, value);
+            if (name == "routers" && value != "" && file.Find("properties") is YamlMapping properties)
+                file = file.Put("properties", properties.Put(name, MappingBuilder.Words(value.Split(','))));
         }
 
         return null;

@@ -32,19 +32,19 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
         _state = _state.After(0, action, node, group);
         // Nothing can be demanded either of what is left alone.
-        _everStandby |= _state.Standby | _state.Maintenance;
+        _everStandby |= _state.Emptied | _state.Maintenance;
         foreach (var each in cluster.Groups)
             _isWanted[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
     }
 
-    public bool IsStandby(NodeId node) => _state.Standby.Contains(node);
+    public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
     /// <summary>
     /// Each half of a two-node cluster may act alone, and not know what was ordered in the other. And a command may be
     /// lost together with its node, before an operator was answered: with clones that shows on each single node.
     /// </summary>
     public bool MayBeStandby(NodeId node) =>
-        (_state.Standby | _state.Maintenance | _open).Contains(node)
+        (_state.Emptied | _state.Maintenance | _open).Contains(node)
         || ((cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node));
 
     public bool IsWanted(int group) => _isWanted[group] && !_isOpen[group];

@@ -11,8 +11,8 @@ namespace Ocf.Scenarios;
 /// <param name="changed">Is told whenever a fault has come, gone or changed.</param>
 internal sealed class Cables(NodeSet all, int width, IReadOnlyList<LinkState> links, Action changed)
 {
+    private readonly List<NodeSet> _withoutRoute = [];
     private LinkFault? _partition;
-
     public LinkState this[NodeId from, NodeId to] => links[from.Index * width + to.Index];
 
     /// <summary>The machines without a carrier. A machine has it again as soon as one of its links is healed.</summary>
@@ -38,6 +38,21 @@ internal sealed class Cables(NodeSet all, int width, IReadOnlyList<LinkState> li
 
     /// <summary>True if nothing at all is wrong between the two, in either direction.</summary>
     public bool AreHealthy(NodeId left, NodeId right) => this[left, right].IsHealthy && this[right, left].IsHealthy;
+
+    /// <summary>Whether the routers answer a node, unless its cable is pulled.</summary>
+    public bool HasRoute(NodeId node) => !_withoutRoute.Exists(nodes => nodes.Contains(node));
+
+    /// <summary>Cuts nodes off from all routers; gives back how to end that.</summary>
+    public Action CutRoutes(NodeSet nodes)
+    {
+        _withoutRoute.Add(nodes);
+        changed();
+        return () =>
+        {
+            _withoutRoute.Remove(nodes);
+            changed();
+        };
+    }
 
     /// <summary>Lays a fault on the directions from one set of nodes to another.</summary>
     public void Add(LinkFault fault, NodeSet sources, NodeSet targets)

@@ -7,7 +7,7 @@ namespace Ocf.Sim;
 
 /// <summary>
 /// An operator that was told "done" relies on it: no agent starts a disabled resource, or one on a node that is in
-/// standby or banned, until an operator asks for the opposite.
+/// standby, locked or banned, until an operator asks for the opposite.
 /// </summary>
 /// <remarks>
 /// Nothing is demanded where a partition can act without a member that knows the order: in a two-node cluster, without
@@ -49,7 +49,7 @@ internal sealed class ConfirmedDecisions(World world)
         {
             var isForbidden = command.Action switch
             {
-                OperatorAction.Standby => command.Node == node,
+                OperatorAction.Standby or OperatorAction.Lock => command.Node == node,
                 OperatorAction.Disable => command.Resource == group,
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
@@ -62,7 +62,8 @@ internal sealed class ConfirmedDecisions(World world)
 
     private static bool Undoes(OperatorCommand later, OperatorCommand order) => (later.Action, order.Action) switch
     {
-        (OperatorAction.Unstandby, OperatorAction.Standby) => later.Node == order.Node,
+        (OperatorAction.Unstandby, OperatorAction.Standby) or (OperatorAction.Unlock, OperatorAction.Lock) =>
+            later.Node == order.Node,
         (OperatorAction.Enable, OperatorAction.Disable) or (OperatorAction.Unmove, OperatorAction.Ban) =>
             later.Resource == order.Resource,
         (OperatorAction.Ban, OperatorAction.Ban) => later.Resource == order.Resource && later.Until != 0,

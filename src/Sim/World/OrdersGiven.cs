@@ -19,7 +19,7 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
             subject = cluster.FindGroupWith(cluster.Resources[subject].Id);
         switch (action)
         {
-            case OperatorAction.Standby or OperatorAction.Leave:
+            case OperatorAction.Standby or OperatorAction.Leave or OperatorAction.Lock:
                 _emptied += node;
                 break;
             case OperatorAction.Ban:

@@ -165,7 +165,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = false;
         Programs = new SimPrograms { Ousted = Programs.Ousted };
-        var ports = new Ports(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs);
+        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this));
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
         _host.Start(_world.Records.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);

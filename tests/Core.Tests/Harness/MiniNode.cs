@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 
 /// <summary>One node of a <see cref="MiniCluster"/>: its disk survives, its host does not.</summary>
 public sealed class MiniNode(MiniCluster cluster, NodeId id)
-    : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IHostObserver
+    : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IPinger, IHostObserver
 {
     private readonly WireWriter _writer = new() { Level = 0 };
     private StoredRecords _disk = new();
@@ -74,7 +74,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     {
         Assert.False(IsOn);
         Stack = cluster.BuildStack(id);
-        _host = new NodeHost(id, Stack, new Ports(this, this, this, this, this, this), this) { Speaks = Speaks };
+        _host = new NodeHost(id, Stack, new Ports(this, this, this, this, this, this, this), this) { Speaks = Speaks };
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],
@@ -179,6 +179,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
             host.OnReply(component, new PowerReply(call.Id, outcome, outcome.ToString()));
         });
     }
+
+    void IPinger.Ask(int component, PingCall call) => Assert.Fail("no ping expected");
 
     void IAgentRunner.Ask(int component, AgentCall call)
     {

@@ -38,7 +38,7 @@ internal sealed class Scripted(Stepper step) : IComponent
 }
 
 /// <summary>The world of a node under test: keeps what leaves the node and what it writes.</summary>
-internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients
+internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IPinger
 {
     public static NodeId Self => new(0);
 
@@ -86,6 +86,8 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
 
     public void Ask(int component, AgentCall call) => Assert.Fail("no agent call expected");
 
+    public void Ask(int component, PingCall call) => Assert.Fail("no ping expected");
+
     public void Tell(Answered answered, Standing standing) => Answers.Add((answered, standing));
 
     public void Lose(ClientCall call) => Lost.Add(call);
@@ -114,7 +116,7 @@ internal sealed class RecordingPorts : IClock, INetwork, IDisk, IPowerSwitch, IA
         };
         var context = new ComponentContext(Self, TestConfiguration.Of(2, new QuorumOptions(), default));
         var stack = new Stack(new Routes(components.Length > 1 ? [first, second] : [first]), context);
-        var host = new NodeHost(Self, stack, new Ports(this, this, this, this, this, this));
+        var host = new NodeHost(Self, stack, new Ports(this, this, this, this, this, this, this));
         host.Start(records);
         return host;
     }

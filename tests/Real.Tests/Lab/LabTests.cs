@@ -58,6 +58,15 @@ public sealed partial class LabTests(ITestOutputHelper output)
             Assert.Matches($"held +[a-z]+ +{claim} ", run.Output);
     }
 
+    /// <summary>LV10: real pings, which a filter drops.</summary>
+    [Fact]
+    public async Task An_address_leaves_a_node_that_its_router_does_not_answer()
+    {
+        var scenario = Scenario("../../../scenarios/membership/a-node-without-a-router-stays-a-member.yaml");
+        using var run = await OcfProgram.RunAsync(80, "real", "run", scenario);
+        Assert.True(await run.EndAsync(0) == 0, run.Output);
+    }
+
     [Fact]
     public async Task The_checkers_notice_what_programs_are_told_by_a_cluster_that_has_lost_all_disks()
     {

@@ -10,9 +10,9 @@ public sealed class LabVerbTests(ITestOutputHelper output)
 {
     /// <summary>
     /// With 'upgrade' all nodes would begin with an earlier release; a test of its own does that. The example of
-    /// 'chaos' leaves a part of the cluster broken, and at the end all of it is wanted.
+    /// 'chaos' leaves a part of the cluster broken, and at the end all of it is wanted. So does 'lock-node'.
     /// </summary>
-    private static readonly string[] NotAmongThem = ["upgrade", "chaos", "wait", "stop"];
+    private static readonly string[] NotAmongThem = ["upgrade", "chaos", "lock-node", "wait", "stop"];
 
     [Fact]
     public async Task The_lab_does_every_verb_or_says_why_not()

@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using Ocf.Client;
+using Ocf.Nodes;
 
 namespace Ocf.Tests;
 
-/// <summary>MB8, MB9: the program of docs/MEMBERSHIP.md runs on each of two real nodes.</summary>
+/// <summary>MB8, MB9: programs, such as that of docs/MEMBERSHIP.md, are asked before real nodes leave.</summary>
 public sealed class LeavingNodeTests : ChangingCluster
 {
     [Fact]
@@ -32,6 +34,46 @@ public sealed class LeavingNodeTests : ChangingCluster
 
         OcfProgram Run(string node) => new(
             "env", new DirectoryInfo(folder.Path), $"OCF_SOCKET={Folder.At(node)}.sock", "dotnet", "program.dll");
+    }
+
+    [Fact]
+    public async Task A_program_vetoes_the_leave_of_another_node_and_is_told_when_that_node_is_locked_out()
+    {
+        var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";
+        await StartAsync("a b c", text);
+        var (cluster, steps) = (new Cluster(Socket), new ConcurrentQueue<string>());
+        var watching = WatchAsync();
+        await Patience.UntilAsync(() => !steps.IsEmpty, "the program watches", 60);
+        using var refused = await OcfProgram.RunAsync(60, "node", "leave", "c", "--socket", Socket);
+        Assert.Contains("the program 'replica' on a objects: it lags", refused.Error);
+
+        using var locked = await OcfProgram.RunAsync(60, "node", "lock", "--socket", Folder.At("c.sock"));
+        Assert.Equal(("lock: done\n", 0), (locked.Output, await Nodes["c"].EndAsync(30)));
+        await watching.WaitAsync(TimeSpan.FromMinutes(1));
+        Assert.Equal([" Staying", "c Validate", "c Aborted", "c Start", "c Completed"], steps);
+
+        await StartNodeAsync("c", text);
+        Assert.Equal(0, await Nodes["c"].EndAsync(60));
+        Assert.Contains("this node is locked and leaves", Nodes["c"].Error);
+        await UntilStatusSaysAsync("c is locked");
+        Assert.False(await cluster.Orders.LockNodeAsync("c"));
+        Assert.StartsWith("lock b: done, but the node stays a member", await RunAsync("node", "lock", "b"));
+
+        Assert.True(await cluster.Orders.UnlockNodeAsync("c"));
+        await StartNodeAsync("c", text);
+        Assert.Equal(0, await Nodes["b"].EndAsync(60));
+        await UntilMembersAsync("a c");
+        Assert.False(File.Exists(Folder.At("fenced")));
+
+        async Task WatchAsync()
+        {
+            await foreach (var leave in cluster.WatchLeaveAsync("replica", allMembers: true))
+            {
+                steps.Enqueue($"{leave.OtherNode} {leave.Step}");
+                if (leave.Step == LeaveStep.Validate) leave.Veto("it lags");
+                if (leave.Step == LeaveStep.Completed) return;
+            }
+        }
     }
 
     [Fact]

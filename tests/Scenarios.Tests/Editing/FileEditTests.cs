@@ -98,6 +98,14 @@ public sealed class FileEditTests
     }
 
     [Fact]
+    public void Routers_are_set_and_listed_with_commas()
+    {
+        var changed = Changed(new SetProperties(["routers=10.0.0.254,::1"]));
+        Assert.Equal(["10.0.0.254", "::1"], Read(changed).Cluster.Properties.Routers);
+        Assert.Contains(ClusterList.PropertiesOf(changed), each => each.Value == "10.0.0.254,::1");
+    }
+
+    [Fact]
     public void A_file_in_braces_keeps_what_it_says()
     {
         const string flow = "{name: x, key-file: key, nodes: {a: {address: 10.0.0.1}}, properties: {dc-deadtime: 5s}}";

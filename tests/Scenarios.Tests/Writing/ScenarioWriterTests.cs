@@ -28,6 +28,8 @@ public sealed class ScenarioWriterTests
         - {after: 1s, link: {to: bob, corrupt: 3%, bandwidth: 9600bit, queue: 2kB, drop-larger: 1200B}}
         - {after: 1s, partition: bridge}
         - {after: 1s, unplug: bob, for: 2s}
+        - {after: 1s, lose-route: bob, for: 2s}
+        - {after: 1s, lock-node: bob, for: 2s}
         - {after: 1s, fail-network: {network: lan, node: bob, loss: 40%}, for: 2s}
         - {after: 1s, flap: {from: alice, up: 1s..2s, down: 500ms, both-ways: false}, for: 5s}
         - {after: 1s, kill: {node: bob, process: agent}}

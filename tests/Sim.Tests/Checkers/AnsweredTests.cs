@@ -48,7 +48,8 @@ public sealed class AnsweredTests
 
     [Fact]
     public void A_node_that_does_not_wait_for_its_programs_is_caught() => PlantedBugTests.AssertCaught(
-        Orders.Replace("steps:", "workload: [{id: w, kind: leave-watchers, clients: 9, until: 30s}]\nsteps:"),
+        Orders.Replace("steps:", "workload: [{id: w, kind: leave-watchers, clients: 9, until: 30s}]\nsteps:")
+            .Replace("1..3", "1..20"),
         Planting.Hears<LeaveProposed>("leave-watch", proposed => proposed with { Patience = new TimeSpan(1000) }),
         "L3");
 

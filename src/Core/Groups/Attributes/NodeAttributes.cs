@@ -20,6 +20,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
     private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
     private readonly AttributeChanges _changes = new();
+    private DampenedAttributes? _dampened;
     private string _boot = "";
     private bool _isBootTold;
     private bool _isQuorate;
@@ -34,6 +35,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
+            typeof(RoutersCounted),
         ],
         Raises = [typeof(ComponentCommand), typeof(AttributesChanged)],
         Commands = [typeof(SetAttribute)],
@@ -78,6 +80,12 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 configuration = reconfigured.Next;
                 if (_isBootTold) effects.Raise(All with { IsCurrent = _isCurrent });
                 break;
+            case RoutersCounted counted:
+                OnRoutersCounted(counted, effects);
+                break;
+            case DampeningOver when _dampened is not null:
+                effects.Raise(_dampened.Release(Find));
+                break;
             case DelayOver over:
                 if (_changes.TakeDelayed(over.Key) is { } delayed) Give(delayed, effects);
                 break;
@@ -101,6 +109,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
+        if (refusal is null && set.Delay > TimeSpan.Zero) (_dampened ??= new()).Add(set.Name);
         if (refusal is null && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)
@@ -134,6 +143,15 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Invariant.That(change is { IsUnderWay: true, IsDelayed: false });
     }
 
+    /// <summary>The nodes miss a dead router one after the other. With the delay they say so together.</summary>
+    private void OnRoutersCounted(RoutersCounted counted, Effects effects)
+    {
+        Invariant.That(counted.Reached is not < 0);
+        var (name, value) = (new AttributeName(AttributeName.Transient, _self, "routers"), counted.Reached?.ToString());
+        if (_changes.Find(name.Key) is { } open && open.Value == value) return;
+        OnSet(new SetAttribute(name, value, TimeSpan.FromSeconds(2)), effects);
+    }
+
     private void Give(AttributeChange change, Effects effects)
     {
         Invariant.That(change is { IsUnderWay: false, IsDelayed: false });
@@ -161,7 +179,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
-            values.Add(new AttributeValue(name, entry.Value));
+            if (changed.IsWhole || _dampened?.TryHold(name, configuration.Timing.Token, effects) != true)
+                values.Add(new AttributeValue(name, entry.Value));
             // What several nodes find out at about the same time is told together.
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }

@@ -37,6 +37,7 @@ public enum PeerCondition
 /// <param name="RoundTrip">The last time to the peer and back, if the peer is heard and has answered.</param>
 /// <param name="LacksCarrier">The peer is not heard, and the interface of this node has no carrier.</param>
 /// <param name="Networks">Each of several networks by itself, while the peer is heard; else none.</param>
+/// <param name="IsRouter">The peer is no node. Its name is its address, and answers to pings are heartbeats.</param>
 [Wire]
 public sealed partial record PeerEvidence(
     [Max(255)] string Node,
@@ -52,7 +53,8 @@ public sealed partial record PeerEvidence(
     bool HasSlowProcessor,
     TimeSpan? RoundTrip,
     bool LacksCarrier,
-    [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NetworkEvidence> Networks)
+    [Max(ClusterConfiguration.MaxNetworks)] IReadOnlyList<NetworkEvidence> Networks,
+    bool IsRouter = false)
 {
     /// <summary>The peer is alive, and neither end has a complaint.</summary>
     public bool IsWell =>
@@ -65,8 +67,9 @@ public sealed partial record PeerEvidence(
         get
         {
             var reasons = new List<string>();
+            var sign = IsRouter ? "answer to a ping" : "heartbeat";
             if (Condition is PeerCondition.Suspect or PeerCondition.Dead)
-                reasons.Add($"no heartbeat within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
+                reasons.Add($"no {sign} within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
             if (IsPortClosed) reasons.Add("its machine says that the process has ended");
             if (LacksCarrier) reasons.Add("the link of this node is down");
             if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");

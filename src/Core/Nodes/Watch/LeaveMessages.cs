@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
-/// <summary>The steps in which programs hear that their node is to leave, as in SA Forum's CLM.</summary>
+/// <summary>The steps in which programs hear that a node is to leave, as in SA Forum's CLM.</summary>
 public enum LeaveStep
 {
     /// <summary>No order to leave is open.</summary>
@@ -23,8 +23,10 @@ public enum LeaveStep
 
 /// <summary>The program wants to be asked before its node leaves. Answered at once, and again with each step.</summary>
 /// <param name="Program">A name for operators.</param>
+/// <param name="OfAllMembers">The program is also asked before another member leaves.</param>
 [Wire(35, 0), Since(2)]
-public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program) : ClientRequest
+public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program, bool OfAllMembers = false)
+    : ClientRequest
 {
     public const int MaxName = 64;
 
@@ -32,20 +34,45 @@ public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program
 }
 
 /// <param name="Number">Grows with each step in one life of the node.</param>
+/// <param name="Node">The other member that is to leave; empty for the node of the program.</param>
 [Wire(35, 1), Since(2)]
-public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number) : ClientAnswer;
+public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number, [Max(MemberTold.MaxName)] string Node = "")
+    : ClientAnswer;
 
-/// <summary>The program is done with a step. Answered with the present step; a late reply changes nothing.</summary>
+/// <summary>The program is done with a step. Answered with the step of its node; a late reply is ignored.</summary>
 /// <param name="Watch">The number of the call of <see cref="WatchLeave"/> on this connection.</param>
 /// <param name="Number">That of the step.</param>
 /// <param name="Veto">Why the node must stay; empty if it may leave. It counts only in the step Validate.</param>
+/// <param name="Node">That of the step.</param>
 [Wire(35, 2), Since(2)]
-public sealed partial record FinishLeaveStep(ulong Watch, ulong Number, [Max(FinishLeaveStep.MaxVeto)] string Veto)
+public sealed partial record FinishLeaveStep(
+    ulong Watch, ulong Number, [Max(FinishLeaveStep.MaxVeto)] string Veto, [Max(MemberTold.MaxName)] string Node = "")
     : ClientRequest
 {
     public const int MaxVeto = 200;
 
     public override ClientAccess Needs => ClientAccess.Use;
+}
+
+/// <summary>What the programs of the sender say about a leave of the receiver.</summary>
+/// <param name="IsWatched">Some program wants to be asked.</param>
+/// <param name="Program">The name of a program that vetoes, or else of one that has yet to reply.</param>
+/// <param name="Finished">The number of the step with which all programs are done, or which one has vetoed.</param>
+[Wire(35, 3), Since(Level)]
+public sealed partial record LeaveWatched(
+    ViewId View, bool IsWatched, [Max(WatchLeave.MaxName)] string Program, ulong Finished = 0,
+    [Max(FinishLeaveStep.MaxVeto)] string Veto = "") : Message
+{
+    internal const int Level = 2;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The present step of the sender, for a member whose programs watch.</summary>
+[Wire(35, 4), Since(LeaveWatched.Level)]
+public sealed partial record LeaveProgress(ViewId View, LeaveStep Step, ulong Number) : Message
+{
+    public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>This node has an order to leave. Raised again for each further order and each repetition.</summary>

@@ -1,17 +1,19 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Watcher = (Ocf.Kernel.NodeId Node, Ocf.Kernel.ClientCall Call);
 
 namespace Ocf.Nodes;
 
 /// <summary>
-/// Asks programs on this node before it carries out an order to leave (paper 4.2.3): first whether it may, and then to
-/// finish their work. A program that dies or does not reply in time agrees. Without programs nothing waits.
+/// Asks programs before this node carries out an order to leave (paper 4.2.3): first whether it may, and then to
+/// finish their work. A program that dies or does not reply in time agrees. Without programs nothing waits. The
+/// programs of another member count as one watcher (<see cref="PeerLeaves"/>).
 /// </summary>
 /// <remarks>
 /// The times are shares of the order's own time: a tenth for the question and a half for the work. So a program that
 /// hangs leaves half of the time for the resources to move, before a stop is given up and the node is fenced.
 /// </remarks>
-public sealed class LeaveWatch : IComponent, IDescribed, IReported
+public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, IReported
 {
     private const int MaxWarnings = 10;
 
@@ -21,8 +23,8 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     public static ComponentKind Kind { get; } = new("leave-watch", "local", 35)
     {
         RunsOnRemoteNodes = true,
-        Create = _ => new LeaveWatch(),
-        Messages = [WatchLeave.Wire, LeaveStepTold.Wire, FinishLeaveStep.Wire],
+        Create = node => new LeaveWatch(node),
+        Messages = [WatchLeave.Wire, LeaveStepTold.Wire, FinishLeaveStep.Wire, LeaveWatched.Wire, LeaveProgress.Wire],
         Hears = [typeof(LeaveProposed), typeof(Departing), typeof(CallEnded), typeof(QuorumDecided)],
         Raises = [typeof(LeaveDecided)],
         Tells = [typeof(LeaveHeldUp)],
@@ -30,8 +32,13 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     };
 
     // The names of the programs.
-    private readonly SortedDictionary<ClientCall, string> _watchers = [];
-    private readonly SortedSet<ClientCall> _awaited = [];
+    private readonly SortedDictionary<Watcher, string> _watchers = [];
+    private readonly SortedSet<Watcher> _awaited = [];
+
+    // The last message of each kind from each peer that has installed a view before this node.
+    private SortedDictionary<(NodeId From, int Tag), (ViewId View, Message Said)>? _early;
+    private PeerLeaves? _others;
+    private View? _view;
     private LeaveStepTold _current = new(LeaveStep.Staying, 0);
 
     // The shortest of the open orders; null while no order waits for programs.
@@ -42,37 +49,47 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     public int Watchers => _watchers.Count;
 
     public IEnumerable<string> Warnings =>
-        from call in _awaited.Take(MaxWarnings)
+        from watcher in _awaited.Take(MaxWarnings)
         select OneLine(_current.Step == LeaveStep.Validate
-            ? $"asks the program '{_watchers[call]}' whether it may leave"
-            : $"waits for the program '{_watchers[call]}' before it leaves");
+            ? $"asks {NameOf(watcher)} whether it may leave"
+            : $"waits for {NameOf(watcher)} before it leaves");
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
             case WatchLeave watch:
-                _watchers.Add(watch.Call, watch.Program);
-                if (_patience is not null) _awaited.Add(watch.Call);
-                effects.Answer(watch.Call, _current, isLast: false);
+                Add((node.Self, watch.Call), watch.Program, effects);
+                if (watch.OfAllMembers) (_others ??= new PeerLeaves(node, _view)).Add(watch, effects);
                 break;
             case LeaveProposed proposed:
                 OnProposed(proposed, effects);
                 break;
             case FinishLeaveStep finish:
-                OnFinished(finish, effects);
+                var call = finish.Call with { Number = finish.Watch };
+                if (finish.Node == "") Finish((node.Self, call), finish.Number, finish.Veto, effects);
+                else _others?.OnFinished(call, finish, effects);
                 effects.Answer(finish.Call, _current, isLast: true);
                 break;
-            case CallEnded ended when _watchers.Remove(ended.Call):
-                if (_awaited.Remove(ended.Call)) GoOn(effects);
+            case CallEnded ended:
+                _others?.Remove(ended.Call, effects);
+                Remove((node.Self, ended.Call), effects);
+                break;
+            case LeaveWatched watched:
+                Hear(input.From, watched.View, watched, effects);
+                break;
+            case LeaveProgress progress:
+                Hear(input.From, progress.View, progress, effects);
                 break;
             case LeaveStepOverdue overdue when overdue.Number == _current.Number && _patience is not null:
                 foreach (var late in _awaited.Take(MaxWarnings))
-                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for the program '{_watchers[late]}'")));
+                    effects.Raise(new LeaveHeldUp(OneLine($"waits no longer for {NameOf(late)}")));
                 _awaited.Clear();
                 GoOn(effects);
                 break;
             case QuorumDecided decided:
+                if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
+
                 // Without quorum a node may be powered off soon, unless it has left by then.
                 _lacksQuorum = !decided.Quorate;
                 if (_lacksQuorum && _patience is not null && _current.Step == LeaveStep.Start) Decide("", effects);
@@ -98,12 +115,64 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
         else if (isShorter) Supervise(effects);
     }
 
-    private void OnFinished(FinishLeaveStep finish, Effects effects)
+    private void OnView(View next, Effects effects)
     {
-        var watch = finish.Call with { Number = finish.Watch };
-        if (finish.Number != _current.Number || !_awaited.Remove(watch)) return;
+        Invariant.That(_view is null || next.Id.CompareTo(_view.Id) > 0);
+        (var last, var early, _view, _early) = (_view, _early, next, null);
+        if (_others is null && early is null && _watchers.Count == 0) return;
+        var gone = NodeSet.Empty;
+        foreach (var member in last?.Members ?? [])
+            if (next.IncarnationOf(member.Node) != member.Incarnation)
+                gone += member.Node;
+        _others?.OnView(next, gone, effects);
+        foreach (var peer in gone) Remove((peer, default), effects);
+        foreach (var peer in next.Nodes - node.Self)
+            if (_watchers.ContainsKey((peer, default)))
+                Tell((peer, default), effects);
+        foreach (var ((from, _), (view, said)) in early ?? []) Hear(from, view, said, effects);
+    }
+
+    private void Hear(NodeId from, ViewId view, Message said, Effects effects)
+    {
+        Invariant.That(from != node.Self);
+        if (view.CompareTo(_view?.Id ?? ViewId.None) > 0) (_early ??= [])[(from, said.Tag)] = (view, said);
+        if (view != _view?.Id || !_view.Contains(from)) return;
+        switch (said)
+        {
+            case LeaveProgress progress:
+                _others?.OnProgress(from, progress, effects);
+                break;
+            case LeaveWatched { IsWatched: true } watched:
+                Add((from, default), watched.Program, effects);
+                Finish((from, default), watched.Finished, watched.Veto, effects);
+                break;
+            default:
+                Remove((from, default), effects);
+                break;
+        }
+    }
+
+    private void Add(Watcher watcher, string program, Effects effects)
+    {
+        var isKnown = _watchers.ContainsKey(watcher);
+        Invariant.That(!isKnown || watcher.Node != node.Self);
+        _watchers[watcher] = program;
+        if (isKnown) return;
+        if (_patience is not null) _awaited.Add(watcher);
+        Tell(watcher, effects);
+    }
+
+    private void Remove(Watcher watcher, Effects effects)
+    {
+        if (_watchers.Remove(watcher) && _awaited.Remove(watcher)) GoOn(effects);
+        Invariant.That(!_awaited.Contains(watcher));
+    }
+
+    private void Finish(Watcher watcher, ulong number, string veto, Effects effects)
+    {
+        if (number != _current.Number || !_awaited.Remove(watcher)) return;
         Invariant.That(_patience is not null);
-        if (finish.Veto == "" || _current.Step != LeaveStep.Validate)
+        if (veto == "" || _current.Step != LeaveStep.Validate)
         {
             GoOn(effects);
             return;
@@ -111,7 +180,7 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
 
         Tell(LeaveStep.Aborted, effects);
         _current = _current with { Step = LeaveStep.Staying };
-        Decide(OneLine($"the program '{_watchers[watch]}' objects: {finish.Veto}"), effects);
+        Decide(OneLine($"{NameOf(watcher)} objects: {veto}"), effects);
     }
 
     private void Begin(LeaveStep step, Effects effects)
@@ -152,9 +221,20 @@ public sealed class LeaveWatch : IComponent, IDescribed, IReported
     {
         Invariant.That(_current.Step != LeaveStep.Completed);
         _current = new LeaveStepTold(step, _current.Number + 1);
-        foreach (var call in _watchers.Keys) effects.Answer(call, _current, isLast: false);
+        foreach (var watcher in _watchers.Keys) Tell(watcher, effects);
     }
 
+    /// <summary>For another member the leave is completed by the view without this node.</summary>
+    private void Tell(Watcher watcher, Effects effects)
+    {
+        Invariant.That(_watchers.ContainsKey(watcher));
+        if (watcher.Node == node.Self) effects.Answer(watcher.Call, _current, isLast: false);
+        else if (_current is { Number: > 0, Step: not LeaveStep.Completed } && _view?.Contains(watcher.Node) == true)
+            effects.Send(watcher.Node, new LeaveProgress(_view.Id, _current.Step, _current.Number));
+    }
+
+    private string NameOf(Watcher watcher) => $"the program '{_watchers[watcher]}'"
+        + (watcher.Node == node.Self ? "" : $" on {node.Configuration.NameOf(watcher.Node)}");
     /// <summary>What a program says is shown in the terminal of an administrator.</summary>
     private static string OneLine(string text) =>
         string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));

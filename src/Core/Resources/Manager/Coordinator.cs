@@ -31,7 +31,7 @@ internal sealed class Coordinator
         _said = new WhatIsSaid(Configuration);
         Dates = new DateRules(Configuration);
         Peers = new PeerRounds(view, Reports, Actions);
-        Departure = new Departure(view, Reports, Actions);
+        Departure = new Departure(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
         Requests = new OperatorRequests(view, Reports, decisions, Spread);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
@@ -67,7 +67,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled;
+        && Plan.IsSettled && !Departure.AwaitsLocked;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
@@ -236,7 +236,7 @@ internal sealed class Coordinator
 
         if (Actions.Count > 0) _askAgain.Arm(effects);
 
-        Departure.LetDrainedDepart(effects);
+        Departure.GoOn(effects);
         if (IsStable) Requests.TellSettled(effects);
     }
 
@@ -252,7 +252,7 @@ internal sealed class Coordinator
         Seen = reports.Seen,
         Missed = Missing.Missed, Flapping = Missing.Flapping,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
-        Standby = _decisions.State.Standby,
+        Standby = _decisions.State.Emptied,
         Maintenance = _decisions.State.Maintenance,
         IsManaged = _decisions.IsManaged,
         Leaving = reports.Leaving,

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// A clean stop. The node that leaves never starts anything again in its life, so once it runs nothing this stays true,
 /// and the others may count it as off as soon as it is out of the view.
 /// </summary>
-internal sealed class Departure(ManagerView view, MemberReports reports, OrderedActions actions)
+internal sealed class Departure(ManagerView view, MemberReports reports, OrderedActions actions, LockedNodes locked)
 {
     private NodeSet _departed;
 
@@ -17,8 +17,15 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
     /// <summary>Nothing runs here any more, and the others know or need not know it.</summary>
     public bool HasLeft { get; private set; }
 
+    /// <summary>On the coordinator: a locked member has yet to leave.</summary>
+    public bool AwaitsLocked => !locked.Told.IsEmpty;
+
     /// <summary>A new view begins with what its members report in it.</summary>
-    public void Forget() => _departed = NodeSet.Empty;
+    public void Forget()
+    {
+        _departed = NodeSet.Empty;
+        locked.Forget();
+    }
 
     public void Begin(Effects effects)
     {
@@ -35,11 +42,12 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
         if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
-    /// <summary>The coordinator tells fencing of each leaving member that runs nothing any more.</summary>
-    public void LetDrainedDepart(Effects effects)
+    /// <summary>The coordinator sends locked members away, and tells fencing of each drained member.</summary>
+    public void GoOn(Effects effects)
     {
         if (view.Current is null || !reports.AreComplete) return;
         Invariant.That(view.IsCoordinator);
+        locked.TellToLeave(effects);
         foreach (var node in reports.Leaving - _departed)
         {
             if (!IsDrained(node)) continue;

@@ -32,7 +32,7 @@ internal static class Foresight
                     table.Set(each, subject, table[each, subject] with { Demands = OnFail.Restart });
         return Play(now with
         {
-            Standby = decided.Standby,
+            Standby = decided.Emptied,
             Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
                 ? [.. now.Locks.Where(each => groups[each.Group].Members.All(member => member.Index != subject))]
                 : now.Locks,

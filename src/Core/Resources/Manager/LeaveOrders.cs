@@ -32,6 +32,14 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         effects.Raise(new LeaveProposed(request.MayBeVetoed, patience));
     }
 
+    public void OnLockedOut(NodeId from, LockedOut locked, Effects effects)
+    {
+        if (!view.IsFromCoordinator(from, locked.View) || coordinator.Departure.IsLeaving) return;
+        Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
+        effects.Raise(new LockObeyed());
+        effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualPatience));
+    }
+
     public void OnDecided(LeaveDecided decided, Effects effects)
     {
         Invariant.That(!coordinator.Departure.IsLeaving);

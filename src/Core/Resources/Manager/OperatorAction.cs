@@ -22,6 +22,8 @@ public enum OperatorAction
     Restart,
     Refresh,
     Reload,
+    Lock,
+    Unlock,
 }
 
 /// <summary>What an action of an operator is about.</summary>

@@ -72,6 +72,15 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(
             OperatorAction.Reload, OperatorSubject.Resource,
             "Have the agent of a resource take up changed parameters while it runs"),
+        new(OperatorAction.Lock, OperatorSubject.Node, "Have a node leave now and after each start, until 'unlock'")
+        {
+            Change = (state, node, _) => state with { Locked = state.Locked + node },
+        },
+        new(OperatorAction.Unlock, OperatorSubject.Node, "Let a locked node be a member from its next start on")
+        {
+            Change = (state, node, _) => state with { Locked = state.Locked - node },
+            Undoes = OperatorAction.Lock,
+        },
     ];
 
     /// <summary>What an operator types.</summary>

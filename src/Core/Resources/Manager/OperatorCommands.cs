@@ -145,7 +145,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         foreach (var waiting in _waiting.ToArray())
         {
-            if (waiting.IsLeave && waiting.Command.Node == view.Self)
+            var endsMembership = waiting.IsLeave || waiting is { IsKept: true, Command.Action: OperatorAction.Lock };
+            if (endsMembership && waiting.Command.Node == view.Self)
                 End(waiting, OperatorOutcome.Done, "", effects);
             else
                 GiveUp(waiting, "this node has left the cluster", effects);

@@ -143,6 +143,14 @@ internal sealed class OperatorDecisions
         State.After(_view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until),
         effects);
 
+    /// <summary>As <see cref="IsKept"/>, for decisions of earlier views too. The log is asked if need be.</summary>
+    public bool TryConfirm(Effects effects)
+    {
+        Invariant.That(!_holders.IsLevelOne);
+        _log.AskWhole(effects);
+        return _log.HasAgreedOn(State);
+    }
+
     public bool HasTaken(string once) => State.Taken.Contains(once) || _performed.Contains(once);
 
     /// <summary>

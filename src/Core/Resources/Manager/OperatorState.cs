@@ -22,6 +22,7 @@ public readonly partial record struct GroupOverride(
 /// </summary>
 /// <param name="Taken">The keys of the last commands that had one, by which their repetitions are recognised.</param>
 /// <param name="Lifetimes">Of the moves and bans that end by themselves.</param>
+/// <param name="Locked">The nodes that are not to be members (<see cref="LockedNodes"/>).</param>
 [Wire]
 public sealed partial record OperatorState(
     ulong Epoch,
@@ -30,7 +31,8 @@ public sealed partial record OperatorState(
     [Max(OperatorState.MaxOverrides)] IReadOnlyList<GroupOverride> Overrides,
     [Since(2)] NodeSet Maintenance,
     [Since(2), Max(OperatorState.MaxTaken, OperatorState.MaxOnce)] IReadOnlyList<string> Taken,
-    [Since(2), Max(OperatorState.MaxOverrides * (NodeSet.Capacity + 1))] IReadOnlyList<Lifetime> Lifetimes)
+    [Since(2), Max(OperatorState.MaxOverrides * (NodeSet.Capacity + 1))] IReadOnlyList<Lifetime> Lifetimes,
+    [Since(2)] NodeSet Locked = default)
 {
     /// <summary>The longest key of an order, in bytes.</summary>
     public const int MaxOnce = 40;
@@ -45,6 +47,9 @@ public sealed partial record OperatorState(
     private const int MaxBytes = WireWriter.MaxLength - 10_000;
 
     public static OperatorState Initial { get; } = new(0, 0, NodeSet.Empty, [], NodeSet.Empty, [], []);
+
+    /// <summary>The nodes that are to run nothing.</summary>
+    public NodeSet Emptied => Standby | Locked;
 
     internal (ulong Epoch, ulong Change) Number => (Epoch, Change);
 
@@ -88,6 +93,7 @@ public sealed partial record OperatorState(
     {
         Invariant.That(IsNewerThan(before));
         return (Standby, Maintenance, WordOn(group)) == (before.Standby, before.Maintenance, before.WordOn(group))
+            && Locked == before.Locked
             && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
     }
 
@@ -132,6 +138,7 @@ public sealed partial record OperatorState(
         {
             Standby = Standby & nodes,
             Maintenance = Maintenance & nodes,
+            Locked = Locked & nodes,
             Overrides =
             [
                 .. from word in Overrides

@@ -28,6 +28,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
             StatusTold.Wire,
+            LockedOut.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -41,7 +42,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
-        Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken)],
+        Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed)],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
     };
 
@@ -78,12 +79,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         get
         {
             if (IsLeaving) yield return "is leaving the cluster";
+            foreach (var node in _decisions.State.Locked & Configuration.AllNodes)
+                yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
             foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
                 yield return $"takes {Configuration.NameOf(node)} for sick, so resources prefer other nodes";
         }
     }
 
-    public NodeSet Standby => _decisions.State.Standby;
+    public NodeSet Standby => _decisions.State.Emptied;
 
     public NodeSet Maintenance =>
         Configuration.Properties.MaintenanceMode ? Configuration.AllNodes : _decisions.State.Maintenance;
@@ -180,7 +183,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged or LeaveDecided:
+            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus:
@@ -257,6 +260,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case OperatorRequest request when _commands.IsKnown(request.Action, request.Node, request.Subject):
                 if (request.Action == OperatorAction.Leave) _leaveOrders.OnRequest(input.From, request, effects);
                 else _coordinator.OnOperatorRequest(input.From, request, effects);
+                break;
+            case LockedOut locked:
+                _leaveOrders.OnLockedOut(input.From, locked, effects);
                 break;
             case LeaveDecided decided:
                 _leaveOrders.OnDecided(decided, effects);

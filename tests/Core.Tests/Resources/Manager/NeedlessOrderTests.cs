@@ -13,6 +13,7 @@ public sealed class NeedlessOrderTests
     [Theory]
     [InlineData(Standby, Unstandby)]
     [InlineData(Maintenance, Unmaintenance)]
+    [InlineData(OperatorAction.Lock, Unlock)]
     [InlineData(Disable, Enable)]
     [InlineData(Unmanage, Manage)]
     [InlineData(Move, Unmove)]

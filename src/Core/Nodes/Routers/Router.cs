@@ -1,0 +1,69 @@
+using System.Numerics;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// How this node judges one router (paper 4.2.1). Pings are counted instead of time, so a pause of this node costs the
+/// router one ping at most.
+/// </summary>
+internal sealed class Router(string address, Instant heardAt)
+{
+    private const int MissedToDie = 3;
+    private const int AnsweredToReturn = 3;
+
+    // One bit for each ping, the newest lowest.
+    private uint _missed;
+    private (long Id, Instant At)? _asked;
+    private TimeSpan? _roundTrip;
+
+    public string Address => address;
+
+    public PeerCondition Condition { get; private set; }
+
+    public bool IsReached => Condition is PeerCondition.Alive or PeerCondition.Suspect;
+
+    /// <inheritdoc cref="PingReply.Fault"/>
+    public string Fault { get; private set; } = "";
+
+    private int MissedInRow => Math.Min(BitOperations.TrailingZeroCount(~_missed), MissedToDie);
+
+    /// <summary>The last ping counts as missed if it is still open.</summary>
+    public void OnAsked(Instant now, long id)
+    {
+        Invariant.That(!(_asked?.Id >= id));
+        if (_asked is not null) Count(isAnswered: false);
+        _asked = (id, now);
+    }
+
+    public void OnReply(Instant now, PingReply reply)
+    {
+        if (_asked is not { } asked || asked.Id != reply.Id) return;
+        Invariant.That(!reply.IsAnswered || reply.Fault == "");
+        (_asked, Fault) = (null, reply.Fault);
+        if (reply.IsAnswered) (heardAt, _roundTrip) = (now, now - asked.At);
+        Count(reply.IsAnswered);
+    }
+
+    public PeerEvidence EvidenceAt(Instant now) => new(
+        address, Condition, now - heardAt, 100 * MissedInRow / MissedToDie,
+        BitOperations.PopCount(_missed << (32 - BeatHistory.KeptBeats)), false, false, false, false, false, false,
+        IsReached ? _roundTrip : null, false, [], IsRouter: true);
+
+    private void Count(bool isAnswered)
+    {
+        _missed = _missed << 1 | (isAnswered ? 0u : 1u);
+        var answeredInRow = BitOperations.TrailingZeroCount(_missed);
+        Condition = Condition switch
+        {
+            _ when MissedInRow == MissedToDie => PeerCondition.Dead,
+            PeerCondition.Dead or PeerCondition.Returning when answeredInRow < AnsweredToReturn =>
+                PeerCondition.Returning,
+            _ when isAnswered => PeerCondition.Alive,
+            PeerCondition.Alive when MissedInRow > 1 => PeerCondition.Suspect,
+            _ => Condition,
+        };
+        Invariant.That(!IsReached || _roundTrip is not null);
+    }
+}

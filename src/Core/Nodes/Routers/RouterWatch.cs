@@ -1,0 +1,108 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Routers as pseudo-members (paper 4.2.1): this node pings each of them, and tells its judgement as that of a peer. A
+/// router has no vote, and membership knows nothing of it.
+/// </summary>
+public sealed class RouterWatch(ClusterConfiguration configuration) : IComponent, IDescribed, IReported
+{
+    // Routers limit how often they answer, so a short token must not hasten the pings.
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    public static ComponentKind Kind { get; } = new("routers", "ping", 36)
+    {
+        RunsOnRemoteNodes = true,
+        Create = node => new RouterWatch(node.Configuration),
+        Messages = [WatchRouters.Wire, RoutersTold.Wire],
+        Hears = [typeof(Reconfigured), typeof(CallEnded)],
+        Raises = [typeof(RoutersCounted)],
+        Tells = [typeof(RouterJudged)],
+        Commands = [typeof(CallEnded)],
+    };
+
+    private readonly SortedSet<ClientCall> _watchers = [];
+    private Router[] _routers = [];
+    private long _lastCall;
+    private bool _isArmed;
+
+    public IEnumerable<string> Warnings =>
+        from router in _routers
+        where !router.IsReached && router.Condition != PeerCondition.Unknown
+        select $"does not reach the router {router.Address}{(router.Fault == "" ? "" : ": ")}{router.Fault}";
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started when configuration.Properties.Routers.Count > 0:
+                Take(input.Now, configuration.Properties.Routers, effects);
+                break;
+            case Reconfigured changed:
+                Take(input.Now, changed.Next.Properties.Routers, effects);
+                break;
+            case PingsDue:
+                Ping(input.Now, effects);
+                break;
+            case PingReply reply:
+                foreach (var router in _routers)
+                {
+                    var before = router.Condition;
+                    router.OnReply(input.Now, reply);
+                    if (router.Condition != before) Tell(router.EvidenceAt(input.Now), effects);
+                }
+
+                break;
+            case WatchRouters watch:
+                _watchers.Add(watch.Call);
+                effects.Answer(watch.Call, All(input.Now), isLast: false);
+                break;
+            case CallEnded ended:
+                _watchers.Remove(ended.Call);
+                break;
+        }
+
+        Invariant.That(_isArmed || _routers.Length == 0);
+    }
+
+    public void Describe(StateText state)
+    {
+        foreach (var router in _routers) state.Add(router.Address, router.Condition.ToString());
+    }
+
+    private RoutersTold All(Instant now) => new([.. _routers.Select(router => router.EvidenceAt(now))]);
+
+    private void Take(Instant now, IReadOnlyList<string> addresses, Effects effects)
+    {
+        Invariant.That(addresses.Count <= ClusterProperties.MaxRouters);
+        _routers = [.. addresses.Select(each => Array.Find(_routers, old => old.Address == each) ?? new(each, now))];
+        if (!_isArmed && _routers.Length > 0) Ping(now, effects);
+    }
+
+    private void Ping(Instant now, Effects effects)
+    {
+        Invariant.That(_isArmed || _routers.Length > 0);
+        foreach (var router in _routers)
+        {
+            var before = router.Condition;
+            router.OnAsked(now, ++_lastCall);
+            if (router.Condition != before) Tell(router.EvidenceAt(now), effects);
+            effects.Ask(new PingCall(_lastCall, router.Address, Interval));
+        }
+
+        _isArmed = _routers.Length > 0;
+        if (_isArmed) effects.After(Interval, new PingsDue());
+        if (_routers.All(router => router.Condition != PeerCondition.Unknown))
+            effects.Raise(new RoutersCounted(_isArmed ? _routers.Count(router => router.IsReached) : null));
+    }
+
+    private void Tell(PeerEvidence evidence, Effects effects)
+    {
+        Invariant.That(evidence.Condition != PeerCondition.Unknown);
+        effects.Raise(new RouterJudged(evidence));
+        foreach (var watcher in _watchers) effects.Answer(watcher, new RoutersTold([evidence]), isLast: false);
+    }
+}

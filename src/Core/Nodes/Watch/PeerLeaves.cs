@@ -1,0 +1,126 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Tells programs on this node the steps in which other members leave, and replies for all of these programs (paper
+/// 4.2.3). Both ends say their whole state again in each view, so a message that a change of the view loses does not
+/// matter.
+/// </summary>
+internal sealed class PeerLeaves(ComponentContext node, View? view)
+{
+    private const int ReportedReplies = 10;
+
+    // The names of the programs.
+    private readonly SortedDictionary<ClientCall, string> _programs = [];
+    private readonly SortedDictionary<NodeId, OpenStep> _open = [];
+    private ulong _lastNumber;
+
+    private NodeSet Peers => view is { Level: >= LeaveWatched.Level } && view.Contains(node.Self)
+        ? view.Nodes - node.Self
+        : NodeSet.Empty;
+
+    public void Add(WatchLeave watch, Effects effects)
+    {
+        Invariant.That(watch.OfAllMembers);
+        _programs.Add(watch.Call, watch.Program);
+        foreach (var step in _open.Values)
+        {
+            step.Awaited.Add(watch.Call);
+            effects.Answer(watch.Call, step.Told, isLast: false);
+        }
+
+        if (_programs.Count == 1) Report(Peers, effects);
+    }
+
+    public void Remove(ClientCall call, Effects effects)
+    {
+        if (!_programs.Remove(call)) return;
+        if (_programs.Count == 0)
+        {
+            _open.Clear();
+            Report(Peers, effects);
+        }
+
+        foreach (var (peer, step) in _open) Finish(peer, step, call, effects);
+        Invariant.That(_open.Values.All(step => step.Awaited.Count <= _programs.Count));
+    }
+
+    public void OnFinished(ClientCall watch, FinishLeaveStep finish, Effects effects)
+    {
+        Invariant.That(finish.Node != "");
+        foreach (var (peer, step) in _open)
+        {
+            if (step.Told.Number != finish.Number || !step.Awaited.Contains(watch)) continue;
+            if (finish.Veto != "" && step is { Told.Step: LeaveStep.Validate, Veto: null })
+            {
+                step.Veto = (_programs[watch], finish.Veto);
+                Report(NodeSet.Of(peer), effects);
+            }
+
+            Finish(peer, step, watch, effects);
+        }
+    }
+
+    public void OnProgress(NodeId from, LeaveProgress progress, Effects effects)
+    {
+        Invariant.That(progress.View == view?.Id);
+        var last = _open.GetValueOrDefault(from);
+        if (_programs.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
+        _open.Remove(from);
+        if (last is not null && progress.Step != LeaveStep.Start) Tell(LeaveStep.Aborted, last.Told.Node, effects);
+        if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
+        var told = Tell(progress.Step, node.Configuration.NameOf(from), effects);
+        _open.Add(from, new OpenStep(told, progress.Number, [.. _programs.Keys]));
+        Report(NodeSet.Of(from), effects);
+    }
+
+    /// <param name="gone">The members of the last view whose lives are not in the next.</param>
+    public void OnView(View next, NodeSet gone, Effects effects)
+    {
+        view = next;
+        foreach (var peer in gone)
+            if (_open.Remove(peer, out var step))
+                Tell(LeaveStep.Completed, step.Told.Node, effects);
+        Invariant.That(_open.Keys.All(next.Contains));
+        Report(Peers, effects);
+    }
+
+    /// <summary>Only the last few replies are reported, because many programs would fill the link.</summary>
+    private void Finish(NodeId peer, OpenStep step, ClientCall watch, Effects effects)
+    {
+        Invariant.That(_programs.Count > 0);
+        if (step.Awaited.Remove(watch) && step.Awaited.Count < ReportedReplies) Report(NodeSet.Of(peer), effects);
+    }
+
+    private LeaveStepTold Tell(LeaveStep step, string peer, Effects effects)
+    {
+        Invariant.That(peer != "" && step != LeaveStep.Staying);
+        var told = new LeaveStepTold(step, ++_lastNumber, peer);
+        foreach (var call in _programs.Keys) effects.Answer(call, told, isLast: false);
+        return told;
+    }
+
+    private void Report(NodeSet peers, Effects effects)
+    {
+        foreach (var peer in peers)
+        {
+            Invariant.That(view is not null);
+            var watched = new LeaveWatched(view.Id, _programs.Count > 0, _programs.Values.FirstOrDefault(""));
+            effects.Send(peer, _open.GetValueOrDefault(peer) switch
+            {
+                null => watched,
+                { Veto: var (program, why) } step =>
+                    watched with { Program = program, Finished = step.NumberAtPeer, Veto = why },
+                { Awaited.Count: 0 } step => watched with { Finished = step.NumberAtPeer },
+                var step => watched with { Program = _programs[step.Awaited.Min] },
+            });
+        }
+    }
+
+    private sealed record OpenStep(LeaveStepTold Told, ulong NumberAtPeer, SortedSet<ClientCall> Awaited)
+    {
+        public (string Program, string Why)? Veto { get; set; }
+    }
+}

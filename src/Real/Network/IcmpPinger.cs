@@ -1,0 +1,28 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>Pings through a raw socket. Without the right to one, .NET runs the program <c>ping</c>.</summary>
+/// <param name="answer">Is called on any thread.</param>
+internal sealed class IcmpPinger(Action<int, Reply> answer) : IPinger
+{
+    public void Ask(int component, PingCall call) =>
+        _ = Task.Run(async () => answer(component, await PingAsync(call).ConfigureAwait(false)));
+
+    private static async Task<Hosting.PingReply> PingAsync(PingCall call)
+    {
+        try
+        {
+            using var ping = new Ping();
+            var reply = await ping.SendPingAsync(IPAddress.Parse(call.Address), call.Timeout).ConfigureAwait(false);
+            return new(call.Id, reply.Status == IPStatus.Success);
+        }
+        catch (Exception fault) when (fault is PingException or NotSupportedException)
+        {
+            return new(call.Id, false, fault.GetBaseException().Message);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+namespace Ocf.Scenarios;
+
+/// <summary>No router answers these nodes. They still reach each other.</summary>
+public sealed record LoseRoute(NodeSelector Nodes) : DirectVerb
+{
+    internal static VerbKind Word { get; } = new(
+        "lose-route", VerbFamily.Network,
+        """
+        description: The routers of the cluster answer no ping of these nodes. Only 'for' ends that.
+        $ref: "#/definitions/nodes"
+        examples:
+          - n1
+        """,
+        (reading, value) => reading.Nodes(value) is { } nodes ? new LoseRoute(nodes) : null)
+    {
+        For = UseOfFor.Allowed,
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => Lasting.UntilEnded;
+
+    internal override IReadOnlyList<Act> Needs => [Act.CutLinks];
+
+    internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new LoseRoute(choose.Any(Nodes))];
+
+    internal override Action Do(IStage stage)
+    {
+        var (mend, names) = (stage.Acts.Cables.CutRoutes(Nodes.Named), stage.Cluster.NamesOf(Nodes.Named));
+        stage.Tell(Kind.Name, null, $"no router answers {names}");
+        return () =>
+        {
+            mend();
+            stage.Tell(null, new Healed($"the routers answer {names} again"));
+        };
+    }
+}

@@ -1,0 +1,99 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Tests.Groups;
+using static Ocf.Nodes.LeaveStep;
+
+namespace Ocf.Tests.Nodes;
+
+/// <summary>MB8, MB9: a program on n1 is asked before n2 leaves.</summary>
+public sealed class PeerLeavesTests
+{
+    private readonly MiniCluster _cluster = TestProgram.Formed(5);
+    private readonly TestProgram _replica;
+
+    public PeerLeavesTests() => _replica = Watch("replica");
+
+    private bool IsLeaving => _cluster.Nodes[2].Raised.Exists(raised => raised is NodeLeaving);
+
+    private IEnumerable<LeaveStep> Steps => ToldTo(_replica).Select(told => told.Step);
+
+    private string Answer => Assert.Single(_cluster.Nodes[0].Raised.OfType<OperatorAnswer>()).Why;
+
+    [Fact]
+    public void The_node_waits_for_each_program_of_another_member()
+    {
+        Order();
+        Finish(_replica);
+        var late = Watch("late");
+        Finish(_replica);
+        Assert.Equal(
+            ["waits for the program 'late' on n1 before it leaves"],
+            _cluster.Nodes[2].Stack?.Of<LeaveWatch>().Warnings);
+        Assert.False(IsLeaving);
+        Finish(late);
+        _cluster.RunSeconds(3);
+        Assert.Equal([Validate, Start, Completed], Steps);
+        Assert.Equal("", Answer);
+    }
+
+    [Fact]
+    public void A_veto_outlasts_a_link_that_drops_its_messages()
+    {
+        Order();
+        _cluster.Cut = (from, to) => (from.Index, to.Index) == (1, 2);
+        Finish(_replica, "it lags");
+        _cluster.Run(TimeSpan.FromMilliseconds(1500));
+        _cluster.Heal();
+        _cluster.RunSeconds(4);
+        Assert.Equal([Validate, Aborted], Steps);
+        Assert.Equal("the program 'replica' on n1 objects: it lags", Answer);
+    }
+
+    [Fact]
+    public void A_new_life_that_installs_its_view_last_knows_of_the_program()
+    {
+        _cluster.Lose = (_, to, message) => to.Index == 2 && message is Install;
+        _cluster.Nodes[2].Restart();
+        _cluster.Run(TimeSpan.FromMilliseconds(700));
+        _cluster.Lose = (_, _, _) => false;
+        _cluster.RunSeconds(1);
+        Order();
+        Assert.Equal([Validate], Steps);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_end_of_the_program_or_of_its_node_ends_the_wait(bool isNode)
+    {
+        Order();
+        if (isNode) _cluster.Nodes[1].Restart();
+        else _replica.End(hasDied: true);
+        _cluster.RunSeconds(2);
+        Assert.True(IsLeaving);
+    }
+
+    [Fact]
+    public void A_node_that_dies_while_it_asks_has_left()
+    {
+        Order();
+        _cluster.Nodes[2].Crash();
+        _cluster.RunSeconds(2);
+        Assert.Equal([Validate, Completed], Steps);
+    }
+
+    private TestProgram Watch(string name) => new TestProgram(_cluster, 1).Ask(new WatchLeave(name, true));
+
+    private void Order()
+    {
+        _cluster.Nodes[0].Raise(new OperatorCommand(OperatorAction.Leave, new NodeId(2), 0));
+        _cluster.Run(TimeSpan.FromMilliseconds(30));
+    }
+
+    private static void Finish(TestProgram program, string veto = "") =>
+        program.Ask(new FinishLeaveStep(1, ToldTo(program).Last().Number, veto, "n2"));
+
+    private static IEnumerable<LeaveStepTold> ToldTo(TestProgram program) =>
+        program.Told.Cast<LeaveStepTold>().Where(told => told.Node == "n2");
+}
