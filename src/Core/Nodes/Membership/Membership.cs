@@ -40,7 +40,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private readonly Agreement _agreement;
     private readonly Grace _grace;
     private readonly Changeover _changeover = new();
-    private (NodeId Leader, Instant Since)? _awaited;
+    private (NodeId Leader, Instant Since, TimeSpan Deadline)? _awaited;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
     {
@@ -253,9 +253,11 @@ public sealed class Membership : IMembership, IDescribed, IReported
         // member that this node takes for gone.
         var deadline = _state.Deadline(group);
         if (deadline > _state.Timing.Consensus || !Reachable.Contains(group)) deadline += _state.Timing.Patience;
-        if (_awaited is not { } awaited || awaited.Leader != leader)
+
+        // A shorter deadline begins when its reason does: the leader may have had no reason to propose before.
+        if (_awaited is not { } awaited || awaited.Leader != leader || deadline < awaited.Deadline)
         {
-            _awaited = (leader, now);
+            _awaited = (leader, now, deadline);
             effects.After(deadline, LookDue.Instance);
         }
         else if (now - awaited.Since >= deadline)

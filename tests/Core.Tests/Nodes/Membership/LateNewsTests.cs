@@ -56,6 +56,22 @@ public sealed class LateNewsTests
         Assert.Contains(bench.Tell(new RepeatDue(1)).All, effect => effect.Event is DeliveryStalled);
     }
 
+    /// <summary>n2 has asked for another view long ago, and n0 has not heard that. Then a member dies.</summary>
+    [Fact]
+    public void A_leader_has_its_time_from_the_moment_at_which_a_view_becomes_urgent()
+    {
+        var (bench, view) = (Promised(), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4] });
+        bench.Tell(Founder, new Install(view));
+        See(Of(2, "23", "", "03", "02")).Tell(new PeerStuck(new NodeId(3)));
+        bench.Now += TimeSpan.FromSeconds(2);
+        Assert.All(See(Of(2, "2", "", "0", "")).Take<BeaconSet>(), each => Assert.True(each.Refuses.IsEmpty));
+        bench.Now += TimeSpan.FromSeconds(2);
+        Assert.Equal(Set("0"), bench.Tell(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
+
+        ComponentBench See(Connectivity picture) =>
+            bench.Tell(new ConnectivityChanged(picture.With((said, _) => said with { Beacon = view.Id.Packed })));
+    }
+
     private static ComponentBench Promised()
     {
         var bench = new ComponentBench(new Membership(Self, TestResources.Cluster(4)), Self);
