@@ -19,6 +19,9 @@ internal sealed class DampenedAttributes
         if (_names.Count < MaxNames) _names.Add(name.Name);
     }
 
+    /// <summary>A program that sets a value without a delay expects to read it back at once.</summary>
+    public void Remove(AttributeName name) => _names.Remove(name.Name);
+
     /// <summary>False if the change is to be told at once.</summary>
     public bool TryHold(AttributeName name, TimeSpan span, Effects effects)
     {

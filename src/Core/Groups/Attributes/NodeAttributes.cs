@@ -110,6 +110,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
         if (refusal is null && set.Delay > TimeSpan.Zero) (_dampened ??= new()).Add(set.Name);
+        else if (refusal is null) _dampened?.Remove(set.Name);
         if (refusal is null && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)

@@ -10,7 +10,7 @@ public sealed class SizeProbesTests
     private int _probes;
 
     [Fact]
-    public void Probes_are_asked_for_only_after_a_stall_and_are_few_if_they_arrive()
+    public void A_sound_link_is_tested_only_after_a_stall_and_with_few_probes()
     {
         Narrow((_, _) => false);
         _cluster.RunSeconds(5);
