@@ -55,8 +55,13 @@ public sealed record LinkQuality(
     public long DropLarger { get; init; }
 
     /// <summary>Heartbeats suffer from it: many are lost, or late. An even delay makes none late.</summary>
-    public bool IsPoor(TimeSpan token) => Loss.PerMillion + Corrupt.PerMillion >= 100_000 || DropLarger > 0
-        || Latency.Second - Latency.First >= token;
+    /// <param name="token">A delay that varies by so much makes heartbeats late.</param>
+    /// <param name="many">In packets of a million.</param>
+    public bool IsPoor(TimeSpan token, int many) =>
+        Missing >= many || DropLarger > 0 || Latency.Second - Latency.First >= token;
+
+    /// <summary>About so many of a million packets are lost or corrupt.</summary>
+    public int Missing => Loss.PerMillion + Corrupt.PerMillion;
 
     public LinkQuality With(LinkChange change) => new(
         change.Latency ?? Latency,

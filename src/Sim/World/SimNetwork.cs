@@ -113,7 +113,7 @@ internal sealed class SimNetwork
                 running += other;
         if (!MostVotes.Have(running - bad, _world.Configuration)) return false;
         foreach (var other in bad)
-            if (!AreConnected(node, other) || BadLinks(other, isPoor: true).Count <= bad.Count)
+            if (!AreConnected(node, other) || PoorLinks(other, node) <= bad.Count)
                 return false;
         return true;
     }
@@ -127,18 +127,31 @@ internal sealed class SimNetwork
         _world.Truth.ConnectionsChanged();
     }
 
-    /// <summary>The running nodes to which a node has a link with a fault, or with one that no node can miss.</summary>
-    private NodeSet BadLinks(NodeId node, bool isPoor = false)
+    /// <summary>The running nodes to which a node has a link with a fault.</summary>
+    private NodeSet BadLinks(NodeId node)
     {
         var bad = NodeSet.Empty;
         foreach (var other in _world.Configuration.AllNodes)
-            if (other != node && _world.Nodes[other.Index].IsWell && !IsHealthy(node, other)
-                && (!isPoor || IsPoor(Cables[node, other]) || IsPoor(Cables[other, node])))
+            if (other != node && _world.Nodes[other.Index].IsWell && !IsHealthy(node, other))
                 bad += other;
         return bad;
     }
 
-    private bool IsPoor(LinkState link) => link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token);
+    /// <summary>
+    /// How many links of a node have a fault that it cannot miss. A slight loss does not explain a greater one on the
+    /// link to that peer (a-slight-loss-does-not-tell-which-end-of-a-bad-link-is-at-fault).
+    /// </summary>
+    private int PoorLinks(NodeId node, NodeId peer)
+    {
+        var shared = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
+        var (many, count) = (Math.Clamp(shared, 100_000, 250_000), 0);
+        foreach (var other in BadLinks(node))
+            if (IsPoor(Cables[node, other]) || IsPoor(Cables[other, node]))
+                count++;
+        return count;
+
+        bool IsPoor(LinkState link) => link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token, many);
+    }
 
     private Travelling Encode(int level, Message message)
     {
