@@ -17,7 +17,7 @@ cluster:
     - {location: vip if routers gt 0, score: 1000}
 
 steps:
-  - {at: 5s..6s, id: dead, lose-route: all, for: 10s..11s}
+  - {at: 5s..6s, id: dead, lose-route: all, for: 2s..12s}
 
 expect:
   always:

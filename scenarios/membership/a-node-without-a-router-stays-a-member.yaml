@@ -17,13 +17,13 @@ cluster:
     - {location: vip if routers gt 0, score: 1000}
 
 steps:
-  - {at: 5s..6s, id: no-route, lose-route: n1, for: 8s}
+  - {at: 6s..7s, id: no-route, lose-route: n1, for: 8s}
 
 expect:
   always:
     - {id: member, that: "members == all", from: no-route}
   eventually:
-    - {id: leaves, that: "owner(vip) == n2 or owner(vip) == n3", after: no-route, within: 10s}
+    - {id: leaves, that: "owner(vip) == n2 or owner(vip) == n3", after: no-route, within: 12s}
     - {id: returns, that: "done(no-route) and owner(vip) == n1", after: no-route, within: 20s}
   sometimes:
     - {id: at-home, that: "owner(vip) == n1", from: no-route}

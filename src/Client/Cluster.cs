@@ -278,4 +278,5 @@ public sealed class Cluster(string? socket = null)
             ? new Membership(
                 told.Node, told.View, told.IsQuorate,
                 [.. told.Members.Select(member => new Member(member.Name, member.Incarnation))])
-            : null;}
+            : null;
+}

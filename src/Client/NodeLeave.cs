@@ -19,6 +19,7 @@ public sealed class NodeLeave
 
     /// <summary>The name of the member that is to leave; null for the node on this machine.</summary>
     public string? OtherNode { get; }
+
     /// <summary>Has the order refused, once the program asks for the next step.</summary>
     /// <param name="reason">For the operator. The first 200 bytes are kept.</param>
     /// <exception cref="InvalidOperationException">The step is not <see cref="LeaveStep.Validate"/>.</exception>

@@ -45,6 +45,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     /// <summary>The node is no member any more, though it may still say goodbye.</summary>
     public bool HasLeft { get; private set; }
+
     /// <summary>This life of the node counts as over.</summary>
     public event Action? Overruled;
 

@@ -71,7 +71,7 @@ public sealed record NodeStatus(
         }
 
         return order.Do == "lock" && View?.Has(order.Node ?? Node) == true
-            ? "the node stays a member while quorum needs its vote, or while it is under maintenance"
+            ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
             : null;
     }
 }

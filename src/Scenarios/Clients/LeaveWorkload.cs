@@ -82,10 +82,9 @@ internal sealed class LeaveWorkload(IProgramStage stage, Workload workload) : Pr
                 _worksUntil = _stage.Now + Patience.Ticks / 4;
         }
 
-        /// <summary>Another member may be lost in any step, and may come back.</summary>
+        /// <summary>Another member may come back after it has left.</summary>
         private static bool MayFollow(LeaveStep last, LeaveStepTold next) => (last, next.Step) switch
         {
-            (LeaveStep.Validate, LeaveStep.Completed) => next.Node != "",
             (LeaveStep.Validate, var step) => step is LeaveStep.Start or LeaveStep.Aborted,
             (LeaveStep.Start, var step) => step is LeaveStep.Completed,
             (_, LeaveStep.Validate or LeaveStep.Start) => last != LeaveStep.Completed || next.Node != "",

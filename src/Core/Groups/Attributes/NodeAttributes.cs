@@ -20,7 +20,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
     private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
     private readonly AttributeChanges _changes = new();
-    private DampenedAttributes? _dampened;
+    private RouterCounts? _routers;
     private string _boot = "";
     private bool _isBootTold;
     private bool _isQuorate;
@@ -66,7 +66,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 OnSet(set, effects);
                 break;
             case ClusterEntriesChanged changed:
-                OnEntriesChanged(changed, effects);
+                OnEntriesChanged(input.Now, changed, effects);
                 break;
             case ComponentCommandDone { Purpose: AttributeChange change } done:
                 if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
@@ -83,8 +83,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
                 break;
-            case DampeningOver when _dampened is not null:
-                effects.Raise(_dampened.Release(Find));
+            case RouterCountsDue due:
+                _routers?.OnDue(due, Find, effects);
                 break;
             case DelayOver over:
                 if (_changes.TakeDelayed(over.Key) is { } delayed) Give(delayed, effects);
@@ -109,8 +109,6 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
-        if (refusal is null && set.Delay > TimeSpan.Zero) (_dampened ??= new()).Add(set.Name);
-        else if (refusal is null) _dampened?.Remove(set.Name);
         if (refusal is null && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)
@@ -144,13 +142,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Invariant.That(change is { IsUnderWay: true, IsDelayed: false });
     }
 
-    /// <summary>The nodes miss a dead router one after the other. With the delay they say so together.</summary>
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
         Invariant.That(counted.Reached is not < 0);
-        var (name, value) = (new AttributeName(AttributeName.Transient, _self, "routers"), counted.Reached?.ToString());
-        if (_changes.Find(name.Key) is { } open && open.Value == value) return;
-        OnSet(new SetAttribute(name, value, TimeSpan.FromSeconds(2)), effects);
+        var name = new AttributeName(AttributeName.Transient, _self, RouterCounts.Name);
+        var value = counted.Reached?.ToString();
+        if (value == (_changes.Find(name.Key) is { } open ? open.Value : Find(name))) return;
+        OnSet(new SetAttribute(name, value, TimeSpan.Zero), effects);
     }
 
     private void Give(AttributeChange change, Effects effects)
@@ -166,7 +164,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
     }
 
-    private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
+    private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
         Invariant.That(changed.IsWhole || _isBootTold);
         if (changed.IsWhole) _known.Clear();
@@ -180,8 +178,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
-            if (changed.IsWhole || _dampened?.TryHold(name, configuration.Timing.Token, effects) != true)
-                values.Add(new AttributeValue(name, entry.Value));
+            if (name.Name == RouterCounts.Name && !changed.IsWhole) (_routers ??= new()).Hold(now, name, effects);
+            else values.Add(new AttributeValue(name, entry.Value));
             // What several nodes find out at about the same time is told together.
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }

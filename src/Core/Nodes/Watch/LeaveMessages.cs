@@ -17,7 +17,7 @@ public enum LeaveStep
     /// <summary>The node has left.</summary>
     Completed,
 
-    /// <summary>A program has vetoed, and the node stays.</summary>
+    /// <summary>A program has vetoed, and the node stays. Or another member was lost while it asked.</summary>
     Aborted,
 }
 

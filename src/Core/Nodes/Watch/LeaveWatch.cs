@@ -235,6 +235,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
 
     private string NameOf(Watcher watcher) => $"the program '{_watchers[watcher]}'"
         + (watcher.Node == node.Self ? "" : $" on {node.Configuration.NameOf(watcher.Node)}");
+
     /// <summary>What a program says is shown in the terminal of an administrator.</summary>
     private static string OneLine(string text) =>
         string.Concat(text.Select(static each => char.IsControl(each) ? ' ' : each));

@@ -47,7 +47,9 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
     {
         if (view.Current is null || !reports.AreComplete) return;
         Invariant.That(view.IsCoordinator);
-        locked.TellToLeave(effects);
+        foreach (var node in locked.Due)
+            if (IsDrained(node))
+                locked.OnDrained(node, effects);
         foreach (var node in reports.Leaving - _departed)
         {
             if (!IsDrained(node)) continue;
@@ -79,7 +81,7 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
 
     private bool IsDrained(NodeId node)
     {
-        Invariant.That(reports.Leaving.Contains(node));
+        Invariant.That(reports.Reported.Contains(node));
         for (var i = 0; i < view.Configuration.Resources.Count; i++)
             if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasOn(i, node))
                 return false;

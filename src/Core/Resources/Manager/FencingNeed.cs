@@ -108,7 +108,7 @@ public static class FencingNeed
         return nodes - situation.Maintenance;
     }
 
-    internal static bool MayAct(ClusterConfiguration configuration, NodeSet members) =>
+    private static bool MayAct(ClusterConfiguration configuration, NodeSet members) =>
         configuration.Quorum.TwoNode || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
             ? members.Overlaps(configuration.MemberNodes)
             : new MajorityRule(configuration.Nodes).IsQuorate(members);

@@ -4,8 +4,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The coordinator tells each locked member to leave (paper 4.2.3; the administrative lock of SA Forum's CLM). A member
-/// stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
+/// The coordinator tells each locked member to leave once it runs nothing (paper 4.2.3; the lock of SA Forum's CLM). A
+/// member stays, as in standby, while the others need its vote: without quorum no operator could unlock it.
 /// </summary>
 /// <remarks>
 /// A locked node that starts is taken in and sent away again. A node that was kept out could not tell a lock from a
@@ -16,22 +16,27 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     /// <summary>The members that were told to leave in this view.</summary>
     public NodeSet Told { get; private set; }
 
+    /// <summary>The locked members that have yet to be told.</summary>
+    public NodeSet Due => view.Configuration.Properties.MaintenanceMode
+        ? NodeSet.Empty
+        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - Told;
+
     public void Forget() => Told = NodeSet.Empty;
 
-    public void TellToLeave(Effects effects)
+    /// <summary>
+    /// A leave cannot be taken back, so it is decided as late as possible, and only on a lock that is known to be in
+    /// force (a-locked-node-leaves-only-when-it-runs-nothing).
+    /// </summary>
+    public void OnDrained(NodeId node, Effects effects)
     {
-        Invariant.That(reports.AreComplete && view.Members.Contains(Told));
-        var due = (decisions.State.Locked & view.Members) - decisions.State.Maintenance - Told;
-        if (due.IsEmpty || view.Configuration.Properties.MaintenanceMode) return;
-
-        // A leave cannot be taken back, and this node may have yet to learn of an unlock.
-        if (!decisions.TryConfirm(effects)) return;
-        foreach (var node in due)
-        {
-            if (!FencingNeed.MayAct(view.Configuration, view.Members - reports.Leaving - Told - node)) continue;
-            Told += node;
-            effects.Send(node, new LockedOut(view.Id));
-        }
+        Invariant.That(reports.AreComplete && Due.Contains(node));
+        var (cluster, rest) = (view.Configuration, view.Members - reports.Leaving - Told - node);
+        var keepsQuorum = cluster.Quorum.TwoNode
+            ? rest.Overlaps(cluster.MemberNodes)
+            : new MajorityRule(cluster.Nodes).IsQuorate(rest);
+        if (!keepsQuorum || !decisions.TryConfirm(effects)) return;
+        Told += node;
+        effects.Send(node, new LockedOut(view.Id));
     }
 }
 

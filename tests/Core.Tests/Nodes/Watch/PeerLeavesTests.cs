@@ -75,12 +75,12 @@ public sealed class PeerLeavesTests
     }
 
     [Fact]
-    public void A_node_that_dies_while_it_asks_has_left()
+    public void The_leave_of_a_node_that_dies_while_it_asks_is_aborted()
     {
         Order();
         _cluster.Nodes[2].Crash();
         _cluster.RunSeconds(2);
-        Assert.Equal([Validate, Completed], Steps);
+        Assert.Equal([Validate, Aborted], Steps);
     }
 
     private TestProgram Watch(string name) => new TestProgram(_cluster, 1).Ask(new WatchLeave(name, true));
