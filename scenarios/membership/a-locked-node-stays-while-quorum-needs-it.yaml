@@ -22,4 +22,4 @@ expect:
   eventually:
     - {id: one-leaves, that: "not (up(n1) and up(n2)) and owner(app) == n3", after: locked, within: 5s, hold: 10s}
   sometimes:
-    - {id: one-stays, that: "up(n2) and not up(n1)", from: locked}
+    - {id: one-stays, that: "up(n1) and not up(n2)", from: locked}

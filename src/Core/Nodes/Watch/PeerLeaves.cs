@@ -1,6 +1,5 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
-using static Ocf.Nodes.LeaveStep;
 
 namespace Ocf.Nodes;
 
@@ -54,7 +53,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         foreach (var (peer, step) in _open)
         {
             if (step.Told.Number != finish.Number || !step.Awaited.Contains(watch)) continue;
-            if (finish.Veto != "" && step is { Told.Step: Validate, Veto: null })
+            if (finish.Veto != "" && step is { Told.Step: LeaveStep.Validate, Veto: null })
             {
                 step.Veto = (_programs[watch], finish.Veto);
                 Report(NodeSet.Of(peer), effects);
@@ -70,8 +69,8 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
         var last = _open.GetValueOrDefault(from);
         if (_programs.Count == 0 || last?.NumberAtPeer >= progress.Number) return;
         _open.Remove(from);
-        if (last is not null && progress.Step != Start) Tell(Aborted, last.Told.Node, effects);
-        if (progress.Step is not (Validate or Start)) return;
+        if (last is not null && progress.Step != LeaveStep.Start) Tell(LeaveStep.Aborted, last.Told.Node, effects);
+        if (progress.Step is not (LeaveStep.Validate or LeaveStep.Start)) return;
         var told = Tell(progress.Step, node.Configuration.NameOf(from), effects);
         _open.Add(from, new OpenStep(told, progress.Number, [.. _programs.Keys]));
         Report(NodeSet.Of(from), effects);
@@ -82,8 +81,8 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
     {
         view = next;
         foreach (var peer in gone)
-            if (_open.Remove(peer, out var step))
-                Tell(step.Told.Step == Start ? Completed : Aborted, step.Told.Node, effects);
+            if (_open.Remove(peer, out var step) && step.Told is var last)
+                Tell(last.Step == LeaveStep.Start ? LeaveStep.Completed : LeaveStep.Aborted, last.Node, effects);
         Invariant.That(_open.Keys.All(next.Contains));
         Report(Peers, effects);
     }
@@ -97,7 +96,7 @@ internal sealed class PeerLeaves(ComponentContext node, View? view)
 
     private LeaveStepTold Tell(LeaveStep step, string peer, Effects effects)
     {
-        Invariant.That(peer != "" && step != Staying);
+        Invariant.That(peer != "" && step != LeaveStep.Staying);
         var told = new LeaveStepTold(step, ++_lastNumber, peer);
         foreach (var call in _programs.Keys) effects.Answer(call, told, isLast: false);
         return told;
