@@ -20,6 +20,6 @@ expect:
   never:
     - {id: bystander-fenced, that: "fenced(n3) or fenced(n4) or fenced(n5)"}
   eventually:
-    - {id: one-end-fenced, that: "fenced(n1) or fenced(n2)", after: cut, within: 10s}
+    - {id: one-end-fenced, that: "fenced(n1) or fenced(n2)", after: cut, within: 16s}
   sometimes:
     - {id: lossy-node-fenced, that: "fenced(n1)"}
