@@ -31,7 +31,7 @@ internal sealed class LabCluster : IDisposable
         Network = new LabNetwork(shell, Cluster, scenario.Network, OnCablesChanged);
         var installed = Upgrade.IsIn(scenario) ? EarlierRelease.Program : LabProgram.Ours;
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
-            new NodeId((byte)i), node.Name, shell, Network, Path.Combine(folder, "nodes", node.Name), installed))];
+            new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed))];
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
         Operator = new LabOperator(this, _ending.Token);
         Programs = new LabPrograms(this);

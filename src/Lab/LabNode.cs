@@ -9,8 +9,9 @@ namespace Ocf.Lab;
 /// One machine of the lab: a process namespace whose process 1 is its power, with its own network, mounts, host name
 /// and an empty <c>/run</c>. Killing process 1 is pulling the cord: the kernel ends everything in it at once.
 /// </summary>
+/// <param name="plug">Connects the machine with that process 1 to the network.</param>
 internal sealed class LabNode(
-    NodeId id, string name, LabShell shell, LabNetwork network, string folder, LabProgram installed)
+    NodeId id, string name, LabShell shell, Action<NodeId, int> plug, string folder, LabProgram installed)
 {
     private static readonly TimeSpan BootPatience = TimeSpan.FromSeconds(20);
 
@@ -64,20 +65,22 @@ internal sealed class LabNode(
         _dark = dark;
         var script = $"hostname {Name}; mount -t tmpfs tmpfs /run; mkdir -m 1755 /run/resource-agents; " +
             "touch /run/booted; while :; do sleep 86400 & wait $!; done";
-        var before = Children(Environment.ProcessId);
+        var pidFile = Path.Combine(folder, "power");
         shell.Start(
+            $"echo $$ > {pidFile}; " +
             "exec unshare --net --pid --mount --uts --ipc --fork --kill-child=SIGKILL --mount-proc " +
             $"--propagation private sh -c {LabShell.Quote(script)}",
             _ => dark.Set());
         var began = Stopwatch.GetTimestamp();
         int machine;
-        while ((machine = NewMachine(before)) == 0)
+        while ((machine = BootedBy(WrittenIn(pidFile))) == 0)
         {
             if (Stopwatch.GetElapsedTime(began) > BootPatience) throw new IOException($"{Name} does not boot");
             Thread.Sleep(1);
         }
 
-        network.Plug(Id, machine);
+        File.Delete(pidFile);
+        plug(Id, machine);
         Machine = machine;
     }
 
@@ -176,21 +179,9 @@ internal sealed class LabNode(
         DaemonEnded?.Invoke(this);
     }
 
-    /// <summary>
-    /// Process 1 of a machine that has just booted: the child of an unshare that was not there before.
-    /// </summary>
-    private static int NewMachine(List<int> before)
-    {
-        foreach (var unshare in Children(Environment.ProcessId))
-        {
-            if (before.Contains(unshare)) continue;
-            foreach (var machine in Children(unshare))
-                if (File.Exists($"/proc/{machine}/root/run/booted") && InOtherMounts(machine))
-                    return machine;
-        }
-
-        return 0;
-    }
+    /// <summary>Process 1 of the machine that this process makes, once it has booted; 0 before.</summary>
+    private static int BootedBy(int unshare) =>
+        Children(unshare).Find(machine => File.Exists($"/proc/{machine}/root/run/booted") && InOtherMounts(machine));
 
     /// <summary>The number in a file, once all of it is there; 0 before.</summary>
     private static int WrittenIn(string file)
@@ -202,7 +193,7 @@ internal sealed class LabNode(
     private static bool InOtherMounts(int process) =>
         new FileInfo($"/proc/{process}/ns/mnt").LinkTarget != new FileInfo("/proc/self/ns/mnt").LinkTarget;
 
-    private static List<int> Children(int process)
+    public static List<int> Children(int process)
     {
         var children = new List<int>();
         try
