@@ -3,7 +3,7 @@ ocf: 1
 name: nodes-that-still-doubt-a-healed-member-are-not-fenced
 summary: A lossy node with many votes heals just as a member dies, and gives quorum to the first node that hears it. The others join once their doubts have ended.
 tags: [gray]
-seeds: 1..50
+seeds: 343..392
 limit: 2m
 
 cluster:

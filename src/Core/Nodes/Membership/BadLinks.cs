@@ -49,6 +49,19 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         return bad;
     }
 
+    /// <summary>
+    /// The end of a broken link that misses nodes outside the view, which the other end hears; else none. Only a node
+    /// that hears both ends can compare them (a-node-outside-the-view-tells-which-end-of-a-cut-is-at-fault).
+    /// </summary>
+    public NodeSet WorseOf(NodeSet ends, NodeSet members)
+    {
+        Invariant.That(heard.Contains(ends));
+        if (ends.Count != 2 || !(members & (picture.Hears + picture.Self)).Contains(ends)) return NodeSet.Empty;
+        var (one, other) = (ends.Lowest, (ends - ends.Lowest).Lowest);
+        var more = (picture.Said[one.Index].Hears - members).Count - (picture.Said[other.Index].Hears - members).Count;
+        return more == 0 ? NodeSet.Empty : NodeSet.Of(more > 0 ? other : one);
+    }
+
     private static NodeSet EndsIn(Connectivity picture)
     {
         Invariant.That(picture.Said.Length <= NodeSet.Capacity);

@@ -200,7 +200,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     {
         Invariant.That(_heard.Contains(_broken.AtFault));
         var lossy = links.Lossy(Members.IsEmpty ? _heard : Members);
-        var wider = lossy | _broken.AtFault;
+        var wider = lossy | (_broken.AtFault.IsEmpty ? links.WorseOf(_broken.GivenUp, Members) : _broken.AtFault);
         return lossy.Overlaps(_broken.GivenUp) || !HaveMostVotes(_heard - wider) ? lossy : wider;
     }
 

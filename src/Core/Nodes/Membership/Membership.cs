@@ -266,6 +266,12 @@ public sealed class Membership : IMembership, IDescribed, IReported
             Refuse(NodeSet.Of(leader), now, effects);
             Consider(now, effects);
         }
+        else if (now - awaited.Since >= awaited.Deadline)
+        {
+            // The deadline has grown since its alarm was set.
+            _awaited = awaited with { Deadline = deadline };
+            effects.After(awaited.Since + deadline - now, LookDue.Instance);
+        }
     }
 
     private void Refuse(NodeSet nodes, Instant now, Effects effects)

@@ -108,9 +108,17 @@ internal sealed class MissingNodes(ManagerView view)
         if (_contacts is not { Hears: var heard }) return false;
         Invariant.That(!heard.Contains(view.Self));
         foreach (var member in view.Members & (heard + view.Self))
-            if (_contacts.BadLinksOf(member, heard + view.Self, heard + view.Self).Count is > 1 and var bad
-                && 2 * bad > heard.Count)
-                return true;
+        {
+            var bad = _contacts.BadLinksOf(member, heard + view.Self, heard + view.Self);
+            if (bad.IsEmpty) continue;
+
+            // A link may lose so much that it counts as silent, and never as lossy.
+            foreach (var node in heard - member)
+                if (!_contacts.Said[node.Index].Hears.Contains(member))
+                    bad += node;
+            if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
+        }
+
         return false;
     }
 

@@ -72,6 +72,23 @@ public sealed class LateNewsTests
             bench.Tell(new ConnectivityChanged(picture.With((said, _) => said with { Beacon = view.Id.Packed })));
     }
 
+    /// <summary>A member dies. Then the disks of the others become slow, and nothing else happens.</summary>
+    [Fact]
+    public void A_deadline_that_has_grown_gets_an_alarm_of_its_own()
+    {
+        var (bench, view) = (Promised(), TestViews.View(1, 0, 2, 3) with { LastSeen = new ulong[4], Level = 2 });
+        var picture = Of(2, "2", "", "0", "").With((said, _) => said with { Beacon = view.Id.Packed });
+        bench.Tell(Founder, new Install(view)).Tell(new ConnectivityChanged(picture));
+        bench.Tell(new ConnectivityChanged(picture.With((said, node) => said with { Doubts = Set($"{node}") })));
+        bench.Now += TimeSpan.FromSeconds(2);
+        bench.Forget();
+
+        bench.Now += Assert.Single(bench.Tell(LookDue.Instance).All, effect => effect.Event is LookDue).Delay;
+
+        Assert.Empty(bench.Take<BeaconSet>());
+        Assert.Equal(Set("0"), bench.Tell(LookDue.Instance).Take<BeaconSet>()[0].Refuses);
+    }
+
     private static ComponentBench Promised()
     {
         var bench = new ComponentBench(new Membership(Self, TestResources.Cluster(4)), Self);
