@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
@@ -36,10 +35,10 @@ internal static class NetworksText
         foreach (var item in items)
         {
             if (values.Scalar(item, "'address'") is not { } text) continue;
-            if (!IPAddress.TryParse(text.Value, out _))
+            if (AddressText.Parse(text.Value) is null)
                 values.Diagnostics.Error(
                     text.Place, Codes.BadCluster,
-                    $"'{text.Value}' is not an IP address; a cluster must not depend on DNS");
+                    $"'{text.Value}' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS");
             addresses.Add(text.Value);
         }
 

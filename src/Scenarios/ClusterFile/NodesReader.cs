@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 
@@ -166,7 +165,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
                     entry.Place,
                     Codes.MissingKey,
                     $"node '{entry.Name}' lacks its address; write {entry.Name}: {{address: 10.0.0.1}}");
-            string[] own = [.. entry.Addresses.Select(text => IPAddress.TryParse(text, out var ip) ? $"{ip}" : text)];
+            string[] own = [.. entry.Addresses.Select(text => AddressText.Parse(text)?.ToString() ?? text)];
             if (own.Distinct().Count() < own.Length)
                 values.Diagnostics.Error(
                     entry.Place, Codes.DuplicateName, $"node '{entry.Name}' has the same address in two networks");

@@ -1,4 +1,3 @@
-using System.Net;
 using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
@@ -137,8 +136,7 @@ internal sealed class OptionsReader(ValueReader values)
         foreach (var each in values.List(node, "'routers'"))
         {
             if (values.Scalar(each, "a router")?.Value is not { } text) continue;
-            // .NET would take "10.1" for 10.0.0.1.
-            var fault = !IPAddress.TryParse(text, out var address) || (!text.Contains(':') && $"{address}" != text)
+            var fault = AddressText.Parse(text) is null
                 ? $"'{text}' is no IP address; write one such as 10.0.0.254"
                 : routers.Contains(text) ? $"the router {text} is named twice"
                 : routers.Count == ClusterProperties.MaxRouters ? $"at most {routers.Count} routers can be named"

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Numerics;
 using Ocf.Resources;
 
@@ -134,10 +133,7 @@ public static class UniqueCloneText
     private static string? AddressOf(UniqueClone clone, int number)
     {
         var text = clone.Network.FirstOrDefault(each => each.Key == FirstAddress).Value;
-        // The parser takes "10" for an address too.
-        if (!IPAddress.TryParse(text, out var first)
-            || (first.AddressFamily == AddressFamily.InterNetwork && first.ToString() != text))
-            return null;
+        if (AddressText.Parse(text) is not { } first) return null;
         var bytes = first.GetAddressBytes();
         var sum = (new BigInteger(bytes, isUnsigned: true, isBigEndian: true) + number).ToByteArray(true, true);
         if (sum.Length > bytes.Length) return null;
