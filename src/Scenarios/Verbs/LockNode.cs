@@ -30,16 +30,7 @@ public sealed record LockNode(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        Say(stage, OperatorAction.Lock, "is locked");
-        return () => Say(stage, OperatorAction.Unlock, "is unlocked");
-    }
-
-    private void Say(IStage stage, OperatorAction action, string text)
-    {
-        foreach (var node in Nodes.Named)
-        {
-            stage.Tell("lock-node", node, text);
-            stage.Acts.Command(action, node, 0);
-        }
+        stage.Command(Nodes, OperatorAction.Lock, Word.Name, "is locked");
+        return () => stage.Command(Nodes, OperatorAction.Unlock, Word.Name, "is unlocked");
     }
 }

@@ -30,16 +30,7 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        Say(stage, OperatorAction.Maintenance, "is under maintenance");
-        return () => Say(stage, OperatorAction.Unmaintenance, "is looked after again");
-    }
-
-    private void Say(IStage stage, OperatorAction action, string text)
-    {
-        foreach (var node in Nodes.Named)
-        {
-            stage.Tell("maintenance", node, text);
-            stage.Acts.Command(action, node, 0);
-        }
+        stage.Command(Nodes, OperatorAction.Maintenance, Word.Name, "is under maintenance");
+        return () => stage.Command(Nodes, OperatorAction.Unmaintenance, Word.Name, "is looked after again");
     }
 }

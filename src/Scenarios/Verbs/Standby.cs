@@ -1,4 +1,3 @@
-using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -41,16 +40,7 @@ public sealed record Standby(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        Say(stage, Nodes.Named, OperatorAction.Standby, "goes on standby");
-        return () => Say(stage, Nodes.Named, OperatorAction.Unstandby, "may run resources again");
-    }
-
-    internal static void Say(IStage stage, NodeSet nodes, OperatorAction action, string text)
-    {
-        foreach (var node in nodes)
-        {
-            stage.Tell(action == OperatorAction.Standby ? "standby" : "unstandby", node, text);
-            stage.Acts.Command(action, node, 0);
-        }
+        stage.Command(Nodes, OperatorAction.Standby, Word.Name, "goes on standby");
+        return () => stage.Command(Nodes, OperatorAction.Unstandby, "unstandby", "may run resources again");
     }
 }

@@ -28,7 +28,7 @@ public sealed record Unstandby(NodeSelector Nodes) : DirectVerb
 
     internal override Action Do(IStage stage)
     {
-        Standby.Say(stage, Nodes.Named, OperatorAction.Unstandby, "may run resources again");
+        stage.Command(Nodes, OperatorAction.Unstandby, Word.Name, "may run resources again");
         return Nothing;
     }
 }

@@ -33,7 +33,7 @@ public sealed partial record WatchLeave([Max(WatchLeave.MaxName)] string Program
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
-/// <param name="Number">Grows with each step in one life of the node.</param>
+/// <param name="Number">Grows with each step in one life of the node; the steps of others are counted apart.</param>
 /// <param name="Node">The other member that is to leave; empty for the node of the program.</param>
 [Wire(35, 1), Since(2)]
 public sealed partial record LeaveStepTold(LeaveStep Step, ulong Number, [Max(MemberTold.MaxName)] string Node = "")

@@ -252,7 +252,7 @@ internal sealed class Coordinator
         Seen = reports.Seen,
         Missed = Missing.Missed, Flapping = Missing.Flapping,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
-        Standby = _decisions.State.Emptied,
+        Standby = _decisions.State.Emptied, Locked = _decisions.State.Locked,
         Maintenance = _decisions.State.Maintenance,
         IsManaged = _decisions.IsManaged,
         Leaving = reports.Leaving,

@@ -33,6 +33,7 @@ internal static class Foresight
         return Play(now with
         {
             Standby = decided.Emptied,
+            Locked = decided.Locked,
             Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
                 ? [.. now.Locks.Where(each => groups[each.Group].Members.All(member => member.Index != subject))]
                 : now.Locks,

@@ -38,6 +38,7 @@ public static class Refusals
     public static string? Reason(in Situation situation, ResourceGroup group, NodeId node)
     {
         if (!situation.Members.Contains(node)) return "is not in the view";
+        if (situation.Locked.Contains(node)) return "is locked";
         if (situation.Standby.Contains(node)) return "is in standby";
         if (situation.Leaving.Contains(node)) return "is leaving";
         if (situation.StandbyByFailure.Contains(node)) return "is in standby after a failure";

@@ -39,6 +39,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     public required NodeSet Standby { get; init; }
 
+    /// <summary>Those of <see cref="Standby"/> that an operator has locked.</summary>
+    public NodeSet Locked { get; init; }
+
     /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 

@@ -157,6 +157,8 @@ public sealed class ScheduledPlanTests
         Assert.Equal(
             ["could run it", "is in standby", "is not in the view"],
             PlaceVerdicts.Of(table.Situation, Database.Groups[1]).Select(each => each.Text));
+        var locked = table.Situation with { Locked = Set(1) };
+        Assert.Contains("is locked", PlaceVerdicts.Of(locked, Database.Groups[1]).Select(each => each.Text));
         table.Situation = table.Situation with { Standby = NodeSet.Empty };
         Assert.Equal(
             ["could run it", "is ruled out by a resource that it depends on", "is not in the view"],
