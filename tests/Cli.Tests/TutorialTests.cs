@@ -81,6 +81,7 @@ public sealed partial class TutorialTests : IDisposable
         start.Environment.Remove("RunAnalyzers"); // ./test sets it, and a reader does not.
         start.Environment["CustomAfterMicrosoftCommonTargets"] =
             Path.Combine(ProgramRun.Root, "tests/Cli.Tests/unchanged-projects.targets");
+        start.Environment["PublishReadyToRun"] = "false"; // It would take longer than the few commands of each build.
         start.Environment["OriginalTree"] = ProgramRun.Root;
         start.Environment["OriginalConfiguration"] = new DirectoryInfo(AppContext.BaseDirectory).Parent?.Name;
         start.Environment["GIT_CONFIG_GLOBAL"] = "/dev/null";
