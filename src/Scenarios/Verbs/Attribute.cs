@@ -3,7 +3,8 @@ using Ocf.Groups;
 namespace Ocf.Scenarios;
 
 /// <summary>A resource agent, or an operator, says something of its node.</summary>
-public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bool IsTransient) : DirectVerb
+public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bool IsTransient, TimeSpan Dampen)
+    : DirectVerb
 {
     private const string UsualValue = "yes";
 
@@ -24,9 +25,12 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
             type: boolean
             default: false
             description: The attribute is forgotten when the machine boots, or the node leaves the cluster.
+          dampen:
+            $ref: "#/definitions/delay"
+            description: The node waits so long for further changes, as with 'attrd_updater -d'.
         examples:
           - {node: n1, name: rack-4}
-          - {node: n1, name: pingd, value: "0"}
+          - {node: n1, name: pingd, value: "0", dampen: 1s}
         """,
         Read)
     {
@@ -44,6 +48,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         .Add("name", Name)
         .AddUnless(Value == UsualValue, "value", Value)
         .AddFlag("until-boot", IsTransient)
+        .AddTime("dampen", Dampen)
         .Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
@@ -61,7 +66,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         {
             var name = new AttributeName(scope, stage.Cluster.NameOf(node), Name);
             stage.Tell(Kind.Name, node, text);
-            stage.Acts.Command(node, new SetAttribute(name, value, TimeSpan.Zero));
+            stage.Acts.Command(node, new SetAttribute(name, value, Dampen));
         }
     }
 
@@ -72,7 +77,11 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         var name = reading.Values.Scalar(given.Require("name"), "'name'")?.Value;
         var content = reading.Values.Scalar(given.Take("value"), "'value'")?.Value ?? UsualValue;
         var isTransient = reading.Values.Flag(given.Take("until-boot"), "'until-boot'", false);
+        var delay = given.Take("dampen");
+        var dampen = reading.Values.Time(delay, "'dampen'", TimeSpan.Zero, zeroAllowed: true);
+        if (delay is not null && dampen > SetAttribute.MaxDelay)
+            reading.Values.Diagnostics.Error(delay.Place, Codes.OutOfBounds, "'dampen' must be 1h at most");
         given.Finish();
-        return nodes is not null && name is not null ? new Attribute(nodes, name, content, isTransient) : null;
+        return nodes is not null && name is not null ? new Attribute(nodes, name, content, isTransient, dampen) : null;
     }
 }

@@ -24,6 +24,7 @@ internal sealed class AttributeChanges
         if (!_changes.TryGetValue(set.Name.Key, out var change))
             _changes.Add(set.Name.Key, change = new AttributeChange(set.Name));
         change.Value = set.Value;
+        change.IsDampened = set.Delay > TimeSpan.Zero;
         change.HasNewer = change.IsUnderWay;
         Invariant.That(Count <= MaxChanges);
         return change;
@@ -102,6 +103,9 @@ internal sealed class AttributeChange(AttributeName name)
 
     /// <summary>The value is newer than the one under way.</summary>
     public bool HasNewer { get; set; }
+
+    /// <summary>The value was set with a delay, which may be over.</summary>
+    public bool IsDampened { get; set; }
 
     /// <summary>It waits for further changes.</summary>
     public bool IsDelayed { get; set; }

@@ -16,11 +16,16 @@ namespace Ocf.Groups;
 /// </remarks>
 public sealed class NodeAttributes(NodeId self, ClusterConfiguration configuration) : IAttributes, IDescribed, IReported
 {
+    private const string Routers = "routers";
+
+    // After a short outage some nodes may take the router for dead, and need three seconds to count it again.
+    private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
+
     private readonly string _self = configuration.NameOf(self);
     private readonly string _bootKey = AttributeName.BootKeyOf(configuration.NameOf(self));
     private readonly SortedDictionary<string, ClusterEntry> _known = new(StringComparer.Ordinal);
     private readonly AttributeChanges _changes = new();
-    private RouterCounts? _routers;
+    private HeldAttributes? _held;
     private string _boot = "";
     private bool _isBootTold;
     private bool _isQuorate;
@@ -83,8 +88,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case RoutersCounted counted:
                 OnRoutersCounted(counted, effects);
                 break;
-            case RouterCountsDue due:
-                _routers?.OnDue(due, Find, effects);
+            case AttributeRests due:
+                _held?.OnDue(due, Find, effects);
                 break;
             case DelayOver over:
                 if (_changes.TakeDelayed(over.Key) is { } delayed) Give(delayed, effects);
@@ -145,7 +150,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private void OnRoutersCounted(RoutersCounted counted, Effects effects)
     {
         Invariant.That(counted.Reached is not < 0);
-        var name = new AttributeName(AttributeName.Transient, _self, RouterCounts.Name);
+        var name = new AttributeName(AttributeName.Transient, _self, Routers);
         var value = counted.Reached?.ToString();
         if (value == (_changes.Find(name.Key) is { } open ? open.Value : Find(name))) return;
         OnSet(new SetAttribute(name, value, TimeSpan.Zero), effects);
@@ -164,6 +169,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
     }
 
+    /// <summary>
+    /// The dampened changes of all nodes follow the first one within a round trip
+    /// (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing).
+    /// </summary>
+    private TimeSpan? CalmOf(AttributeName name) => name.Name == Routers ? RoutersCalm
+        : _changes.Find((name with { Owner = _self }).Key) is { IsDampened: true } ? configuration.Timing.Token
+        : null;
+
     private void OnEntriesChanged(Instant now, ClusterEntriesChanged changed, Effects effects)
     {
         Invariant.That(changed.IsWhole || _isBootTold);
@@ -178,8 +191,8 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
             else _known[entry.Key] = entry;
-            if (name.Name == RouterCounts.Name && !changed.IsWhole) (_routers ??= new()).Hold(now, name, effects);
-            else values.Add(new AttributeValue(name, entry.Value));
+            if (changed.IsWhole || !(_held ??= new()).TryHold(now, name, CalmOf(name), effects))
+                values.Add(new AttributeValue(name, entry.Value));
             // What several nodes find out at about the same time is told together.
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }
