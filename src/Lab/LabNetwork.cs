@@ -38,7 +38,10 @@ internal sealed class LabNetwork
             changed();
         });
         _shell.Run("ip link set lo up");
-        RunForEach(network => $"ip link add lab{network} type bridge; ip link set lab{network} up");
+
+        // A bridge without an address of its own takes the lowest of its ports. A machine that boots would change it,
+        // and the others would not reach the routers until their ARP caches expire.
+        RunForEach(network => $"ip link add lab{network} address 02:00:00:00:00:0{network} up type bridge");
         foreach (var router in _routers)
             _shell.Run($"ip addr replace {Gateway}/24 dev lab0; ip addr replace {router}/32 dev lo");
         Apply();

@@ -103,7 +103,7 @@ make_network() {
     mkdir -p "$folder/nodes"
     chmod 755 "$folder"
     ip link set lo up
-    ip link add lab type bridge
+    ip link add lab address 02:00:00:00:00:00 type bridge
     ip link set lab up
     ip addr add 10.78.0.250/24 dev lab
 }
