@@ -29,6 +29,9 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public NodeSet Missed { get; private set; }
 
+    /// <summary>The nodes that are in contact with this one, and this one.</summary>
+    public NodeSet Reachable => _contacts?.Reachable ?? NodeSet.Of(view.Self);
+
     /// <summary>See <see cref="Situation.Flapping"/>. If half of them flap, no node is to blame.</summary>
     public NodeSet Flapping =>
         _contacts is { Flapping: var nodes } && 2 * (nodes & view.Members).Count < view.Members.Count
@@ -112,9 +115,11 @@ internal sealed class MissingNodes(ManagerView view)
             var bad = _contacts.BadLinksOf(member, heard + view.Self, heard + view.Self);
             if (bad.IsEmpty) continue;
 
-            // A link may lose so much that it counts as silent, and never as lossy.
+            // A link may lose so much that it counts as silent, and never as lossy. A deaf node proves nothing
+            // (a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
             foreach (var node in heard - member)
-                if (!_contacts.Said[node.Index].Hears.Contains(member))
+                if ((_contacts.Said[node.Index].Hears & view.Members) is { IsEmpty: false } hears
+                    && !hears.Contains(member))
                     bad += node;
             if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
         }
