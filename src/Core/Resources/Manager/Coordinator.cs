@@ -67,7 +67,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled && !Departure.AwaitsLocked;
+        && Plan.IsSettled && !Departure.Locked.IsUnderWay;
 
     private ClusterConfiguration Configuration => _view.Configuration;
 

@@ -17,8 +17,7 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
     /// <summary>Nothing runs here any more, and the others know or need not know it.</summary>
     public bool HasLeft { get; private set; }
 
-    /// <summary>On the coordinator: a locked member has yet to leave.</summary>
-    public bool AwaitsLocked => !locked.Told.IsEmpty;
+    public LockedNodes Locked => locked;
 
     /// <summary>A new view begins with what its members report in it.</summary>
     public void Forget()

@@ -12,6 +12,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     // The newest order of each sender. A repetition may cross its veto, and must not have the programs asked again:
     // the operator was told that nothing will be done.
     private readonly List<Order> _orders = [];
+    private bool _asksPrograms;
 
     public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
     {
@@ -29,6 +30,7 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         if (known is null) _orders.Add(new Order(from, view.Id, request.Id));
         Invariant.That(_orders.Count <= NodeSet.Capacity);
         var patience = request.Seconds > 0 ? TimeSpan.FromSeconds(request.Seconds) : OperatorCommand.UsualPatience;
+        _asksPrograms = true;
         effects.Raise(new LeaveProposed(request.MayBeVetoed, patience));
     }
 
@@ -36,13 +38,24 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     {
         if (!view.IsFromCoordinator(from, locked.View) || coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
+        _asksPrograms = true;
         effects.Raise(new LockObeyed());
         effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualPatience));
+    }
+
+    /// <summary>A member that may soon be gone does not answer, and is asked again.</summary>
+    public void OnRollCall(NodeId from, RollCall call, Effects effects)
+    {
+        Invariant.That(!_asksPrograms || !coordinator.Departure.IsLeaving);
+        if (!view.IsFromCoordinator(from, call.View) || _asksPrograms || coordinator.Departure.IsLeaving) return;
+        if (coordinator.Missing.Reachable.Contains(view.Members & view.Configuration.MemberNodes))
+            effects.Send(from, new MemberStays(call.View, call.Number));
     }
 
     public void OnDecided(LeaveDecided decided, Effects effects)
     {
         Invariant.That(!coordinator.Departure.IsLeaving);
+        _asksPrograms = false;
         foreach (var order in _orders.FindAll(each => each.View == view.Id && each.Veto == ""))
         {
             order.Veto = decided.Veto;

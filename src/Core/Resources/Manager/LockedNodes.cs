@@ -13,32 +13,81 @@ namespace Ocf.Resources;
 /// </remarks>
 internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions, MemberReports reports)
 {
-    /// <summary>The members that were told to leave in this view.</summary>
-    public NodeSet Told { get; private set; }
+    // The members that were told to leave in this view.
+    private NodeSet _told;
+
+    // The members that have answered the roll call; null while none is open.
+    private NodeSet? _staying;
+    private ulong _calls;
+
+    /// <summary>A locked member has yet to leave, or the others are being asked whether it may.</summary>
+    public bool IsUnderWay => !_told.IsEmpty || _staying is not null;
 
     /// <summary>The locked members that have yet to be told.</summary>
     public NodeSet Due => view.Configuration.Properties.MaintenanceMode
         ? NodeSet.Empty
-        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - Told;
+        : (decisions.State.Locked & view.Members) - decisions.State.Maintenance - _told;
 
-    public void Forget() => Told = NodeSet.Empty;
+    public void Forget() => (_told, _staying) = (NodeSet.Empty, null);
 
     /// <summary>
     /// A leave cannot be taken back, so it is decided as late as possible, and only on a lock that is known to be in
-    /// force (a-locked-node-leaves-only-when-it-runs-nothing).
+    /// force (a-locked-node-leaves-only-when-it-runs-nothing). The view does not show which votes will remain, so the
+    /// members are asked (a-lock-does-not-count-on-a-member-that-has-just-died).
     /// </summary>
     public void OnDrained(NodeId node, Effects effects)
     {
         Invariant.That(reports.AreComplete && Due.Contains(node));
-        var (cluster, rest) = (view.Configuration, view.Members - reports.Leaving - Told - node);
-        var keepsQuorum = cluster.Quorum.TwoNode
-            ? rest.Overlaps(cluster.MemberNodes)
-            : new MajorityRule(cluster.Nodes).IsQuorate(rest);
-        if (!keepsQuorum || !decisions.TryConfirm(effects)) return;
-        Told += node;
-        effects.Send(node, new LockedOut(view.Id));
+        var rest = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _told - node;
+        if (!HaveQuorum(rest) || !decisions.TryConfirm(effects)) return;
+        if (_staying is not { } staying)
+        {
+            _staying = NodeSet.Empty;
+            effects.Send(rest, new RollCall(view.Id, ++_calls));
+            effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_calls));
+        }
+        else if (HaveQuorum(rest & staying))
+        {
+            (_told, _staying) = (_told + node, null);
+            effects.Send(node, new LockedOut(view.Id));
+        }
+    }
+
+    /// <summary>True if the locked members are to be looked at again.</summary>
+    public bool Step(in Input input)
+    {
+        Invariant.That(input.Event is MemberStays or RollCallOver);
+        var before = _staying;
+        if (input.Event is RollCallOver over && over.Number == _calls) _staying = null;
+        if (input.Event is MemberStays stays && stays.Number == _calls && view.IsReportFor(input.From, stays.View))
+            _staying += input.From;
+        return _staying != before;
+    }
+
+    private bool HaveQuorum(NodeSet members)
+    {
+        var cluster = view.Configuration;
+        Invariant.That(cluster.MemberNodes.Contains(members));
+        return cluster.Quorum.TwoNode ? !members.IsEmpty : new MajorityRule(cluster.Nodes).IsQuorate(members);
     }
 }
+
+/// <summary>The coordinator to the members on whose votes it would count without a locked one.</summary>
+[Wire(7, 23), Since(2)]
+public sealed partial record RollCall(ViewId View, ulong Number) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The answer to a roll call: the sender is in contact with all members, and has no order to leave.</summary>
+[Wire(7, 24), Since(2)]
+public sealed partial record MemberStays(ViewId View, ulong Number) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The answers to that roll call are too old to count.</summary>
+public sealed record RollCallOver(ulong Number) : Alarm;
 
 /// <summary>The coordinator to a locked member: it is to leave.</summary>
 [Wire(7, 22), Since(2)]

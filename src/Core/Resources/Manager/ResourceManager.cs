@@ -27,8 +27,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
-            StatusTold.Wire,
-            LockedOut.Wire,
+            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -163,6 +162,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
             case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
+            case MemberStays or RollCallOver when _coordinator.Departure.Locked.Step(input):
             case DateDue due when _coordinator.Dates.OnDue(due, effects):
                 _coordinator.Replan(effects);
                 break;
@@ -183,7 +183,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut:
+            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus:
@@ -263,6 +263,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case LockedOut locked:
                 _leaveOrders.OnLockedOut(input.From, locked, effects);
+                break;
+            case RollCall call:
+                _leaveOrders.OnRollCall(input.From, call, effects);
                 break;
             case LeaveDecided decided:
                 _leaveOrders.OnDecided(decided, effects);
