@@ -14,15 +14,18 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by
     /// them too (a-lossy-node-with-many-votes-displaces-no-well-node).
     /// </summary>
-    public NodeSet Lossy(NodeSet peers)
+    /// <param name="members">The peers; without any, all nodes that are heard.</param>
+    public NodeSet Lossy(NodeSet members)
     {
-        Invariant.That(heard.Contains(peers));
-        var lossy = NodeSet.Empty;
+        Invariant.That(heard.Contains(members));
+        var (peers, lossy) = (members.IsEmpty ? heard : members, NodeSet.Empty);
         foreach (var node in heard & _ends)
             if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
                 lossy += node;
-        return lossy.IsEmpty || votes.AreMostlyWith(heard - lossy) ? lossy : NodeSet.Empty;
+        return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
+
+    public bool MayLeaveOut(NodeSet nodes) => votes.AreMostlyWith(heard - nodes);
 
     /// <summary>
     /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst

@@ -59,6 +59,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The best connected group has most votes, with the owner or not. False for an excluded owner.</summary>
     public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
 
+    private LossyNodes Lossy => field ??= new(_broken);
+
     /// <summary>Takes a new picture, or the same at a later time.</summary>
     /// <param name="refused">The nodes that the owner refuses.</param>
     /// <param name="isSpent">Contact with a member was lost since the view was installed.</param>
@@ -92,7 +94,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
-        _lossy = view?.Level >= DoubtsSince ? FindLossy(links) : NodeSet.Empty;
+        _lossy = view?.Level >= DoubtsSince ? Lossy.Find(now, links, Members, configuration.Timing) : NodeSet.Empty;
         var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
         _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & picture.NarrowAmong(Members) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.
@@ -194,15 +196,6 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes.Nodes);
 
     public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
-
-    /// <summary>What has happened since a link broke counts only where the bad links do not decide.</summary>
-    private NodeSet FindLossy(BadLinks links)
-    {
-        Invariant.That(_heard.Contains(_broken.AtFault));
-        var lossy = links.Lossy(Members.IsEmpty ? _heard : Members);
-        var wider = lossy | (_broken.AtFault.IsEmpty ? links.WorseOf(_broken.GivenUp, Members) : _broken.AtFault);
-        return lossy.Overlaps(_broken.GivenUp) || !HaveMostVotes(_heard - wider) ? lossy : wider;
-    }
 
     private NodeSet BestGroupOf(NodeSet nodes)
     {
