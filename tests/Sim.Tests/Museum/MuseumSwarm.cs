@@ -63,7 +63,7 @@ internal static class MuseumSwarm
 
     public static Scenario For(PlantedBug bug) => bug.Swarm ?? Five;
 
-    private static Scenario Read(string folder, string file) =>
+    public static Scenario Read(string folder, string file) =>
         ScenarioTexts.File(Path.Combine(Root, "scenarios", folder, file));
 
     private static string Above(string folder)
