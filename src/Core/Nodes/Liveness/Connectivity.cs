@@ -57,6 +57,16 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
         return ends - node;
     }
 
+    /// <summary>Those of the witnesses that hear none of these nodes, as they said last.</summary>
+    public NodeSet DeafTo(NodeSet nodes, NodeSet witnesses)
+    {
+        Invariant.That(witnesses.IndexLimit <= Said.Length);
+        foreach (var witness in witnesses)
+            if (Said[witness.Index].Hears.Overlaps(nodes))
+                witnesses -= witness;
+        return witnesses;
+    }
+
     /// <summary>The peers whose link with a node loses large packets, in either direction.</summary>
     public NodeSet NarrowLinksOf(NodeId node, NodeSet peers)
     {

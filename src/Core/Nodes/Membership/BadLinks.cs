@@ -81,9 +81,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
         var ends = picture.BadLinksOf(node, members, members & picture.Reachable);
         if (ends.IsEmpty) return false;
         // Silence alone may be short, but a member that loses many heartbeats proves that the others lost them too.
-        foreach (var member in staying & picture.Reachable - node)
-            if (!picture.Said[member.Index].Hears.Contains(node))
-                ends += member;
+        ends |= picture.DeafTo(NodeSet.Of(node), staying & picture.Reachable - node);
         if (2 * ends.Count < members.Count) return false;
         // With good links to most votes, the fault is at the other ends (good-links-to-most-votes-keep-a-member). A
         // newcomer has less credit, because it delays an agreement (one-bad-link-keeps-no-node-out).

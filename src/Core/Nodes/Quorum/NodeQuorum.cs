@@ -52,6 +52,11 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     public IEnumerable<string> Warnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"] : [];
 
+    /// <summary>Whether these nodes of a quorate view would keep quorum without the others.</summary>
+    internal static bool WouldLast(ClusterConfiguration cluster, NodeSet nodes) => cluster.Quorum.TwoNode
+        ? nodes.Overlaps(cluster.MemberNodes)
+        : new MajorityRule(cluster.Nodes).IsQuorate(nodes);
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)

@@ -109,9 +109,9 @@ public static class FencingNeed
     }
 
     private static bool MayAct(ClusterConfiguration configuration, NodeSet members) =>
-        configuration.Quorum.TwoNode || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+        configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
             ? members.Overlaps(configuration.MemberNodes)
-            : new MajorityRule(configuration.Nodes).IsQuorate(members);
+            : NodeQuorum.WouldLast(configuration, members);
 
     private static string StopFailure(in Situation situation, NodeId node)
     {

@@ -39,14 +39,14 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
     {
         Invariant.That(reports.AreComplete && Due.Contains(node));
         var rest = (view.Members & view.Configuration.MemberNodes) - reports.Leaving - _told - node;
-        if (!HaveQuorum(rest) || !decisions.TryConfirm(effects)) return;
+        if (!NodeQuorum.WouldLast(view.Configuration, rest) || !decisions.TryConfirm(effects)) return;
         if (_staying is not { } staying)
         {
             _staying = NodeSet.Empty;
             effects.Send(rest, new RollCall(view.Id, ++_calls));
             effects.After(view.Configuration.Timing.Consensus, new RollCallOver(_calls));
         }
-        else if (HaveQuorum(rest & staying))
+        else if (NodeQuorum.WouldLast(view.Configuration, rest & staying))
         {
             (_told, _staying) = (_told + node, null);
             effects.Send(node, new LockedOut(view.Id));
@@ -62,13 +62,6 @@ internal sealed class LockedNodes(ManagerView view, OperatorDecisions decisions,
         if (input.Event is MemberStays stays && stays.Number == _calls && view.IsReportFor(input.From, stays.View))
             _staying += input.From;
         return _staying != before;
-    }
-
-    private bool HaveQuorum(NodeSet members)
-    {
-        var cluster = view.Configuration;
-        Invariant.That(cluster.MemberNodes.Contains(members));
-        return cluster.Quorum.TwoNode ? !members.IsEmpty : new MajorityRule(cluster.Nodes).IsQuorate(members);
     }
 }
 

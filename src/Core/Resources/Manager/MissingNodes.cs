@@ -117,10 +117,7 @@ internal sealed class MissingNodes(ManagerView view)
 
             // A link may lose so much that it counts as silent, and never as lossy. A deaf node proves nothing
             // (a-lossy-link-does-not-delay-the-failover-from-a-deaf-node).
-            foreach (var node in heard - member)
-                if ((_contacts.Said[node.Index].Hears & view.Members) is { IsEmpty: false } hears
-                    && !hears.Contains(member))
-                    bad += node;
+            bad |= _contacts.DeafTo(NodeSet.Of(member), heard - member) - _contacts.DeafTo(view.Members, heard);
             if (bad.Count > 1 && 2 * bad.Count > heard.Count) return true;
         }
 
