@@ -8,7 +8,6 @@ namespace Ocf.Lab;
 public sealed class LabRun
 {
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan ConvergenceBound = TimeSpan.FromMinutes(3);
 
     private readonly Scenario _scenario;
     private readonly ulong _seed;
@@ -100,8 +99,7 @@ public sealed class LabRun
         var now = _lab.Loop.Now;
         if (_isStopped || now >= _scenario.Limit || _promises.AnyFailed || _judge.AnyFailed) return true;
         if (!_steps.AllDone || !_commands.AreOver || _programs.Any(workload => !workload.IsOver)) return false;
-        var isDue = now - _steps.LastDeed > ConvergenceBound + _scenario.Cluster.Properties.FencingTimeout;
-        if (!_promises.IsComplete(isDue))
+        if (!_promises.IsComplete(now - _steps.LastDeed))
         {
             _wholeSince = null;
             return false;

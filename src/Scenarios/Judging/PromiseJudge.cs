@@ -47,10 +47,10 @@ public sealed class PromiseJudge
     }
 
     /// <summary>Whether all has come about that must when the last fault is over.</summary>
-    /// <param name="isDue">What is still missing then is an offence.</param>
-    public bool IsComplete(bool isDue)
+    /// <param name="sinceLastFault">What is missing after <see cref="ConvergenceBound"/> is an offence.</param>
+    public bool IsComplete(TimeSpan sinceLastFault)
     {
-        var isComplete = true;
+        var (isComplete, isDue) = (true, ConvergenceBound.IsOver(sinceLastFault, _truth));
         foreach (var (promise, checker, isOn) in _checkers)
         {
             if (checker.Missing() is not { } missing) continue;

@@ -11,11 +11,6 @@ internal sealed class ScenarioRun
     private static readonly long Calm = TimeSpan.FromSeconds(5).Ticks;
 
     /// <summary>
-    /// How long after its last fault a cluster may take to come together, besides its fencing timeout.
-    /// </summary>
-    private static readonly long ConvergenceBound = TimeSpan.FromMinutes(3).Ticks;
-
-    /// <summary>
     /// How often it is asked whether a run is over: what that takes is then no part of what an event costs.
     /// </summary>
     private static readonly long Glance = TimeSpan.FromSeconds(1).Ticks;
@@ -174,12 +169,8 @@ internal sealed class ScenarioRun
         return _steps.AllDone && _workloads.AreOver && _commands.AreOver && IsSettled(now);
     }
 
-    private bool IsSettled(long now)
-    {
-        var bound = ConvergenceBound + _scenario.Cluster.Properties.FencingTimeout.Ticks;
-        var isDue = now - _steps.LastDeed.Ticks > bound;
-        return _promises.IsComplete(isDue) && now - _lastChange >= Calm && _judge.AllDecided;
-    }
+    private bool IsSettled(long now) =>
+        _promises.IsComplete(new TimeSpan(now) - _steps.LastDeed) && now - _lastChange >= Calm && _judge.AllDecided;
 
     private bool IsStepDone(int step) => _steps.IsDone(step);
 

@@ -79,9 +79,9 @@ public sealed class PromiseJudgeTests
     public void What_has_not_come_about_is_an_offence_once_it_is_due()
     {
         _facts.Install(1, 0, 1);
-        Assert.False(_judge.IsComplete(isDue: false));
+        Assert.False(_judge.IsComplete(TimeSpan.FromMinutes(4)));
         Assert.False(_judge.AnyFailed);
-        Assert.False(_judge.IsComplete(isDue: true));
+        Assert.False(_judge.IsComplete(TimeSpan.FromSeconds(241)));
         Assert.True(_judge.AnyFailed);
         Assert.Equal(["L1 is broken: alice, bob and carol have not come together in one view"], _told);
     }

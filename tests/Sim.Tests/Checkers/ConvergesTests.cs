@@ -1,3 +1,4 @@
+using Ocf.Hosting;
 using Ocf.Nodes;
 using Ocf.Scenarios;
 
@@ -47,6 +48,62 @@ public sealed class ConvergesTests
         var bug = Planting.Does<QuorumDecided>("quorum", decided => decided with { Quorate = false });
         var result = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug);
         Assert.Equal(isDemanded, result.Promises.Any(each => each is { Promise.Id: "L1", Violation: not null }));
+    }
+
+    /// <summary>The planted bug makes each monitor say that the resource runs.</summary>
+    [Theory]
+    [InlineData("0s", false)]
+    [InlineData("10s", true)]
+    public void Only_a_resource_with_a_monitor_must_be_recovered_from_its_death(string monitor, bool isDemanded)
+    {
+        var text = Text("fail-resource: {id: vip, how: die}", 3).Replace("Dummy\"", $"Dummy\", monitor: {monitor}");
+        var bug = Planting.In("instantiation", site =>
+        {
+            var hasStarted = false;
+            return Planting.Deaf<AgentReply>(
+                site.Sound, reply => (hasStarted |= reply.ExitCode == 0) ? reply with { ExitCode = 0 } : reply);
+        });
+        var result = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug);
+        Assert.Equal(isDemanded, result.Promises.Any(each => each is { Promise.Id: "L1", Violation: not null }));
+    }
+
+    [Theory]
+    [InlineData("on-fail: {monitor: ignore}", "20s", "how: die")]
+    [InlineData("monitor: 1h", "20s", "how: die")]
+    [InlineData("monitor: 0s", "0s", "how: lie, action: start, count: 1")]
+    [InlineData("start-timeout: 5m", "0s", "how: hang, action: start, count: 1")]
+    public void A_recovery_is_not_demanded_sooner_than_it_is_configured(string setting, string at, string fault)
+    {
+        var text = Text($"fail-resource: {{id: vip, {fault}}}", 3)
+            .Replace("Dummy\"", $"Dummy\", {setting}").Replace("at: 20s", $"at: {at}");
+        Assert.Null(Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1)));
+    }
+
+    [Fact]
+    public void An_instance_that_dies_unnoticed_keeps_its_place()
+    {
+        var text = Text("fail-resource: {id: vip-0, how: die}", 1).Replace("active(vip)", "active(vip-0)")
+            .Replace("Dummy\"", "Dummy\", monitor: 0s, clone: {globally-unique: true, clone-max: 2}");
+        Assert.Null(Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1)));
+    }
+
+    [Fact]
+    public void A_long_timeout_that_no_fault_brings_into_play_excuses_nothing()
+    {
+        var text = Text("power-off: n1", 3).Replace("Dummy\"", "Dummy\", start-timeout: 1h");
+        var bug = Planting.Hears<QuorumDecided>("manager", _ => null);
+        Assert.Equal("L1", Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug))?.Id);
+    }
+
+    [Fact]
+    public void An_order_of_stops_makes_its_first_resource_depend_on_the_other()
+    {
+        var text = Text("config: {disable: vip}", 3).Replace("steps:", """
+                - {id: web, agent: "ocf:heartbeat:Dummy"}
+              constraints: [{order: stop web then stop vip}]
+            steps:
+            """);
+        Assert.Null(Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1)));
     }
 
     [Fact]

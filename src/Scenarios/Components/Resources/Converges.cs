@@ -130,6 +130,9 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         if (!truth.IsWanted(group.Index) || !CanBeFenced(truth.Cluster.AllNodes - core)) return false;
         if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
+        // A dead instance that passes for running keeps its place on the node, and its role.
+        if (group.SiblingsIn(truth.Cluster.Groups).Any(each => each.Members.Any(MayPassForRunning))) return false;
+
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
         // Attributes may leave it no node, its ticket may be missing, and the scheduler says which groups get room.
@@ -140,8 +143,13 @@ internal sealed class Converges(ITruth truth) : IChecker
 
     /// <summary>The group, or a group that constraints tie to it, may be one that the cluster must not touch.</summary>
     private bool MayBeHeldUp(ResourceGroup group, NodeSet core) => TiedGroups.Of(group, truth.Cluster).Exists(each =>
-        MayBeFrozen(each) || MayBeStuckForGood(each, core) || MayBeBlocked(each)
+        MayBeFrozen(each) || MayBeStuckForGood(each, core) || MayBeBlocked(each) || each.Members.Any(MayPassForRunning)
         || (NeedsState(each) && LacksState(core)));
+
+    /// <summary>The resource is dead, and its node is configured not to look, or not to care.</summary>
+    private bool MayPassForRunning(Resource resource) => truth.Resource(resource.Index) is { IsDisturbed: true } real
+        && ((!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn))
+            || (resource.OnFail.Has(OnFail.Ignore) && truth.FailCount(resource.Index) > 0));
 
     private bool MayBeBlocked(ResourceGroup group) =>
         group.Members.Any(each => each.OnFail.Has(OnFail.Block) && truth.FailCount(each.Index) > 0);
@@ -182,9 +190,9 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (colocation.Score <= Score.MinusInfinity) nodes -= Places(colocation.Primary, colocation.PrimaryRole);
         }
 
-        foreach (var order in truth.Cluster.Orders)
+        foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
         {
-            if (!group.Has(order.Then) || order.Kind != OrderKind.Mandatory) continue;
+            if (order.Kind != OrderKind.Mandatory) continue;
             var role = order.FirstAction == "promote" ? Role.Promoted : Role.Started;
             var places = order.Firsts.Aggregate(NodeSet.Empty, (all, id) => all | Places(LastOf(id), role));
             var first = truth.Cluster.Groups[truth.Cluster.FindGroupWith(order.First)];
@@ -206,7 +214,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// <param name="followers">The groups on the way here, because colocations may form a circle.</param>
     private bool MayWaitInPlace(ResourceGroup group, params int[] followers) =>
         !followers.Contains(group.Index) && truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
-        && (truth.Cluster.Orders.Any(order => order.Kind == OrderKind.Mandatory && group.Has(order.Then))
+        && (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)
             || truth.Cluster.Colocations.Any(each => each.Score >= Score.Infinity && group.Has(each.Dependent)
                 && MayWaitInPlace(
                     truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)], [.. followers, group.Index])));

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
@@ -43,10 +44,24 @@ internal static class Placers
         if (properties.PlacementStrategy != PlacementStrategy.Default)
             found |= PlacedBy.Load | (group.Members.Any(each => each.Utilization.Count > 0) ? PlacedBy.OwnNeeds : 0);
         if (cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
-            || cluster.Orders.Any(each => group.Has(each.Then)))
+            || OrdersBefore(group, cluster).Any())
             found |= PlacedBy.OtherResources;
         return found;
     }
+
+    /// <summary>The orders in which the group follows. "Stop b then stop a" also means "a then b".</summary>
+    public static IEnumerable<OrderConstraint> OrdersBefore(ResourceGroup follower, ClusterConfiguration cluster) =>
+        from order in cluster.Orders
+        let forward = order is
+            { Symmetrical: true, Sets: [], FirstAction: "stop" or "demote", ThenAction: "stop" or "demote" }
+            ? order with
+            {
+                First = order.Then, FirstAction = OrderConstraint.Inverse(order.ThenAction),
+                Then = order.First, ThenAction = OrderConstraint.Inverse(order.FirstAction),
+            }
+            : order
+        where follower.Has(forward.Then)
+        select forward;
 
     /// <summary>How many instances of the group's globally unique clone are active on the node.</summary>
     public static int InstancesOn(NodeId node, ResourceGroup group, ITruth truth) =>
