@@ -1,9 +1,9 @@
 using System.Globalization;
-using System.Net;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
 
 namespace Ocf.Pacemaker;
 
@@ -86,15 +86,23 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var section in corosync?.Nodes ?? [])
         {
             var address = section["ring0_addr"] ?? "";
+            var name = PlainName.Of(section["name"] ?? address);
+            if (AddressText.Parse(address) is null)
+            {
+                address = Placeholder(nodes.Count + 1);
+                remarks.Add(new ImportRemark(
+                    corosync?.Name ?? "", section.Lines.GetValueOrDefault("ring0_addr", section.Line),
+                    $"the IP address of {name} is not known, and Ocf does not use DNS: replace {address}"));
+            }
+
             var votes = int.TryParse(section["quorum_votes"], CultureInfo.InvariantCulture, out var given) ? given : 1;
-            nodes.Add(new NodeConfiguration(
-                PlainName.Of(section["name"] ?? address), votes, address, NodeConfiguration.DefaultPort)
+            nodes.Add(new NodeConfiguration(name, votes, address, NodeConfiguration.DefaultPort)
             {
                 FurtherAddresses =
                 [
                     .. Enumerable.Range(1, ClusterConfiguration.MaxNetworks - 1)
                         .Select(ring => section[$"ring{ring}_addr"] ?? "")
-                        .TakeWhile(further => IPAddress.TryParse(further, out _)),
+                        .TakeWhile(further => AddressText.Parse(further) is not null),
                 ],
             });
         }
@@ -115,8 +123,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
                 continue;
             }
 
-            // An address for documentation: no machine has it.
-            var address = $"192.0.2.{nodes.Count + 1}";
+            var address = Placeholder(nodes.Count + 1);
             remarks.Add(
                 node.Name, $"the address of {node.Name} is not known: replace {address}, or give corosync.conf too");
             nodes.Add(new NodeConfiguration(PlainName.Of(node.Name), 1, address, NodeConfiguration.DefaultPort)
@@ -140,9 +147,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         parameters.Refuse("the parameter", remarks);
         if (connection.Operations.Count + connection.Meta.Count > 0)
             remarks.Add(name, $"the operations and attributes of {name} are left out: heartbeats watch a remote node");
-        if (!IPAddress.TryParse(address, out _))
+        if (address is null || AddressText.Parse(address) is null)
         {
-            address = $"192.0.2.{number}";
+            address = Placeholder(number);
             remarks.Add(name, $"the address of {name} is not known: replace {address}");
         }
 
@@ -153,6 +160,9 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             Utilization = new Attributes(name, capacity, remarks).Amounts,
         };
     }
+
+    /// <summary>An address for documentation: no machine has it.</summary>
+    private static string Placeholder(int number) => $"192.0.2.{number}";
 
     private bool WaitsForAll(bool twoNode) =>
         corosync?.Section("quorum")?["wait_for_all"] is { } flag ? flag == "1" : twoNode;

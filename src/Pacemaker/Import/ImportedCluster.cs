@@ -42,7 +42,7 @@ internal sealed class ImportRemarks(string file, string text)
     private readonly string[] _lines = text.Split('\n');
     private readonly List<ImportRemark> _all = [];
 
-    public IReadOnlyList<ImportRemark> All => [.. _all.Distinct().OrderBy(each => each.Line)];
+    public IReadOnlyList<ImportRemark> All => [.. _all.Distinct().OrderBy(each => (each.File != file, each.Line))];
 
     /// <param name="named">The id, or the name of an attribute, that stands in the line.</param>
     /// <param name="owner">The id of what the attribute belongs to.</param>
@@ -52,5 +52,7 @@ internal sealed class ImportRemarks(string file, string text)
     private int Find(string named, int from) =>
         Array.FindIndex(_lines, from, line => line.Contains($"\"{named}\"", StringComparison.Ordinal)) + 1;
 
-    public void AddAt(int line, string what) => _all.Add(new ImportRemark(file, line, what));
+    public void AddAt(int line, string what) => Add(new ImportRemark(file, line, what));
+
+    public void Add(ImportRemark remark) => _all.Add(remark);
 }

@@ -3,7 +3,7 @@ using System.Net;
 namespace Ocf.Scenarios;
 
 /// <summary>An IP address as a cluster file has it.</summary>
-internal static class AddressText
+public static class AddressText
 {
     /// <summary>
     /// Null unless the address is written in full. The parser of .NET takes "10.1" for 10.0.0.1, and "10.0.0.010" for
