@@ -15,7 +15,7 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
 {
     /// <summary>What only a simulated world or a lab can know, or nothing outside a scenario has.</summary>
     private static readonly string[] NotKnown =
-        ["up", "down", "powered", "agreed", "fence_attempts", "previous_owner", "takeover", "done"];
+        ["up", "down", "powered", "hampered", "agreed", "fence_attempts", "previous_owner", "takeover", "done"];
 
     private View? _view;
 

@@ -21,7 +21,7 @@ internal sealed class OutageChart
     public OutageChart(TimelineRun run, TimeSpan fault, TextWriter page)
     {
         (_run, _page) = (run, page);
-        var back = run.Result.Claims.Single();
+        var back = RehearsalCell.ReturnIn(run.Result);
         var isBack = back.Verdict == Verdict.Held;
         var downtime = isBack ? back.At - fault : Endless;
         _outage = isBack

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Resources;
 using Ocf.Scenarios;
+using Ocf.Sim;
 
 namespace Ocf.Cli;
 
@@ -22,6 +23,12 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
         _ => $"active({service.Id}) >= 1",
     };
 
+    /// <summary>Whether the service ran before the fault.</summary>
+    public static bool HasRun(RunResult run) => run.Claims.Single(each => each.Claim.Id == "ran").Seen;
+
+    /// <summary>Whether and when the service was back.</summary>
+    public static ClaimResult ReturnIn(RunResult run) => run.Claims.Single(each => each.Claim.Id == "back");
+
     /// <summary>
     /// How long a service must run to count as back. A node that hangs or is cut off has its services until it is
     /// fenced, and serves nobody meanwhile.
@@ -39,8 +46,10 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
     public string Write(string cluster, SeedSet seeds)
     {
         var part = Service.Members[^1].Id;
+        var homes = IsPromotable ? $"primary({part})" : $"owner({part})";
+
         // Of many equal instances any will do.
-        var home = IsPromotable ? $"primary({part})" : Service.CloneOptions is null ? $"owner({part})" : "any";
+        var home = Service.CloneOptions is { IsPromotable: false } ? "any" : homes;
         var steps = Fault.Steps.Replace("HOME", home).Replace("PART", part);
         return $"""
             ocf: 1
@@ -55,9 +64,13 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
             {RehearsedFault.StepsOfDevices(Cluster)}  {steps}
 
             expect:
+              sometimes:
+                - id: ran
+                  that: "{IsBack(Service)}"
+                  until: fault
               eventually:
                 - id: back
-                  that: "{IsBack(Service)}"
+                  that: "{IsBack(Service)} and not hampered({homes})"
                   after: fault
                   within: {TimeText.Write(Patience)}
                   hold: {TimeText.Write(Hold)}

@@ -59,7 +59,7 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
             <details id="{Text(row.Cell.Name)}"{(row.IsGood ? "" : " open")}>
             <summary><span>{Text(row.Cell.Fault.Title)}</span>{figures}</summary>
             """);
-        if (run.Result.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is { } fault)
+        if (row.Runs > 0 && run.Result.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is { } fault)
             new OutageChart(run, fault.At, page).Write(row.Cell.Service);
         page.WriteLine($"<p class=\"quiet\">The worst run, seed {row.ShownSeed}. {Links(row.Cell.Name)}</p></details>");
     }

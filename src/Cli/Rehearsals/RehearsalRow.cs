@@ -47,9 +47,10 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
         if (run.Promises.FirstOrDefault(each => each.Violation is { IsBeyondBudget: false }) is { } broken)
             Broken ??= (broken.Promise, run.Seed);
         // Nothing can be taken from a service that never ran.
+        if (!RehearsalCell.HasRun(run)) return;
         if (run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is not { } fault) return;
         Runs++;
-        var back = run.Claims.Single();
+        var back = RehearsalCell.ReturnIn(run);
         if (back.Verdict == Verdict.Held)
         {
             var downtime = back.At - fault.At;

@@ -112,7 +112,7 @@ internal static class RehearseCommand
         {
             var text = cell.Write(written, seeds);
             if (folder is not null) RehearsalFolder.SaveScenario(folder, cell.Name, text);
-            var row = new RehearsalRow(cell, EmbeddedScenario.Parse(text, cell.Name));
+            var row = new RehearsalRow(cell, RehearsedCluster.Read(text, cell.Name));
             SeedSweep.Run(
                 row.Scenario, seeds.All(), new RunOptions { StopAtFailure = false },
                 Environment.ProcessorCount, row.Add, () => progress.Advance(cell.Fault.Title), stop);

@@ -38,6 +38,17 @@ internal static class RehearsedCluster
         }
     }
 
+    /// <summary>Reads a scenario with these parts.</summary>
+    /// <exception cref="CommandFailure">An imported cluster has a setting that Ocf refuses.</exception>
+    public static Scenario Read(string text, string name)
+    {
+        var read = ScenarioReader.Read(text, name);
+        return read.Value ?? throw new CommandFailure(
+            ExitCode.Usage,
+            $"{read.Diagnostics.First(each => each.Severity == Severity.Error).Message}. For a cluster of Pacemaker, "
+            + "'ocf import' writes a file and shows the place; mend that file, and rehearse it");
+    }
+
     private static SpanDistribution? Range(List<RecordedAction> all, params string[] actions) =>
         all.Where(each => actions.Contains(each.Action)).Select(each => each.Took).ToList() is { Count: > 0 } times
             ? SpanDistribution.Uniform(times.Min(), times.Max())

@@ -65,8 +65,10 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         "The nodes did not all come back.", "Look at the run: this should not happen.");
 
     /// <summary>For a service that stays down, on two lines.</summary>
-    public string AdviceFor(ResourceGroup service) => IsDeath && service.Members[^1].Monitor == TimeSpan.Zero
+    public string AdviceFor(ResourceGroup service) => IsDeath && !service.Members[^1].IsWatched
         ? "Nothing looks whether it still runs.\n  Give it a 'monitor'."
+        : IsDeath && service.Members[^1].OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop
+            ? "Its 'on-fail' forbids a recovery.\n  Choose 'restart', unless an operator is to look first."
         : !IsDeath && service.Scores.Count(score => score >= 0) == 1
             ? $"{Usual[^1].Why}\n  {Usual[^1].Cure}"
             : $"{Why}\n  {Cure}";

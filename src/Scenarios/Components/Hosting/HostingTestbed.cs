@@ -13,6 +13,10 @@ public static class HostingTestbed
                 "down", "down(alice): its cluster process does not live", static (facts, node) => !facts.IsUp(node)),
             Fact.OfNode("powered", "powered(alice): it has power", static (facts, node) => facts.HasPower(node)),
             Fact.OfNode(
+                "hampered",
+                "hampered(alice): its cluster process lives, but hangs or is slow, or its disk is late",
+                static (facts, node) => facts is ITruth truth ? truth.IsUp(node) && !truth.IsWell(node) : null),
+            Fact.OfNode(
                 "unread",
                 "unread(alice): how many answers the node keeps for the program that reads least; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.UnreadOn(node)),

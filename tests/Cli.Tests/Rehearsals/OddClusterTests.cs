@@ -1,0 +1,73 @@
+using Ocf.Cli;
+
+namespace Ocf.Tests;
+
+/// <summary>Rehearsals of clusters with the mistakes and habits that real configurations have.</summary>
+public sealed class OddClusterTests : IDisposable
+{
+    private const string Cib = "samples/pacemaker/drbd-pair.xml";
+
+    private readonly string _file = Path.GetTempFileName();
+
+    public void Dispose() => File.Delete(_file);
+
+    [Fact]
+    public async Task A_service_on_a_hung_node_is_down_although_the_node_is_not_fenced() =>
+        Assert.Matches(@"its node hangs for a minute +6\d\.\d s", await RehearsePair("monitor: 10s"));
+
+    [Fact]
+    public async Task No_fault_is_blamed_for_a_service_that_never_ran()
+    {
+        var output = await RehearsePair("avoid: {n1: INFINITY, n2: INFINITY}");
+        Assert.Matches("all nodes lose power for 10 s +it never ran", output);
+        Assert.DoesNotContain("for good", output);
+    }
+
+    [Theory]
+    [InlineData("monitor: 0s", "Give it a 'monitor'")]
+    [InlineData("on-fail: {monitor: ignore}", "Its 'on-fail' forbids a recovery")]
+    public async Task The_setting_that_leaves_a_service_dead_is_named(string setting, string advice)
+    {
+        var output = await RehearsePair(setting);
+        Assert.Contains(advice, output);
+        Assert.DoesNotContain("L1 is broken", output);
+    }
+
+    [Theory]
+    [InlineData("pcmk-1.example.org")]
+    [InlineData("10.0.0.010")]
+    public async Task A_node_needs_no_IP_address(string address)
+    {
+        var run = await RehearseCorosync("10.0.0.1", address);
+        Assert.Contains($"{_file}:9: warning: the IP address of pcmk-1 is not known", run.Error);
+        Assert.Contains("is down when", run.Output);
+    }
+
+    [Fact]
+    public async Task A_setting_that_Ocf_refuses_is_named()
+    {
+        var run = await RehearseCorosync("token: 3000", "token: 3000\nconsensus: 1");
+        Assert.Equal(ExitCode.Usage, run.ExitCode);
+        Assert.Matches("ocf: .*consensus.*ocf import", run.Error);
+    }
+
+    /// <summary>Without <c>two-node</c> neither node can fence the other.</summary>
+    private async Task<string> RehearsePair(string options)
+    {
+        await File.WriteAllTextAsync(_file, $$$"""
+            name: a
+            key-file: k
+            nodes: {n1: {address: 10.0.0.1}, n2: {address: 10.0.0.2}}
+            fencing: [{id: pdu, agent: fence_apc_snmp, targets: all}]
+            resources: [{id: web, {{{options}}}, agent: "ocf:heartbeat:Dummy"}]
+            """);
+        return $"{await ProgramRun.Of("rehearse", _file, "--seeds", "1")}";
+    }
+
+    private async Task<ProgramRun> RehearseCorosync(string usual, string odd)
+    {
+        var text = await File.ReadAllTextAsync(Path.Combine(ProgramRun.Root, Path.ChangeExtension(Cib, "conf")));
+        await File.WriteAllTextAsync(_file, text.Replace(usual, odd));
+        return await ProgramRun.Of("rehearse", Cib, _file, "--seeds", "1");
+    }
+}
