@@ -7,8 +7,8 @@ namespace Ocf.Nodes;
 /// <param name="heard">The owner of the picture, and the nodes that it or its contacts hear.</param>
 internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
 {
-    // Empty in most pictures, which then need no look at each pair of nodes.
-    private readonly NodeSet _ends = EndsIn(picture);
+    /// <summary>The ends of all bad links. Empty in most pictures, which then need no look at each pair.</summary>
+    public NodeSet Ends { get; } = EndsIn(picture);
 
     /// <summary>
     /// Nodes with bad links to more than one of the peers, if the rest has most votes. A view without quorum goes by
@@ -19,13 +19,17 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     {
         Invariant.That(heard.Contains(members));
         var (peers, lossy) = (members.IsEmpty ? heard : members, NodeSet.Empty);
-        foreach (var node in heard & _ends)
+        foreach (var node in heard & Ends)
             if (picture.BadLinksOf(node, peers, peers & picture.Reachable).Count > 1)
                 lossy += node;
         return lossy.IsEmpty || MayLeaveOut(lossy) ? lossy : NodeSet.Empty;
     }
 
     public bool MayLeaveOut(NodeSet nodes) => votes.AreMostlyWith(heard - nodes);
+
+    /// <summary>Whether these are two nodes with the same votes.</summary>
+    public bool AreEqualPair(NodeSet nodes) =>
+        nodes.Count == 2 && 2 * votes.Of(nodes - nodes.Lowest) == votes.Of(nodes);
 
     /// <summary>
     /// Nodes that lose many heartbeats of most members, or the members theirs. They would come and go with every burst
@@ -37,7 +41,7 @@ internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes vot
     {
         Invariant.That(view.Contains(picture.Self));
         var members = view.Nodes;
-        if (_ends.IsEmpty || !votes.AreMostlyWith(members)) return NodeSet.Empty;
+        if (Ends.IsEmpty || !votes.AreMostlyWith(members)) return NodeSet.Empty;
         // A new life has yet to hear the others (a-restarted-member-is-no-witness-against-a-well-node).
         var (staying, bad) = (view.InSameLifeAs(picture), NodeSet.Empty);
         foreach (var node in picture.Reachable | members)

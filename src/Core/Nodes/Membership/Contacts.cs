@@ -94,7 +94,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
                 if (!_of[other.Index].Contains(node))
                     _of[node.Index] -= other;
         if (view is not null) KeepOpenBreaks(now, picture, view, effects);
-        _lossy = view?.Level >= DoubtsSince ? Lossy.Find(now, links, Members, configuration.Timing) : NodeSet.Empty;
+        _lossy = view?.Level >= DoubtsSince
+            ? Lossy.Find(now, links, Members, view.InSameLifeAs(picture), configuration.Timing.Token)
+            : NodeSet.Empty;
         var hasSuccessor = WithOpenBreaks.IsEmpty && !(Members - _lossy - SlowDisks).IsEmpty;
         _narrow = hasSuccessor && !_lossy.IsEmpty ? _lossy & picture.NarrowAmong(Members) : NodeSet.Empty;
         // Recovery from a lost member does not wait for the promise of a slow disk.

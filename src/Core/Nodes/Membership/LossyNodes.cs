@@ -1,33 +1,54 @@
-using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
 /// <summary>
 /// The nodes that are left out first where a link is broken (paper 4.2.3). The newest evidence that tells the two ends
-/// apart decides: the bad links of the moment, then those since the link broke, then those before.
+/// apart decides: the bad links of the moment, then those since the link broke, then those just before.
 /// </summary>
 internal sealed class LossyNodes(BrokenLinks broken)
 {
-    private const int TokensToForget = 60;
+    // A longer memory would blame a node that is well again (losses-that-are-over-decide-no-cut).
+    private const int TokensToClear = 12;
 
-    private NodeSet _present;
-    private NodeSet _earlier;
-    private Instant _forgetsAt;
+    // They have had several bad links at once.
+    private NodeSet _suspects;
+    private NodeSet _witnesses;
+
+    // By node index: when a suspect is cleared; null while it has a bad link.
+    private Instant?[] _clearedAt = [];
 
     /// <param name="members">Those of a view with most votes; none without such a view.</param>
-    public NodeSet Find(Instant now, BadLinks links, NodeSet members, TimingOptions timing)
+    /// <param name="witnesses">The members of the owner's view that have not started again.</param>
+    public NodeSet Find(Instant now, BadLinks links, NodeSet members, NodeSet witnesses, TimeSpan token)
     {
         Invariant.That(broken.AtFault.Count <= 1);
-        if (!_present.IsEmpty) (_earlier, _forgetsAt) = (_present, now + TokensToForget * timing.Token);
-        _present = links.Lossy(members);
-        if (_present.Overlaps(broken.GivenUp)) return _present;
+        var lossy = links.Lossy(members);
+
+        // A member that joins has not seen the past, and would choose the other end.
+        (_suspects, _witnesses) = (_witnesses.Contains(witnesses) ? _suspects : NodeSet.Empty, witnesses);
+        Remember(now, lossy, links.Ends, token);
+        if (lossy.Overlaps(broken.GivenUp)) return lossy;
 
         var blamed = broken.AtFault.IsEmpty ? links.WorseOf(broken.GivenUp, members) : broken.AtFault;
 
-        // The other lossy links of a node may seem good throughout a break (earlier-losses-tell-which-end-is-lossy).
-        if (blamed.IsEmpty && now < _forgetsAt && broken.GivenUp.Count == 2 && !_earlier.Contains(broken.GivenUp))
-            blamed = _earlier & broken.GivenUp;
-        return !blamed.IsEmpty && links.MayLeaveOut(_present | blamed) ? _present | blamed : _present;
+        // The lossy links of a node may seem good throughout a break (earlier-losses-tell-which-end-is-lossy).
+        if (blamed.IsEmpty && links.AreEqualPair(broken.GivenUp) && !_suspects.Contains(broken.GivenUp))
+            blamed = _suspects & broken.GivenUp;
+        return !blamed.IsEmpty && links.MayLeaveOut(lossy | blamed) ? lossy | blamed : lossy;
+    }
+
+    private void Remember(Instant now, NodeSet lossy, NodeSet withBadLinks, TimeSpan token)
+    {
+        Invariant.That(withBadLinks.Contains(lossy));
+        lossy.MakeRoomIn(ref _clearedAt);
+        foreach (var node in _suspects | lossy)
+        {
+            ref var clearedAt = ref _clearedAt[node.Index];
+            if (clearedAt <= now) _suspects -= node;
+            clearedAt = withBadLinks.Contains(node) ? null : clearedAt ?? now + TokensToClear * token;
+        }
+
+        _suspects |= lossy;
     }
 }
