@@ -6,6 +6,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public sealed class PromiseJudge
 {
+    /// <summary>How long after its last fault a cluster may take to recover, besides its fencing timeout.</summary>
+    private static readonly TimeSpan ConvergenceBound = TimeSpan.FromMinutes(3);
+
     private readonly ITruth _truth;
     private readonly Testbed _testbed;
     private readonly Expectations _expect;
@@ -50,12 +53,12 @@ public sealed class PromiseJudge
     /// <param name="sinceLastFault">What is missing after <see cref="ConvergenceBound"/> is an offence.</param>
     public bool IsComplete(TimeSpan sinceLastFault)
     {
-        var (isComplete, isDue) = (true, ConvergenceBound.IsOver(sinceLastFault, _truth));
+        var (isComplete, waited) = (true, sinceLastFault - _truth.Cluster.Properties.FencingTimeout);
         foreach (var (promise, checker, isOn) in _checkers)
         {
-            if (checker.Missing() is not { } missing) continue;
+            if (checker.Missing() is null) continue;
             isComplete = false;
-            if (isDue && isOn) Record(promise, missing);
+            if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(promise, missing);
         }
 
         return isComplete;

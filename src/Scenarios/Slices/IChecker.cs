@@ -13,4 +13,7 @@ public interface IChecker
     /// What has not come about yet although it must, as a sentence, once the last fault is over; or null.
     /// </summary>
     string? Missing() => null;
+
+    /// <summary>The same without what may take longer than the time that has been waited.</summary>
+    string? Overdue(TimeSpan waited) => Missing();
 }

@@ -96,6 +96,28 @@ public sealed class ConvergesTests
     }
 
     [Fact]
+    public void A_long_timeout_excuses_no_other_resource()
+    {
+        var text = Text("power-off: owner(vip)", 3).Replace("steps:", """
+                - {id: web, agent: "ocf:heartbeat:Dummy", start-timeout: 1h}
+            steps:
+              - {at: 5s, fail-resource: {id: web, how: die}}
+            """);
+        var bug = Planting.Hears<QuorumDecided>("manager", decided => decided.View.Nodes.Count == 3 ? decided : null);
+        var failure = Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug));
+        Assert.StartsWith("vip does not run", failure?.Explanation);
+    }
+
+    [Fact]
+    public void The_fencing_after_a_long_timeout_gets_its_time()
+    {
+        var text = Text("fail-resource: {id: vip, node: n1, how: hang, action: stop, count: 1}", 3)
+            .Replace("Dummy\"", "Dummy\", stop-timeout: 5m").Replace("expect:", "  - {at: 21s, standby: n1}\nexpect:");
+        for (ulong seed = 1; seed <= 5; seed++)
+            Assert.Null(Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), seed)));
+    }
+
+    [Fact]
     public void An_order_of_stops_makes_its_first_resource_depend_on_the_other()
     {
         var text = Text("config: {disable: vip}", 3).Replace("steps:", """

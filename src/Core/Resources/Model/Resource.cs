@@ -22,9 +22,9 @@ public sealed record Resource(
     /// <summary>What it takes of the capacity of its node, such as memory.</summary>
     public IReadOnlyList<KeyValuePair<string, int>> Utilization { get; init; } = [];
 
-    /// <summary>A monitor, the machine or a missing heartbeat tells of the death of the resource.</summary>
+    /// <summary>A monitor, the machine or a missing heartbeat tells of its death, in any role.</summary>
     public bool IsWatched => Monitor > TimeSpan.Zero || Watch.IsPassive || Watch.HeartbeatTimeout > TimeSpan.Zero
-        || Watch.Monitors.Any(each => each.Role != MonitorRole.Stopped);
+        || Watch.Has(MonitorRole.Started) || (Watch.Has(MonitorRole.Promoted) && Watch.Has(MonitorRole.Unpromoted));
 
     /// <summary>It can go to another node while it runs (<c>allow-migrate</c>).</summary>
     public bool AllowsMigration { get; init; }

@@ -66,6 +66,8 @@ public sealed record WatchOptions
     /// <summary>The longest silence that has no consequence; zero if no heartbeat is expected.</summary>
     public TimeSpan HeartbeatLimit => HeartbeatWarning > TimeSpan.Zero ? HeartbeatWarning : HeartbeatTimeout;
 
+    internal bool Has(MonitorRole role) => Monitors.Any(each => each.Role == role);
+
     internal bool IsSameAs(WatchOptions other) =>
         Monitors.SequenceEqual(other.Monitors) && this == other with { Monitors = Monitors };
 }

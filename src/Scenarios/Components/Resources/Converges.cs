@@ -16,6 +16,7 @@ namespace Ocf.Scenarios;
 internal sealed class Converges(ITruth truth) : IChecker
 {
     private readonly WorkingCore _core = new(truth);
+    private readonly ConfiguredRecovery _recovery = new(truth);
 
     // With shutdown-lock: the nodes that may have left in good order at some time, and so may hold a lock.
     private NodeSet _mayHoldLock;
@@ -30,7 +31,11 @@ internal sealed class Converges(ITruth truth) : IChecker
         return null;
     }
 
-    public string? Missing()
+    public string? Missing() => FindMissing(truth.Cluster.Groups);
+
+    public string? Overdue(TimeSpan waited) => _recovery.FindOverdue(waited, FindMissing);
+
+    private string? FindMissing(IEnumerable<ResourceGroup> groups)
     {
         var core = _core.Find();
         if (core.IsEmpty || !_core.TryFindSick(core, out var sick)) return null;
@@ -44,17 +49,17 @@ internal sealed class Converges(ITruth truth) : IChecker
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
         var properties = truth.Cluster.Properties;
         if (!truth.AreSwitchesHealthy || !properties.FencingEnabled || properties.MaintenanceMode) return null;
-        return FindIdle(core) ?? FindChanging(core);
+        return FindIdle(core, groups) ?? FindChanging(core, groups);
     }
 
     /// <summary>
     /// A plan may be stuck, or go round in a circle, while everything runs: a move that was ordered never happens then
     /// (two-rivals-that-migrate-swap-their-nodes).
     /// </summary>
-    private string? FindChanging(NodeSet core)
+    private string? FindChanging(NodeSet core, IEnumerable<ResourceGroup> groups)
     {
         if (truth is not IExactTruth exact) return null;
-        foreach (var group in truth.Cluster.Groups)
+        foreach (var group in groups)
         foreach (var node in core - truth.RemoteNodes)
             if (exact.IsChanging(group.Index, node) && !MayBeHeldUp(group, core))
                 return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
@@ -62,11 +67,11 @@ internal sealed class Converges(ITruth truth) : IChecker
     }
 
     /// <summary>The first group that does not run as it could, in a sentence.</summary>
-    private string? FindIdle(NodeSet core)
+    private string? FindIdle(NodeSet core, IEnumerable<ResourceGroup> groups)
     {
         // A failure may keep a node empty until an operator has cleaned up.
         if (truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby))) return null;
-        foreach (var group in truth.Cluster.Groups)
+        foreach (var group in groups)
         {
             var nodes = MustRun(group, core) ? NodesFor(group, core) : NodeSet.Empty;
             if (nodes.IsEmpty) continue;
@@ -131,7 +136,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (!truth.IsWanted(group.Index) || !CanBeFenced(truth.Cluster.AllNodes - core)) return false;
         if (MayWaitForOperator(group) || truth.Cluster.Properties.StopAllResources) return false;
         // A dead instance that passes for running keeps its place on the node, and its role.
-        if (group.SiblingsIn(truth.Cluster.Groups).Any(each => each.Members.Any(MayPassForRunning))) return false;
+        if (group.SiblingsIn(truth.Cluster.Groups).Any(_recovery.MayPassForRunning)) return false;
 
         // The group may be locked to a node that has left.
         if (group.CloneOptions is null && !core.Contains(_mayHoldLock)) return false;
@@ -143,13 +148,8 @@ internal sealed class Converges(ITruth truth) : IChecker
 
     /// <summary>The group, or a group that constraints tie to it, may be one that the cluster must not touch.</summary>
     private bool MayBeHeldUp(ResourceGroup group, NodeSet core) => TiedGroups.Of(group, truth.Cluster).Exists(each =>
-        MayBeFrozen(each) || MayBeStuckForGood(each, core) || MayBeBlocked(each) || each.Members.Any(MayPassForRunning)
+        MayBeFrozen(each) || MayBeStuckForGood(each, core) || MayBeBlocked(each) || _recovery.MayPassForRunning(each)
         || (NeedsState(each) && LacksState(core)));
-
-    /// <summary>The resource is dead, and its node is configured not to look, or not to care.</summary>
-    private bool MayPassForRunning(Resource resource) => truth.Resource(resource.Index) is { IsDisturbed: true } real
-        && ((!resource.IsWatched && !real.PresentOn.Contains(real.MayRunOn))
-            || (resource.OnFail.Has(OnFail.Ignore) && truth.FailCount(resource.Index) > 0));
 
     private bool MayBeBlocked(ResourceGroup group) =>
         group.Members.Any(each => each.OnFail.Has(OnFail.Block) && truth.FailCount(each.Index) > 0);
