@@ -49,7 +49,7 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
         var homes = IsPromotable ? $"primary({part})" : $"owner({part})";
 
         // Of many equal instances any will do.
-        var home = Service.CloneOptions is { IsPromotable: false } ? "any" : homes;
+        var home = Service.CloneOptions is { IsPromotable: false } or { PromotedMax: > 1 } ? "any" : homes;
         var steps = Fault.Steps.Replace("HOME", home).Replace("PART", part);
         return $"""
             ocf: 1

@@ -35,7 +35,8 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
     /// <summary>What is wrong, and on a second line what would cure it.</summary>
     public string Advice => Broken is { } broken
         ? $"It does not hold that {broken.Promise.Sentence}.\n  {broken.Promise.Help}"
-        : Runs == 0 ? "It does not run in a quiet cluster either.\n  Look at its nodes and constraints."
+        : Runs == 0
+            ? "It does not run after a quiet minute.\n  Look at its nodes, its constraints and the time of its start."
         : cell.Fault.AdviceFor(cell.Service);
 
     public TimeSpan Median => At(50);
@@ -44,6 +45,7 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
 
     public void Add(RunResult run)
     {
+        if (Runs == 0) WorstSeed = run.Seed;
         if (run.Promises.FirstOrDefault(each => each.Violation is { IsBeyondBudget: false }) is { } broken)
             Broken ??= (broken.Promise, run.Seed);
         // Nothing can be taken from a service that never ran.

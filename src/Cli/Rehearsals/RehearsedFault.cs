@@ -77,6 +77,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     /// <param name="median">How long it is down.</param>
     public string FasterFor(ResourceGroup service, ClusterConfiguration cluster, TimeSpan median)
     {
+        if (Name == "hang" && median >= TimeSpan.FromMinutes(1)) return ""; // The node has woken up by itself.
         if (Why == LostNode && cluster.Fencing.Any(device => device.Timeout <= median)) return LongTimeout;
         var monitor = service.Members[^1].Monitor;
         return IsDeath && monitor > UsualMonitor

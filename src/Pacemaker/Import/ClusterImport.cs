@@ -86,7 +86,8 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var section in corosync?.Nodes ?? [])
         {
             var address = section["ring0_addr"] ?? "";
-            var name = PlainName.Of(section["name"] ?? address);
+            var name = PlainName.Of(
+                section["name"] ?? _input.Nodes.FirstOrDefault(each => each.Id == section["nodeid"])?.Name ?? address);
             if (AddressText.Parse(address) is null)
             {
                 address = Placeholder(nodes.Count + 1);

@@ -12,8 +12,16 @@ public sealed class OddClusterTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     [Fact]
-    public async Task A_service_on_a_hung_node_is_down_although_the_node_is_not_fenced() =>
-        Assert.Matches(@"its node hangs for a minute +6\d\.\d s", await RehearsePair("monitor: 10s"));
+    public async Task A_service_on_a_hung_node_is_down_although_the_node_is_not_fenced()
+    {
+        var output = await RehearsePair("monitor: 10s");
+        Assert.Matches(@"its node hangs for a minute +6\d\.\d s", output);
+        Assert.DoesNotContain("What to make faster", output);
+    }
+
+    [Fact]
+    public async Task A_fault_strikes_only_one_of_two_primaries() => Assert.Matches(
+        @"its node is put in standby +0\.0 s", await RehearsePair("clone: {promotable: true, promoted-max: 2}"));
 
     [Fact]
     public async Task No_fault_is_blamed_for_a_service_that_never_ran()
@@ -21,10 +29,14 @@ public sealed class OddClusterTests : IDisposable
         var output = await RehearsePair("avoid: {n1: INFINITY, n2: INFINITY}");
         Assert.Matches("all nodes lose power for 10 s +it never ran", output);
         Assert.DoesNotContain("for good", output);
+        var json = await ProgramRun.Of("rehearse", _file, "--seeds", "7", "-o", "json");
+        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"Look at its nodes", json.Output);
     }
 
     [Theory]
     [InlineData("monitor: 0s", "Give it a 'monitor'")]
+    [InlineData(
+        "monitor: 0s, clone: {promotable: true}, watch: {monitors: [{interval: 9s, role: Unpromoted}]}", "a 'monitor'")]
     [InlineData("on-fail: {monitor: ignore}", "Its 'on-fail' forbids a recovery")]
     public async Task The_setting_that_leaves_a_service_dead_is_named(string setting, string advice)
     {
@@ -42,6 +54,10 @@ public sealed class OddClusterTests : IDisposable
         Assert.Contains($"{_file}:9: warning: the IP address of pcmk-1 is not known", run.Error);
         Assert.Contains("is down when", run.Output);
     }
+
+    [Fact]
+    public async Task A_node_without_a_name_is_known_by_its_number() =>
+        Assert.StartsWith("mycluster: 2 nodes", (await RehearseCorosync("name: pcmk-1", "")).Output);
 
     [Fact]
     public async Task A_setting_that_Ocf_refuses_is_named()
