@@ -26,7 +26,7 @@ internal static class RehearsalJson
             json.WriteNumber("worstSeconds", JsonText.Seconds(row.Worst));
             if (row.Broken is { } broken) json.WriteString("broken", broken.Promise.Id);
             json.WriteNumber("worstSeed", row.ShownSeed);
-            if (!row.IsGood) json.WriteString("cure", row.Advice.Split('\n')[^1].Trim());
+            if (!row.IsGood) json.WriteString("cure", row.Advice.Cure);
             json.WriteEndObject();
         }
 

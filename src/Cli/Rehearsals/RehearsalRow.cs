@@ -32,11 +32,11 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
 
     public bool IsGood => Runs > 0 && Lost == 0 && Broken is null;
 
-    /// <summary>What is wrong, and on a second line what would cure it.</summary>
-    public string Advice => Broken is { } broken
-        ? $"It does not hold that {broken.Promise.Sentence}.\n  {broken.Promise.Help}"
+    /// <summary>What is wrong, and what would cure it.</summary>
+    public (string Why, string Cure) Advice => Broken is { } broken
+        ? ($"It does not hold that {broken.Promise.Sentence}.", broken.Promise.Help)
         : Runs == 0
-            ? "It does not run after a quiet minute.\n  Look at its nodes, its constraints and the time of its start."
+            ? ("It does not run after a quiet minute.", "Look at its nodes, its constraints and the time of its start.")
         : cell.Fault.AdviceFor(cell.Service);
 
     public TimeSpan Median => At(50);

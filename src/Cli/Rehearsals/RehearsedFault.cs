@@ -64,14 +64,15 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         "- {at: 60s..70s, id: fault, power-off: all}\n  - {after: 10s, power-on: all}",
         "The nodes did not all come back.", "Look at the run: this should not happen.");
 
-    /// <summary>For a service that stays down, on two lines.</summary>
-    public string AdviceFor(ResourceGroup service) => IsDeath && !service.Members[^1].IsWatched
-        ? "Nothing looks whether it still runs.\n  Give it a 'monitor'."
-        : IsDeath && service.Members[^1].OnFail.Monitor is OnFail.Ignore or OnFail.Block or OnFail.Stop
-            ? "Its 'on-fail' forbids a recovery.\n  Choose 'restart', unless an operator is to look first."
-        : !IsDeath && service.Scores.Count(score => score >= 0) == 1
-            ? $"{Usual[^1].Why}\n  {Usual[^1].Cure}"
-            : $"{Why}\n  {Cure}";
+    /// <summary>For a service that stays down.</summary>
+    public (string Why, string Cure) AdviceFor(ResourceGroup service) => (IsDeath, service.Members[^1]) switch
+    {
+        (true, { IsWatched: false }) => ("Nothing looks whether it still runs.", "Give it a 'monitor'."),
+        (true, { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
+            ("Its 'on-fail' forbids a recovery.", "Choose 'restart', unless an operator is to look first."),
+        (false, _) when service.Scores.Count(score => score >= 0) == 1 => (Usual[^1].Why, Usual[^1].Cure),
+        _ => (Why, Cure),
+    };
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
     /// <param name="median">How long it is down.</param>
