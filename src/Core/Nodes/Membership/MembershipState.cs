@@ -17,6 +17,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private NodeSet _dismissed;
     private bool _needsBarred;
 
+    // The members with which this node has had no contact since it installed the view.
+    private NodeSet _unreached;
+
     public NodeId Self => self;
 
     public ClusterConfiguration Configuration => configuration;
@@ -95,6 +98,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var hasOthers = !configuration.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
         Connectivity = hasOthers ? connectivity.Among(Configured) : connectivity;
         IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
+        _unreached -= Connectivity.Reachable;
         if (_next is not null) TakeTimeouts();
     }
 
@@ -163,7 +167,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0);
         View = view;
         (Phase, IsOutdated) = (MembershipPhase.Stable, false);
-        IsSpent = Connectivity?.Reachable.Contains(view.Nodes) == false;
+        _unreached = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
+        IsSpent = !_unreached.IsEmpty;
         Refusals.Forgive(view.Nodes);
     }
 
@@ -277,8 +282,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(Speaks.Contains(level));
         Invariant.That((Beacon & ViewId.Spent) == 0); // No founder has that bit.
         // A leader that misses the news of a broken link would renew the view in vain with every round trip
-        // (a-member-that-loses-packets-is-excluded-alone).
-        var asksForView = (IsSpent && Contacts.WithOpenBreaks.IsEmpty) || IsOutdated;
+        // (a-member-that-loses-packets-is-excluded-alone, a-view-is-not-renewed-again-while-a-link-stays-broken).
+        var asksForView = (IsSpent && (Contacts.WithOpenBreaks | _unreached).IsEmpty) || IsOutdated;
         var telling = (Beacon | (asksForView ? ViewId.Spent : 0), level, Refused);
         if (telling == _told) return;
         _told = telling;
