@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: a-web-farm-with-a-fifth-vote-survives-an-even-split
+name: web-servers-with-a-fifth-vote-survive-an-even-split
 summary: Four web servers fall into halves. One of them has two votes, so its half serves both addresses.
 seeds: 1..50
 limit: 5m
