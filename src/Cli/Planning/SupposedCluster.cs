@@ -52,8 +52,7 @@ internal sealed record SupposedCluster(
     public (SupposedCluster Cluster, SchedulerInput Input) With(IEnumerable<string> constraints, SchedulerInput input)
     {
         var read = AddedConstraints.Read(Cluster, constraints.Select(WordsOf));
-        var own = read.Value ?? throw new CommandFailure(
-            ExitCode.Usage, $"--constraint: {read.Diagnostics.First(each => each.Severity == Severity.Error).Message}");
+        var own = read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--constraint: {read.FirstError}");
         var next = Cluster with
         {
             Locations = [.. Cluster.Locations, .. own.Locations],

@@ -34,8 +34,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
                 - that: stable
             """;
         var read = ScenarioReader.Read(text, "");
-        return read.Value ?? throw new CommandFailure(
-            ExitCode.Usage, $"--over-time: {read.Diagnostics.First(each => each.Severity == Severity.Error).Message}");
+        return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--over-time: {read.FirstError}");
     }
 
     private string Name(string id) => supposed.Names.GetValueOrDefault(id)

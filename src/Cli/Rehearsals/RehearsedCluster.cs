@@ -45,7 +45,7 @@ internal static class RehearsedCluster
         var read = ScenarioReader.Read(text, name);
         return read.Value ?? throw new CommandFailure(
             ExitCode.Usage,
-            $"{read.Diagnostics.First(each => each.Severity == Severity.Error).Message}. For a cluster of Pacemaker, "
+            $"{read.FirstError}. For a cluster of Pacemaker, "
             + "'ocf import' writes a file and shows the place; mend that file, and rehearse it");
     }
 

@@ -40,4 +40,8 @@ public sealed record Diagnostic(
 
 /// <summary>What was read from a file, or null if it has errors, and everything that is to be said about it.</summary>
 public sealed record ReadResult<T>(T? Value, IReadOnlyList<Diagnostic> Diagnostics)
-    where T : class;
+    where T : class
+{
+    /// <summary>The message of the first error, without its place; empty if there is no error.</summary>
+    public string FirstError => Diagnostics.FirstOrDefault(each => each.Severity == Severity.Error)?.Message ?? "";
+}

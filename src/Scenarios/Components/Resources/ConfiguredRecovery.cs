@@ -23,7 +23,7 @@ internal sealed class ConfiguredRecovery(ITruth truth)
     /// <param name="waited">Since the last fault.</param>
     public string? FindOverdue(TimeSpan waited, Func<IEnumerable<ResourceGroup>, string?> findMissing)
     {
-        var missing = findMissing(truth.Cluster.Groups.Where(group => !HasTimeLeft(group, waited)));
+        var missing = findMissing(truth.Cluster.Groups.Where(group => !HasTimeLeft(group, waited)).ToList());
         if (missing is null) _patientUntil = truth.Now + TimeSpan.TicksPerMinute;
         return truth.Now < _patientUntil ? null : missing;
     }
