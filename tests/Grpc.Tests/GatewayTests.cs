@@ -10,7 +10,7 @@ namespace Ocf.Grpc.Tests;
 /// <summary>A node, its gateway, and clients that <c>protoc</c> has made from <c>ocf.proto</c>.</summary>
 public sealed class GatewayTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-grpc-");
     private readonly List<Process> _processes = [];
@@ -128,7 +128,7 @@ public sealed class GatewayTests : IDisposable
     private async Task<GrpcChannel> ConnectAsync()
     {
         var clock = Stopwatch.StartNew();
-        while (!File.Exists(At("grpc")) || !File.Exists(At("node")))
+        while (!Accepts("grpc") || !Accepts("node"))
         {
             Assert.True(clock.Elapsed < Patience, "the node or its gateway does not start");
             await Task.Delay(20);
@@ -146,6 +146,21 @@ public sealed class GatewayTests : IDisposable
                 },
             },
         });
+    }
+
+    /// <summary>The file of a socket exists a moment before its server listens.</summary>
+    private bool Accepts(string name)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        try
+        {
+            socket.Connect(new UnixDomainSocketEndPoint(At(name)));
+            return true;
+        }
+        catch (SocketException)
+        {
+            return false;
+        }
     }
 
     private string At(string name) => Path.Combine(_folder.FullName, name);

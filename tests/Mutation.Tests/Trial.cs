@@ -69,9 +69,7 @@ public sealed record Trial(string Said, string Trace, long Steps, string Shown)
         if (run.Bug != "") return "an invariant of Core";
         if (scenario.Outcome != Outcome.Pass) return Held;
         if (run.Verdict == Verdict.Held) return Exceeds(scenario, run) ?? Held;
-        return string.Join(' ', run.Verdict == Verdict.Failed ? Broken(run) : run.Claims
-            .Where(claim => claim.Verdict == Verdict.Undecided && claim.Claim.Kind != ClaimKind.Sometimes)
-            .Select(claim => claim.Claim.Id));
+        return string.Join(' ', run.Verdict == Verdict.Failed ? Broken(run) : run.Undecided.Select(open => open.Id));
     }
 
     // One run is enough to exceed a maximum of all runs; percentiles take more than the few seeds that are tried here.

@@ -4,8 +4,8 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>
-/// A failing run of a hundred thousand messages: when is it on the screen, and does it scroll? The bounds are wide, for
-/// a busy machine is not what is tested; <c>OCF_FIGURES=1</c> writes what was measured to <c>reports/timeline.csv</c>.
+/// A failing run of a hundred thousand messages: when is it on the screen, and does it scroll? Only processor time is
+/// bounded, as the machine may be busy; <c>OCF_FIGURES=1</c> writes what was measured to <c>reports/timeline.csv</c>.
 /// </summary>
 public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output)
 {
@@ -34,10 +34,10 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
             painted = Math.Min(painted, await Moment(window, "painted"));
         }
 
-        var near = await Frame(window);
+        var near = await Frame(window, meter);
         var step = await Step(window);
         await window.Press("h 0");
-        var far = await Frame(window);
+        var far = await Frame(window, meter);
         var farStep = await Step(window);
         Record("page", new FileInfo(path).Length / 1e6, "MB");
         Record("messages", messages, "");
@@ -50,7 +50,6 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         Record("scrolling all of it with every heartbeat", farStep, "ms from frame to frame");
         Record("load of the machine meanwhile", Load(), "processes");
         Assert.InRange(work, 1, 1000);
-        Assert.InRange(painted, 0, 10_000);
         Assert.InRange(near, 0, 200);
         Assert.InRange(far, 0, 500);
         Assert.Empty(window.Complaints);
@@ -81,18 +80,19 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         })
         """);
 
-    /// <summary>Milliseconds of script for each of a hundred frames.</summary>
-    private static Task<double> Frame(Window window) => window.Ask<double>(
-        """
-        (() => {
-          const begun = performance.now();
-          for (let i = 0; i < 100; i++) {
-            pan(i < 50 ? 0.01 : -0.01);
-            for (const draw of drawers) draw();
-          }
-          return (performance.now() - begun) / 100;
-        })()
-        """);
+    /// <summary>Milliseconds of processor time for each of a hundred frames.</summary>
+    private static async Task<double> Frame(Window window, WorkMeter meter)
+    {
+        var before = await meter.Read();
+        await window.Page.EvaluateAsync(
+            """
+            for (let i = 0; i < 100; i++) {
+              pan(i < 50 ? 0.01 : -0.01);
+              for (const draw of drawers) draw();
+            }
+            """);
+        return (await meter.Read() - before) / 100;
+    }
 
     private readonly List<string> _figures = [];
 

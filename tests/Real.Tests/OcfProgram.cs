@@ -92,6 +92,9 @@ internal sealed class OcfProgram : IDisposable
         kill.WaitForExit();
     }
 
+    /// <summary>A line of the log passes a queue and a pipe, so it may come after the effect that it names.</summary>
+    public Task UntilLoggedAsync(string text) => Patience.UntilAsync(() => Error.Contains(text), $"'{text}' is logged");
+
     public void Dispose()
     {
         if (!_process.HasExited) _process.Kill();

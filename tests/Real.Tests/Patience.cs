@@ -5,9 +5,12 @@ namespace Ocf.Tests;
 /// <summary>Waits for what another process will do.</summary>
 internal static class Patience
 {
-    public static async Task UntilAsync(Func<bool> condition, string what, int seconds = 20)
+    public static Task UntilAsync(Func<bool> condition, string what, int seconds = 20) =>
+        UntilAsync(() => Task.FromResult(condition()), what, seconds);
+
+    public static async Task UntilAsync(Func<Task<bool>> condition, string what, int seconds = 20)
     {
-        for (var began = Stopwatch.GetTimestamp(); !condition(); await Task.Delay(10))
+        for (var began = Stopwatch.GetTimestamp(); !await condition(); await Task.Delay(10))
             if (Stopwatch.GetElapsedTime(began).TotalSeconds > seconds)
                 throw new Xunit.Sdk.XunitException($"not after {seconds} s: {what}");
     }

@@ -11,9 +11,7 @@ internal sealed class TemporaryFolder : IDisposable
     public string Script(string name, string body)
     {
         var path = At(name);
-        Directory.CreateDirectory(System.IO.Path.GetDirectoryName(path) ?? Path);
-        File.WriteAllText(path, "#!/bin/sh\n" + body + "\n");
-        File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        Executable.Write(path, "#!/bin/sh\n" + body);
         return path;
     }
 

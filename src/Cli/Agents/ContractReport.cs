@@ -17,7 +17,7 @@ internal sealed class ContractReport(Terminal terminal)
             RuleVerdict.Failed => terminal.Bad("FAILED "),
             _ => terminal.Dim("skipped"),
         };
-        var took = rule.Took > TimeSpan.FromMilliseconds(1) ? $" ({Words.Span(rule.Took)})" : "";
+        var took = rule.Took > TimeSpan.Zero ? $" ({Words.Span(rule.Took)})" : "";
         terminal.Output.WriteLine($"  {mark}  {rule.Text}{took}");
         if (rule.Detail != "") terminal.Output.WriteLine($"           {rule.Detail}");
         terminal.Output.Flush();

@@ -8,14 +8,7 @@ public sealed partial class AgentCommandTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("ocf-test-").FullName;
 
-    public AgentCommandTests()
-    {
-        var path = Path.Combine(_root, "resource.d", "test", "model");
-        Directory.CreateDirectory(Path.GetDirectoryName(path) ?? "");
-        File.WriteAllText(path, "#!/bin/sh\n" + ModelAgent.Body("[ $1 != reload ] || exit 1") + "\n");
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-    }
+    public AgentCommandTests() => Install("[ $1 != reload ] || exit 1");
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
@@ -43,8 +36,7 @@ public sealed partial class AgentCommandTests : IDisposable
     [Fact]
     public async Task An_agent_whose_software_is_missing_cannot_be_tested()
     {
-        var path = Path.Combine(_root, "resource.d", "test", "model");
-        await File.WriteAllTextAsync(path, "#!/bin/sh\n" + ModelAgent.Body("[ $1 != monitor ] || exit 5") + "\n");
+        Install("[ $1 != monitor ] || exit 5");
         var run = await RunAsync("test", "model", "file=FILE");
         Assert.Equal(ExitCode.Unavailable, run.ExitCode);
         Assert.Contains("monitor: exit code 5", run.Output);
@@ -59,10 +51,13 @@ public sealed partial class AgentCommandTests : IDisposable
         Golden.Verify(Seconds().Replace(await File.ReadAllTextAsync(report), "time=\"TIME\""));
     }
 
+    private void Install(string mistake) =>
+        Executable.Write(Path.Combine(_root, "resource.d", "test", "model"), "#!/bin/sh\n" + ModelAgent.Body(mistake));
+
     private Task<ProgramRun> RunAsync(params string[] args) => ProgramRun.Of(
         ["agent", .. args.Select(each => each.Replace("FILE", Path.Combine(_root, "state"))), "--agents", _root]);
 
-    [GeneratedRegex(@"\([0-9.]+ m?s\)")]
+    [GeneratedRegex(@"\(([0-9]+ min )?[0-9.]+ m?s\)")]
     private static partial Regex Time();
 
     [GeneratedRegex(@"time=""[0-9.]+""")]

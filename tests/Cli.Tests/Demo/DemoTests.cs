@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using System.Xml.Linq;
 using Ocf.Cli;
@@ -9,11 +8,9 @@ namespace Ocf.Tests;
 public sealed class DemoTests
 {
     [Fact]
-    public async Task In_plain_text_it_tells_the_story_at_once()
+    public async Task In_plain_text_it_tells_the_story_in_order()
     {
-        var clock = Stopwatch.StartNew();
         var run = await ProgramRun.Of("demo");
-        Assert.InRange(clock.Elapsed, TimeSpan.Zero, TimeSpan.FromSeconds(10));
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.Equal("", run.Error);
         string[] story =

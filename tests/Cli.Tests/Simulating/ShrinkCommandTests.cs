@@ -35,7 +35,8 @@ public sealed class ShrinkCommandTests : IDisposable
     {
         var file = Write("fragile.yaml", Fragile);
         var small = Path.Combine(_folder, "small.yaml");
-        var run = await ProgramRun.Of("sim", "shrink", file, "--seed", "1", "--out", small, "--runs", "300");
+        var run = await ProgramRun.Of(
+            "sim", "shrink", file, "--seed", "1", "--out", small, "--runs", "300", "--seconds", "900");
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.Contains("seed 1 breaks always-somewhere", run.Output);
         Assert.Matches("before: +[0-9]+ faults, 4 nodes, 2 resources", run.Output);

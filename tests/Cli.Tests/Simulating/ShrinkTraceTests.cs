@@ -42,7 +42,7 @@ public sealed class ShrinkTraceTests : IDisposable
         string strategy, string options)
     {
         var trace = await Found(Hasty, strategy, options);
-        var run = await ProgramRun.Of("sim", "shrink", trace, "--out", Small);
+        var run = await ProgramRun.Of("sim", "shrink", trace, "--out", Small, "--seconds", "900");
         Assert.Equal((ExitCode.Success, ""), (run.ExitCode, run.Error));
         Assert.Contains("  only in an order that the search makes: in the usual one it holds\n", run.Output);
         Assert.EndsWith($"ocf sim explore {Small} --seed 1 --strategy {strategy} {options}\n", run.Output);
@@ -61,7 +61,7 @@ public sealed class ShrinkTraceTests : IDisposable
     public async Task What_the_usual_order_breaks_too_needs_no_search_to_be_seen(string strategy, string options)
     {
         var trace = await Found(Hasty.Replace("within: 1s", "within: 100ms"), strategy, options);
-        var run = await ProgramRun.Of("sim", "shrink", trace, "--out", Small);
+        var run = await ProgramRun.Of("sim", "shrink", trace, "--out", Small, "--seconds", "900");
         Assert.Equal((ExitCode.Success, ""), (run.ExitCode, run.Error));
         Assert.EndsWith($"ocf sim run {Small}\n", run.Output);
         Assert.StartsWith("# Breaks soon with seed 1: not true 100ms after", await File.ReadAllTextAsync(Small));

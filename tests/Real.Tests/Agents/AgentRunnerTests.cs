@@ -45,7 +45,7 @@ public sealed class AgentRunnerTests : IDisposable
                 "OCF_RA_VERSION_MAJOR=1", "OCF_RA_VERSION_MINOR=1", $"OCF_ROOT={_folder.Path}",
                 "OCF_RESOURCE_INSTANCE=r", "OCF_RESOURCE_TYPE=show", "OCF_RESOURCE_PROVIDER=test",
                 $"OCF_RESKEY_state={_folder.At("state")}", "OCF_RESKEY_CRM_meta_interval=10000",
-                "OCF_RESKEY_CRM_meta_timeout=3000", "OCF_CHECK_LEVEL=0",
+                "OCF_RESKEY_CRM_meta_timeout=20000", "OCF_CHECK_LEVEL=0",
             ],
             line => Assert.Contains(line, environment));
     }
@@ -139,8 +139,7 @@ public sealed class AgentRunnerTests : IDisposable
         var name = $"ocf-test-{Environment.ProcessId}";
         var script = $"/etc/init.d/{name}";
         Assert.Equal((AgentOutcome.Exited, 5), await CodeOf($"lsb:{name}", AgentAction.Monitor));
-        _folder.Script("script", $"[ $1 = status ] && exit $(cat {_folder.At("status")}); exit 0");
-        File.Copy(_folder.At("script"), script);
+        Executable.Write(script, $"#!/bin/sh\n[ $1 = status ] && exit $(cat {_folder.At("status")}); exit 0");
         try
         {
             foreach (var (status, code) in ((int, int)[])[(0, 0), (1, 7), (3, 7), (4, 1)])
@@ -206,7 +205,7 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     private async Task<AgentReply> Run(
-        string agent, AgentAction action, int interval = 0, int timeout = 3000, string? root = null,
+        string agent, AgentAction action, int interval = 0, int timeout = 20_000, string? root = null,
         ChildRunner? children = null)
     {
         var answered = new TaskCompletionSource<AgentReply>(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -31,15 +31,15 @@ internal static class ModelAgent
             </parameter>
           </parameters>
           <actions>
-            <action name="start" timeout="10s"/>
-            <action name="stop" timeout="10s"/>
-            <action name="monitor" timeout="5s" interval="10s" depth="0"/>
-            <action name="promote" timeout="5s"/>
-            <action name="demote" timeout="5s"/>
-            <action name="notify" timeout="5s"/>
-            <action name="reload" timeout="5s"/>
-            <action name="meta-data" timeout="5s"/>
-            <action name="validate-all" timeout="5s"/>
+            <action name="start" timeout="100s"/>
+            <action name="stop" timeout="100s"/>
+            <action name="monitor" timeout="90s" interval="10s" depth="0"/>
+            <action name="promote" timeout="90s"/>
+            <action name="demote" timeout="90s"/>
+            <action name="notify" timeout="90s"/>
+            <action name="reload" timeout="90s"/>
+            <action name="meta-data" timeout="90s"/>
+            <action name="validate-all" timeout="90s"/>
           </actions>
         </resource-agent>
         """;

@@ -27,13 +27,9 @@ public sealed class PromotionTests
             folder.At("data"), LoopbackCluster.AnyPort, ClusterKey.FromSecret(new byte[32], "c"));
         using var node = new RealNode(cluster, new NodeId(0), place);
         node.Start();
-        await UntilPromotedAsync(node).WaitAsync(span);
+        await Patience.UntilAsync(
+            () => node.AskAsync(stack => stack.Of<IInstantiation>().StateOf(0) == ResourceState.Promoted),
+            "the instance is promoted").WaitAsync(span);
         Assert.Contains("master", await File.ReadAllTextAsync(folder.At("state")));
-    }
-
-    private static async Task UntilPromotedAsync(RealNode node)
-    {
-        while (await node.AskAsync(stack => stack.Of<IInstantiation>().StateOf(0)) != ResourceState.Promoted)
-            await Task.Delay(10);
     }
 }

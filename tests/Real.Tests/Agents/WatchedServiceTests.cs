@@ -31,7 +31,9 @@ public sealed class WatchedServiceTests : IDisposable
         Assert.Contains("app on only is degraded: reported: slow", await OcfAsync("status"));
         var pinned = await Health.Of("app").PinAsync(Stop);
         Assert.True(await pinned.ReportAsync(ResourceHealth.Ok, cancellation: Stop));
-        using (var service = Process.GetProcessById(int.Parse(File.ReadAllText(_folder.At("pid"))))) service.Kill();
+        var pid = int.Parse(File.ReadAllText(_folder.At("pid")));
+        await Patience.UntilAsync(() => IsWatched(pid), "the node has a descriptor of the process");
+        using (var service = Process.GetProcessById(pid)) service.Kill();
         await StartedAsync(2);
         Assert.False(await first.ReportAsync(ResourceHealth.Failed, cancellation: Stop));
         Assert.False(await pinned.ReportAsync(ResourceHealth.Failed, cancellation: Stop));
@@ -69,6 +71,13 @@ public sealed class WatchedServiceTests : IDisposable
         }
 
         Assert.Equal("its file has vanished", (await Health.TraceAsync("app", true, Stop).FirstAsync(Stop)).Text);
+    }
+
+    private bool IsWatched(int pid)
+    {
+        using var search = Process.Start("grep", ["-rqsx", $"Pid:\t{pid}", $"/proc/{_node?.Id}/fdinfo"]);
+        search.WaitForExit();
+        return search.ExitCode == 0;
     }
 
     private Task StartedAsync(int times) => Patience.UntilAsync(() => Starts.Length >= times, $"start {times}", 60);

@@ -54,7 +54,13 @@ public sealed class ClientPortTests
         node.Pump.PostAsked(() => before.SetResult(node.Stack.Of<MembershipWatch>().Watchers));
         quick.Set();
         Assert.Equal(0, await before.Task);
-        for (var call = 1UL; call <= 10; call++) Assert.Equal(call, (await client.HearAsync())?.Call);
+        for (var next = 1UL; next <= 10;)
+        {
+            // An earlier watch is answered again when the node forms its first view.
+            var call = (await client.HearAsync())?.Call ?? 0;
+            Assert.InRange(call, 1UL, next);
+            if (call == next) next++;
+        }
     }
 
     [Fact]

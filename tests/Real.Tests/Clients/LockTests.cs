@@ -20,10 +20,9 @@ public sealed class LockTests : IDisposable
     {
         var first = await Locks.AcquireAsync("orders/17");
         var second = Locks.AcquireAsync("orders/17");
-        await Task.Delay(Moment);
-        Assert.False(second.IsCompleted);
-        Assert.True(first.Wanted.IsCancellationRequested);
+        await Patience.UntilAsync(() => first.Wanted.IsCancellationRequested, "the holder is told of the waiter");
         Assert.Null(await Locks.TryAcquireAsync("orders/17"));
+        Assert.False(second.IsCompleted);
         Assert.True(await first.ConvertAsync(LockMode.Exclusive, "shipped"));
         await first.DisposeAsync();
         await using var hold = await second;
@@ -50,7 +49,7 @@ public sealed class LockTests : IDisposable
         Assert.False(await first.ConvertAsync(LockMode.Exclusive, wait: Moment));
         Assert.Equal(LockMode.ProtectedRead, first.Mode);
         var writing = first.ConvertAsync(LockMode.Exclusive);
-        await Task.Delay(Moment);
+        await UntilListedAsync(entry => entry.Wanted == LockMode.Exclusive, "the first conversion waits");
         await Assert.ThrowsAsync<DeadlockException>(() => second.ConvertAsync(LockMode.Exclusive));
         await second.DisposeAsync();
         Assert.True(await writing);
@@ -109,7 +108,7 @@ public sealed class LockTests : IDisposable
         var isOver = folder.At("over");
         var script = $"until [ -e {isOver} ]; do sleep 0.1; done; echo $OCF_TOKEN; exit 7";
         var running = RunAsync("run", "nightly", "--", "sh", "-c", script);
-        while ((await Locks.ListAsync()).Entries.Count == 0) await Task.Delay(10);
+        await UntilListedAsync(entry => entry.Mode == LockMode.Exclusive, "the command has its lock");
         var (code, said) = await RunAsync("list");
         Assert.Equal(0, code);
         Assert.Matches(@"^nightly: sh \(process \d+\) on only has exclusive, token \d+$", said);
@@ -188,6 +187,9 @@ public sealed class LockTests : IDisposable
         Assert.Equal("flushed", reader?.Value);
         await Assert.ThrowsAsync<RequestRefusedException>(() => reader!.ReleaseAsync("mine"u8.ToArray()));
     }
+
+    private Task UntilListedAsync(Func<LockEntry, bool> isMeant, string what) =>
+        Patience.UntilAsync(async () => (await Locks.ListAsync()).Entries.Any(isMeant), what, seconds: 60);
 
     private async Task<(int Code, string Said)> RunAsync(string verb, params string[] arguments)
     {

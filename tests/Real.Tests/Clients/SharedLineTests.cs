@@ -56,6 +56,7 @@ public sealed class SharedLineTests : IAsyncLifetime
     public async Task A_member_that_leaves_behind_many_requests_has_not_died()
     {
         await using var staying = await Cluster.JoinAsync("g");
+        await staying.ReadAsync().FirstAsync().AsTask().WaitAsync(Limit);
         var place = new GroupPlace(new GroupLine(await Cluster.ConnectAsync(default), isShared: true));
         await place.JoinAsync(new JoinGroup("g", "", IsMember: true), default);
         await place.ReadAsync(default).WaitAsync(Limit);

@@ -7,6 +7,7 @@ namespace Ocf.Tests;
 public sealed class StateWaitTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan StateTimeout = TimeSpan.FromSeconds(5);
     private static readonly GroupOptions Keeping = new() { State = () => new byte[] { 7 } };
 
     private readonly LocalNode _local = new LocalNode().Start();
@@ -23,7 +24,7 @@ public sealed class StateWaitTests : IDisposable
         await using var donor = await JoinFirstAsync();
         var options = Keeping with
         {
-            StateTimeout = TimeSpan.FromMilliseconds(500), Handler = hasHandler ? (_, _) => { } : null,
+            StateTimeout = StateTimeout, Handler = hasHandler ? (_, _) => { } : null,
         };
         await using var joiner = await Cluster.JoinAsync("g", options);
         var refused = await RefusalOf(joiner);
@@ -51,11 +52,10 @@ public sealed class StateWaitTests : IDisposable
     [Fact]
     public async Task A_member_that_has_got_the_state_stays_beyond_the_timeout()
     {
-        var timeout = TimeSpan.FromSeconds(2);
         await using var donor = await JoinFirstAsync(Keeping with { Handler = (_, _) => { } });
-        await using var joiner = await Cluster.JoinAsync("g", Keeping with { StateTimeout = timeout });
+        await using var joiner = await Cluster.JoinAsync("g", Keeping with { StateTimeout = StateTimeout });
         await joiner.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Patience);
-        await Task.Delay(timeout * 1.2);
+        await Task.Delay(StateTimeout * 1.2);
         await joiner.SendAsync("still a member");
     }
 

@@ -37,7 +37,8 @@ public sealed class StragglerTests : ChangingCluster
         var printed = await RunAsync(
             "barrier", "fenced", "a,b,c", "--on-loss", "wait", "--timeout", "3", "--on-timeout", "fence");
         Assert.True(File.Exists(Folder.At("fenced")));
-        Assert.Equal("passed\n", printed);
-        Assert.Equal(["c", "a"], (await passing).Parties.Select(party => party.Node));
+        var pass = await passing;
+        Assert.Equal(pass.IsSerial ? "passed\n" : "first\n", printed);
+        Assert.Equal(pass.IsSerial ? ["c", "a"] : ["a", "c"], pass.Parties.Select(party => party.Node));
     }
 }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Ocf.Configuration;
@@ -21,7 +20,7 @@ public sealed class DebianFenceAgentTests : IDisposable
 
     private readonly TemporaryFolder _folder = new();
     private readonly ChildRunner _children = new();
-    private readonly int _port = FreePort();
+    private readonly int _port = FreePort.Take();
     private Process? _switch;
 
     public void Dispose()
@@ -207,12 +206,5 @@ public sealed class DebianFenceAgentTests : IDisposable
         var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
         runner.Ask(0, new PowerCall(1, device, new NodeId(0), action, device.Timeout));
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(60));
-    }
-
-    private static int FreePort()
-    {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
-        socket.Bind(new IPEndPoint(Address, 0));
-        return ((IPEndPoint?)socket.LocalEndPoint)?.Port ?? 0;
     }
 }

@@ -12,6 +12,7 @@ public sealed class FenceRunnerTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly ChildRunner _children = new();
+    private TimeSpan _timeout = TimeSpan.FromSeconds(15);
 
     public void Dispose()
     {
@@ -44,8 +45,11 @@ public sealed class FenceRunnerTests : IDisposable
     }
 
     [Fact]
-    public async Task No_answer_in_time_is_unknown_never_off() =>
+    public async Task No_answer_in_time_is_unknown_never_off()
+    {
+        _timeout = TimeSpan.FromSeconds(1);
         Assert.Equal(PowerOutcome.Unknown, (await Ask(PowerAction.Off, "sleep 60")).Outcome);
+    }
 
     [Fact]
     public async Task A_killed_agent_leaves_the_state_unknown() =>
@@ -62,7 +66,7 @@ public sealed class FenceRunnerTests : IDisposable
     /// <summary>FE11: a file that cannot reset the machine must not pass for its watchdog.</summary>
     [Theory]
     [InlineData("/nowhere/watchdog", "Could not find")]
-    [InlineData("/dev/null", "it cannot be set to 1 s")]
+    [InlineData("/dev/null", "it cannot be set to 15 s")]
     public async Task What_is_no_watchdog_is_refused(string file, string why)
     {
         var reply = await AskAgent(PowerAction.KeepOn, FencingDevice.WatchdogAgent, ("device", file));
@@ -89,7 +93,7 @@ public sealed class FenceRunnerTests : IDisposable
             TimingOptions.Default, ClusterProperties.Default, [Device(agent, parameters)], []);
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
-        runner.Ask(0, new PowerCall(1, cluster.Fencing[0], new NodeId(1), action, TimeSpan.FromSeconds(1)));
+        runner.Ask(0, new PowerCall(1, cluster.Fencing[0], new NodeId(1), action, _timeout));
         return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
     }
 }

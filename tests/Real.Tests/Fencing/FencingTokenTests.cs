@@ -52,8 +52,7 @@ public sealed class FencingTokenTests : IDisposable
         Assert.Contains($"refused: token {old} is older", late.Error);
         var accepted = Accepted();
         Assert.Equal(accepted.Order(), accepted);
-        await Patience.UntilAsync(
-            () => _nodes[0].Error.Contains("it begins a new life"), "the node hears that it counts as off");
+        await _nodes[0].UntilLoggedAsync("it begins a new life");
     }
 
     /// <summary>Processes that work in the folder of this test.</summary>

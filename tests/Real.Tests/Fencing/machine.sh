@@ -1,7 +1,7 @@
 #!/bin/sh
 # machine.sh FOLDER SCRIPT [ARGUMENT...]: runs a script in a virtual machine with a kernel and a watchdog of its own.
 # Its root is that of this machine, read-only. FOLDER gets its console, and in 'events' what became of it. NICS has
-# the options of its network cards, NICENESS its priority, and LIFE_SECONDS the most that it runs.
+# the options of its network cards, and LIFE_SECONDS the most that it runs.
 set -eu
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 kernel=$here/../../../artifacts/guest
@@ -42,8 +42,7 @@ if [ ! -e "$kernel/vmlinuz" ] || [ ! -e "$kernel/storage" ]; then
 fi
 [ $# -gt 0 ] || exit 0
 
-# It keeps a processor busy for a minute, and other tests have real nodes beside it.
-echo '{"execute": "qmp_capabilities"}' | timeout "${LIFE_SECONDS:-600}" nice -n "${NICENESS:-19}" \
+echo '{"execute": "qmp_capabilities"}' | timeout "${LIFE_SECONDS:-600}" \
     qemu-system-x86_64 -accel tcg -cpu max -m 768 -no-reboot -pidfile "$folder/pid" ${NICS:--nic none} \
     -display none -serial "file:$folder/console" -qmp stdio -device i6300esb -action watchdog=reset \
     -virtfs "local,path=/,mount_tag=host,security_model=none,readonly=on,multidevs=remap" \

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using System.Net.Sockets;
 using System.Text;
 using Ocf.Configuration;
 using Ocf.Kernel;
@@ -46,13 +45,8 @@ internal sealed class LoopbackCluster : IDisposable
     /// <summary>The log of all nodes.</summary>
     public MemoryStream Log { get; } = new();
 
-    public static IPEndPoint[] FreeEndPoints(int count, IPAddress address)
-    {
-        // The kernel may offer a port again that is not bound yet.
-        var ports = new HashSet<int>();
-        while (ports.Count < count) ports.Add(FreePort(address));
-        return [.. ports.Select(port => new IPEndPoint(address, port))];
-    }
+    public static IPEndPoint[] FreeEndPoints(int count, IPAddress address) =>
+        [.. Enumerable.Range(0, count).Select(_ => new IPEndPoint(address, FreePort.Take()))];
 
     /// <param name="change">Makes the configuration that this node has instead of the common one.</param>
     public void Start(int node, byte key = 3, Func<ClusterConfiguration, ClusterConfiguration>? change = null)
@@ -120,12 +114,5 @@ internal sealed class LoopbackCluster : IDisposable
     {
         foreach (var node in _nodes) node?.Dispose();
         _folder.Dispose();
-    }
-
-    private static int FreePort(IPAddress address)
-    {
-        using var socket = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
-        socket.Bind(new IPEndPoint(address, 0));
-        return socket.LocalEndPoint is IPEndPoint bound ? bound.Port : 0;
     }
 }

@@ -164,7 +164,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         await NodesRun(run);
         run.Interrupt();
         Assert.Equal(130, await run.EndAsync(15));
-        await Patience.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone", 5);
+        await Patience.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone");
     }
 
     [Fact]
@@ -173,11 +173,12 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = new OcfProgram("real", "run", Scenario("crash.yaml"));
         await NodesRun(run);
         run.Kill();
-        await run.EndAsync(5);
-        await Patience.UntilAsync(() => LeftBy(run).All(left => left.StartsWith('/')), "its processes are gone", 5);
+        await run.EndAsync(20);
+        await Patience.UntilAsync(() => LeftBy(run).All(left => left.StartsWith('/')), "its processes are gone");
         using var clean = await OcfProgram.RunAsync(20, "real", "clean");
         Assert.Equal(0, await clean.EndAsync(0));
-        Assert.Empty(LeftBy(run));
+        // The lab of another test may have begun to remove the same folder.
+        await Patience.UntilAsync(() => LeftBy(run).Length == 0, "its files are gone", 5);
     }
 
     /// <summary>What a real run knows is there, and nothing that only the simulator knows.</summary>
@@ -203,11 +204,12 @@ public sealed partial class LabTests(ITestOutputHelper output)
         Assert.Contains(LeftBy(run), left => left.Contains("node run"));
     }
 
-    /// <summary>Network devices and named namespaces of the machine itself.</summary>
+    /// <summary>Network devices and named namespaces of the machine itself, without those of other tests.</summary>
     private static string[] Links() =>
     [
         .. Directory.GetFileSystemEntries("/sys/class/net").Order(),
-        .. (Directory.Exists("/run/netns") ? Directory.GetFileSystemEntries("/run/netns") : []).Order(),
+        .. (Directory.Exists("/run/netns") ? Directory.GetFileSystemEntries("/run/netns") : [])
+            .Where(name => !name.Contains(NodeNamespaces.Prefix)).Order(),
     ];
 
     [GeneratedRegex(@"failover: ([0-9.]+) (ms|s)")]

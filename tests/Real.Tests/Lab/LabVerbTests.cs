@@ -39,7 +39,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
         steps.Add("after: 0s, stop: {}");
         using var folder = new TemporaryFolder();
         await File.WriteAllTextAsync(folder.At("examples.yaml"), VerbExamples.Scenario(steps));
-        using var run = await OcfProgram.RunAsync(200, "real", "run", folder.At("examples.yaml"));
+        using var run = await OcfProgram.RunAsync(400, "real", "run", folder.At("examples.yaml"));
         output.WriteLine(run.ToString());
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Contains("n2  has an empty disk in the place of the old one", run.Output);

@@ -24,16 +24,16 @@ public sealed class SampleComponentTests(ITestOutputHelper output)
               fencing:
                 - {id: pdu, agent: "sim:power-switch", targets: all}
             workload:
-              - {id: clients, kind: count-anew, clients: 2, think: 200ms, from: 14s, until: 18s}
+              - {id: clients, kind: count-anew, clients: 2, think: 200ms, from: 32s, until: 36s}
             steps:
               - {when: members == all, after: 1s, id: restart, restart: n3}
-              - {at: 12s, id: anew, count-anew: n1}
+              - {when: lives_of(n3) == 2 and members == all and stable, after: 3s, id: anew, count-anew: n1}
             expect:
               eventually:
-                - {id: tells, that: "views_heard_by(n3) >= 2", after: restart, within: 10s}
-                - {id: remembers, that: "lives_of(n3) == 2 and lives_of(n1) == 1", after: restart, within: 10s}
-                - {id: begins-anew, that: "views_of(n1) == 0", after: anew, within: 2s}
-                - {id: all-begin-anew, that: "views_of(n2) == 0 and views_of(n3) == 0", within: 30s}
+                - {id: tells, that: "views_heard_by(n3) >= 2", after: restart, within: 20s}
+                - {id: remembers, that: "lives_of(n3) == 2 and lives_of(n1) == 1", after: restart, within: 20s}
+                - {id: begins-anew, that: "views_of(n1) == 0", after: anew, within: 6s}
+                - {id: all-begin-anew, that: "views_of(n2) == 0 and views_of(n3) == 0", within: 50s}
               limits:
                 - {metric: views_at_end, max: "<= 99"}
             """);

@@ -20,7 +20,7 @@ internal static class ScriptedLab
                 "--net", "--pid", "--mount", "--ipc", "--fork", "--kill-child", "--mount-proc", "--propagation",
                 "private", script, program, folder, $"{failovers}", .. more,
             ]);
-        var code = await lab.EndAsync(120 + 60 * failovers);
+        var code = await lab.EndAsync(300 + 120 * failovers);
         Assert.True(code == 0, $"{lab}{Logs(folder)}");
         return lab.ToString();
     }

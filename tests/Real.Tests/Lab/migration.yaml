@@ -17,11 +17,11 @@ steps:
     standby: n1
   - when: running(vm) and owner(vm) == n2
     after: 1s
-    fail-resource: {id: vm, action: migrate_to, how: slow, node: n2, takes: 1s}
+    fail-resource: {id: vm, action: migrate_to, how: slow, node: n2, takes: 4s}
   - after: 0s
     id: back
     unstandby: n1
-  - after: 500ms
+  - after: 2s
     id: lost
     power-off: n1
 

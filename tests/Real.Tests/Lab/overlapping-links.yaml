@@ -11,10 +11,10 @@ steps:
   - when: members == all
     after: 1s
     id: first
-    link: {from: n3, to: all, both-ways: true, loss: 100%, for: 5s}
+    link: {from: n3, to: all, both-ways: true, loss: 100%, for: 8s}
   - after: 3s
     id: second
-    link: {from: n3, to: all, both-ways: true, loss: 100%, for: 6s}
+    link: {from: n3, to: all, both-ways: true, loss: 100%, for: 10s}
   - when: done(second) and members == all
     after: 1s
     stop: {}

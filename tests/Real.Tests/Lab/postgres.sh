@@ -79,6 +79,8 @@ include '/run/node/node.conf'
 listen_addresses = '*'
 wal_level = replica
 hot_standby = on
+# The checkpoint of a fresh copy would remove the log that a late standby still needs.
+wal_keep_size = 256MB
 shared_buffers = 16MB
 wal_sender_timeout = 2s
 wal_receiver_timeout = 2s

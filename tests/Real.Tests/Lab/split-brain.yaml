@@ -22,10 +22,11 @@ cluster:
       prefer: {alice: 100}
 
 steps:
-  - at: 5s
+  - when: members == all and running(httpd) and stable
+    after: 1s
     id: cut
     partition: [[alice], [bob]]
-  - at: 5s
+  - after: 0s
     fail-device: {device: pdu, how: error, count: 1}
   - when: fenced(bob) or fenced(alice)
     after: 2s

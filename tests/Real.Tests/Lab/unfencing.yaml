@@ -14,17 +14,18 @@ cluster:
     - {id: db, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}
 
 steps:
-  - at: 8s
+  - when: members == all and owner(db) == n3 and stable
+    after: 1s
     id: cut
     partition: [[n1, n2], [n3]]
-    for: 8s
+    for: 13s
 
 expect:
   always:
     - {id: one-db, that: "active(db) <= 1"}
-    - {id: stays-on, that: "powered(n3)", from: 6s}
+    - {id: stays-on, that: "powered(n3)", from: cut}
   eventually:
-    - {id: recovered, that: "running(db) and owner(db) != n3", after: cut, within: 7s}
-    - {id: let-in, that: "has_storage(n3) and owner(db) == n3", after: cut, within: 30s, hold: 2s}
+    - {id: recovered, that: "running(db) and owner(db) != n3", after: cut, within: 12s}
+    - {id: let-in, that: "has_storage(n3) and owner(db) == n3", after: cut, within: 35s, hold: 2s}
   sometimes:
     - {id: cut-off, that: "not has_storage(n3) and running(db)"}

@@ -24,7 +24,7 @@ public sealed class SeveralNetworksTests
         var (first, second) = (cluster.Networks[0], LoopbackCluster.FreeEndPoints(3, IPAddress.IPv6Loopback));
         await TakeAsync(["old", "new"], new EndPoints(first, second));
         await Task.Delay(cluster[0].Configuration.Timing.Token * 1.5);
-        Assert.Equal(0, await ImpairedAsync(cluster[0]));
+        await Patience.UntilAsync(async () => await ImpairedAsync(cluster[0]) == 0, "both networks are well");
         await TakeAsync([], new EndPoints([second]));
 
         await Patience.UntilAsync(

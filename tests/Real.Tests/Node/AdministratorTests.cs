@@ -23,7 +23,7 @@ public sealed class AdministratorTests : ChangingCluster
         Assert.Contains("the cluster would do this:\n  stop web on ", said);
         Assert.Equal(1, Count("stop", "vip"));
         Assert.DoesNotContain("vip", await RunAsync("config", "show"));
-        Assert.DoesNotContain("fenced", Directory.GetFiles(Folder.Path));
+        Assert.False(File.Exists(Folder.At("fenced")));
     }
 
     /// <summary>RM15.</summary>
@@ -34,10 +34,11 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("resource", "move", "web", "bob");
         await RunAsync("node", "standby", "bob");
         await RunAsync("node", "unstandby", "bob");
-        Assert.Matches("(?s)Fencing bob.*web: Started alice", await RunAsync("simulate", "-L", "--node-fail", "bob"));
+        var failed = await FirstAnswerAsync("simulate", "-L", "--node-fail", "bob", "--socket", Socket);
+        Assert.Matches("(?s)Fencing bob.*web: Started alice", failed);
         var later = await FirstAnswerAsync("simulate", "-L", "--node-down", "alice", "--over-time", "--socket", Socket);
         Assert.EndsWith("* web: Started bob, never down\n", later);
-        var foreseen = await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100", "--dry-run");
+        var foreseen = await TryAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");
         Assert.Contains("start vip on alice\n", foreseen);
         await RunAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");
         Assert.StartsWith("alice runs it", await RunAsync("why", "vip", "on", "alice"));

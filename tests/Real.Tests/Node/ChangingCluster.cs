@@ -53,7 +53,7 @@ public abstract class ChangingCluster : IDisposable
         }
 
         await UntilMembersAsync(nodes);
-        await UntilStatusSaysAsync("* web\t(ocf:test:");
+        await UntilStatusSaysAsync("):\t Started ");
     }
 
     /// <summary>Each node has agents of its own: what runs on one machine is not seen on another.</summary>

@@ -14,6 +14,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
     public async Task A_change_stops_no_resource_that_need_not_stop()
     {
         await StartAsync("a b c", Text("a b c", "web db"));
+        await UntilStartedAsync("web", "db");
         var next = Text("a b c", "web db cache").Replace("state: db", "state: db2");
         await File.WriteAllTextAsync(Folder.At("next"), next);
         var said = await RunAsync("config", "apply", Folder.At("next"));
@@ -272,7 +273,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         var devices = await RunAsync("fence", "device", "list");
         Assert.Equal((true, false), (devices.Contains("other"), devices.Contains("pdu")));
         Assert.True(new FileInfo(Socket).UnixFileMode.HasFlag(UnixFileMode.OtherWrite));
-        Assert.Contains("'access' names the group 'no-such-group'", Nodes["a"].Error);
-        Assert.Contains("b.sock", Nodes["b"].Error);
+        await Nodes["a"].UntilLoggedAsync("'access' names the group 'no-such-group'");
+        await Nodes["b"].UntilLoggedAsync("b.sock");
     }
 }

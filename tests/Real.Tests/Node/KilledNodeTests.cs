@@ -54,8 +54,8 @@ public sealed class KilledNodeTests : IDisposable
         Assert.False(second.HasExited, second.ToString());
         var ends = Begun()[1].Replace("begins", "ends");
         await Patience.UntilAsync(() => File.ReadAllLines(log).Contains(ends), "it runs");
-        Assert.DoesNotContain(Begun()[0].Replace("begins", "ends"), File.ReadAllLines(log));
-        Assert.Contains("killed 1 agents", second.Error);
+        Assert.True(Patience.IsGone(Begun()[0].Split(' ')[1]), "the agent of the first life still runs");
+        await second.UntilLoggedAsync("killed 1 agents");
     }
 
     private OcfProgram Start() => new(

@@ -9,7 +9,9 @@ namespace Ocf.Tests;
 /// </summary>
 internal sealed class NodeNamespaces : IDisposable
 {
-    private readonly string _bridge = $"ocf-{Guid.NewGuid():N}";
+    public const string Prefix = "ocf-test-";
+
+    private readonly string _bridge = $"{Prefix}{Guid.NewGuid():N}";
     private readonly List<string> _made = [];
 
     public NodeNamespaces()

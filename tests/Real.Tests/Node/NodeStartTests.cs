@@ -53,7 +53,7 @@ public sealed class NodeStartTests : IDisposable
         await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
         var path = _folder.At("ocf/resource.d/test/absent");
         var sentence = $"resource agent ocf:test:absent, of gone: {path} is not installed";
-        Assert.Contains(sentence, node.Error);
+        await node.UntilLoggedAsync(sentence);
         foreach (var format in new[] { "text", "json", "xml", "oneline" })
         {
             using var status = await OcfProgram.RunAsync(

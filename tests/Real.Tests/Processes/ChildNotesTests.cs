@@ -41,8 +41,8 @@ public sealed class ChildNotesTests : IDisposable
     public async Task What_this_node_cannot_run_is_no_answer_of_the_program(string content, bool cannot)
     {
         using var runner = new ChildRunner(notes: new ChildNotes(_folder.Path));
-        var script = _folder.Script("script", "");
-        await File.WriteAllTextAsync(script, content + "\n");
+        var script = _folder.At("script");
+        Executable.Write(script, content);
         var result = await runner.RunAsync(new ChildSpec(script, [], ["PATH=/usr/bin:/bin"], "", Limit, false));
         Assert.Equal(cannot ? ChildEnd.NotStarted : ChildEnd.Exited, result.End);
     }

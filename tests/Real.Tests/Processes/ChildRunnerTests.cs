@@ -54,7 +54,7 @@ public sealed class ChildRunnerTests : IDisposable
         Assert.SkipWhen(made is null, "this machine allows no realtime threads");
         using var runner = made;
         var script = _folder.Script("script", $"ps -o class= -p $$,{Environment.ProcessId} | uniq | wc -l");
-        Assert.Equal("1\n", (await runner.RunAsync(Spec(script, 5000))).Output);
+        Assert.Equal("1\n", (await runner.RunAsync(Spec(script, 20_000))).Output);
     }
 
     [Fact]
@@ -74,14 +74,24 @@ public sealed class ChildRunnerTests : IDisposable
     public async Task A_program_that_is_open_for_writing_for_a_moment_is_tried_again()
     {
         var path = _folder.Script("fresh", "exit 0");
-        Task<ChildResult> started;
-        await using (new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
-        {
-            started = _runner.RunAsync(Spec(path, 5000));
-            await Task.Delay(10);
-        }
+        ChildResult? result = null;
+        await Patience.UntilAsync(TryAsync, "the file is open for less time than the runner tries");
+        Assert.Equal(new ChildResult(ChildEnd.Exited, 0, "", ""), result);
 
-        Assert.Equal(new ChildResult(ChildEnd.Exited, 0, "", ""), await started);
+        async Task<bool> TryAsync()
+        {
+            Task<ChildResult> started;
+            var open = Stopwatch.StartNew();
+            using (new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
+            {
+                started = _runner.RunAsync(Spec(path, 20_000));
+                Thread.Sleep(10);
+            }
+
+            open.Stop();
+            result = await started;
+            return open.ElapsedMilliseconds < 30;
+        }
     }
 
     [Fact]
@@ -89,7 +99,7 @@ public sealed class ChildRunnerTests : IDisposable
     {
         var path = _folder.Script("open", "exit 0");
         await using var writer = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
-        var result = await _runner.RunAsync(Spec(path, 5000));
+        var result = await _runner.RunAsync(Spec(path, 20_000));
         Assert.Equal(ChildEnd.NotStarted, result.End);
         Assert.Contains("Text file busy", result.Error);
     }
@@ -97,18 +107,18 @@ public sealed class ChildRunnerTests : IDisposable
     [Fact]
     public async Task Its_exit_is_waited_for_and_not_the_end_of_its_output()
     {
-        var began = Stopwatch.GetTimestamp();
-        var result = await Run("sleep 3 & echo started");
-        Assert.Equal("started\n", result.Output);
-        Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, 2);
+        var result = await Run($"while [ -e {_folder.Path} ]; do sleep 1; done & echo $!");
+        Assert.Equal(ChildEnd.Exited, result.End);
+        Assert.Matches(@"^\d+\n$", result.Output);
+        Assert.False(Patience.IsGone(result.Output.Trim()));
     }
 
     [Fact]
     public async Task A_timeout_kills_the_whole_group_even_what_ignores_the_first_signal()
     {
         var pids = _folder.At("pids");
-        var script = $"trap '' TERM; (trap '' TERM; sleep 60) & echo $! >> {pids}; echo $$ >> {pids}; sleep 60";
-        var result = await Run(script, timeout: 300);
+        var script = $"trap '' TERM; (trap '' TERM; sleep 60) & echo $! >> {pids}; echo $$ >> {pids}";
+        var result = await TimeOutAfter(script);
         Assert.Equal(ChildEnd.TimedOut, result.End);
         foreach (var pid in await File.ReadAllLinesAsync(pids)) await Patience.UntilGoneAsync(pid);
     }
@@ -116,8 +126,8 @@ public sealed class ChildRunnerTests : IDisposable
     [Fact]
     public async Task A_timed_out_group_may_clean_up_first()
     {
-        var result = await Run("trap 'echo cleaned; exit 0' TERM; sleep 60 & wait", timeout: 200);
-        Assert.Equal((ChildEnd.TimedOut, "cleaned\n"), (result.End, result.Output));
+        var result = await TimeOutAfter("trap 'echo cleaned; exit 0' TERM");
+        Assert.Equal((ChildEnd.TimedOut, "ready\ncleaned\n"), (result.End, result.Output));
     }
 
     [Fact]
@@ -132,13 +142,14 @@ public sealed class ChildRunnerTests : IDisposable
     [Fact]
     public async Task RI4_Many_run_at_once_and_an_urgent_one_does_not_wait_for_them()
     {
-        var script = _folder.Script("slow", "sleep 2");
+        var (begun, end) = (Directory.CreateDirectory(_folder.At("begun")), _folder.At("end"));
+        var script = _folder.Script("slow", $": > {begun.FullName}/$$; until [ -e {end} ]; do sleep 0.5; done");
         var slow = Enumerable.Range(0, 2 * ChildRunner.MaxRunning)
             .Select(_ => _runner.RunAsync(Spec(script, 30_000))).ToList();
-        var began = Stopwatch.GetTimestamp();
-        var urgent = await _runner.RunAsync(Spec(_folder.Script("urgent", "exit 0"), 5000) with { IsUrgent = true });
+        await Patience.UntilAsync(() => begun.GetFiles().Length == ChildRunner.MaxRunning, "every turn is taken");
+        var ending = Spec(_folder.Script("urgent", $": > {end}"), 30_000);
+        var urgent = await _runner.RunAsync(ending with { IsUrgent = true });
         Assert.Equal((ChildEnd.Exited, ""), (urgent.End, urgent.Error));
-        Assert.InRange(Stopwatch.GetElapsedTime(began).TotalSeconds, 0, 1.9);
         Assert.All(await Task.WhenAll(slow), result => Assert.Equal((ChildEnd.Exited, 0), (result.End, result.Code)));
     }
 
@@ -202,8 +213,17 @@ public sealed class ChildRunnerTests : IDisposable
     private static ChildSpec Spec(string path, int timeout, string input = "", string argument = "") =>
         new(path, [argument], ["PATH=/usr/bin:/bin", "NAME=value"], input, TimeSpan.FromMilliseconds(timeout), false);
 
-    private Task<ChildResult> Run(string body, int timeout = 5000, string input = "", string argument = "") =>
+    private Task<ChildResult> Run(string body, int timeout = 20_000, string input = "", string argument = "") =>
         _runner.RunAsync(Spec(_folder.Script("script", body), timeout, input, argument));
+
+    /// <summary>On a busy machine the timeout may come before the preparation. The next attempt has longer.</summary>
+    private async Task<ChildResult> TimeOutAfter(string preparation, int timeout = 200)
+    {
+        var result = await Run($"{preparation}; sleep 60 & echo ready; wait", timeout);
+        return result.Output.StartsWith("ready") || timeout > 10_000
+            ? result
+            : await TimeOutAfter(preparation, 2 * timeout);
+    }
 
     private async Task<(ChildEnd End, int Code)> EndOf(string body)
     {

@@ -13,4 +13,5 @@ public enum RuleVerdict
 /// <param name="Id">A name that stays the same, for programs.</param>
 /// <param name="Text">The rule.</param>
 /// <param name="Detail">What the agent did instead, or why the rule was skipped.</param>
+/// <param name="Took">The time of the rule's own actions; zero if it has none.</param>
 public sealed record RuleResult(string Id, string Text, RuleVerdict Verdict, string Detail, TimeSpan Took);

@@ -35,17 +35,18 @@ internal sealed class Trial(
         {
             var run = await RunAsync(instance, step);
             if (run.HasExited(step.Codes)) continue;
-            Tell(id, text, RuleVerdict.Failed, $"{step.Action}: {run}, expected {InWords(step.Codes)}", began);
+            var detail = $"{step.Action}: {run}, expected {InWords(step.Codes)}";
+            Tell(new RuleResult(id, text, RuleVerdict.Failed, detail, Stopwatch.GetElapsedTime(began)));
             return false;
         }
 
-        Tell(id, text, RuleVerdict.Held, "", began);
+        Tell(new RuleResult(id, text, RuleVerdict.Held, "", Stopwatch.GetElapsedTime(began)));
         return true;
     }
 
     /// <summary>Notes a rule that was decided without a step of its own.</summary>
     public void Note(string id, string text, RuleVerdict verdict, string detail) =>
-        Tell(id, text, verdict, detail, Stopwatch.GetTimestamp());
+        Tell(new RuleResult(id, text, verdict, detail, TimeSpan.Zero));
 
     /// <summary>How long an action has taken at most, where it succeeded.</summary>
     public TimeSpan LongestOf(string action) => _longest.GetValueOrDefault(action);
@@ -90,9 +91,8 @@ internal sealed class Trial(
         };
     }
 
-    private void Tell(string id, string text, RuleVerdict verdict, string detail, long began)
+    private void Tell(RuleResult result)
     {
-        var result = new RuleResult(id, text, verdict, detail, Stopwatch.GetElapsedTime(began));
         _results.Add(result);
         tell(result);
     }

@@ -45,8 +45,6 @@ public sealed class ContractTests : IDisposable
     [InlineData("promote", "[ $1 != promote ] || exit 0")]
     [InlineData("demote", "[ $1 != demote ] || exit 0")]
     [InlineData("demote-demoted", "[ $1 != demote ] || grep -q 8 $f || exit 1")]
-    [InlineData("start-killed", "[ $1 != start ] || { mkdir $f.lock || exit 1; sleep 0.5; rmdir $f.lock; }; " +
-        "[ $1 != stop ] || [ ! -e $f.lock ] || exit 1")]
     [InlineData("two-at-once", "[ $1 != start ] || [ ${f%2} = $f ] || [ ! -e ${f%2} ] || exit 1")]
     [InlineData("one-left", "[ $1 != stop ] || rm -f ${f%2}")]
     [InlineData("without-file", "[ $1 != validate-all ] || exit 0")]
@@ -55,6 +53,19 @@ public sealed class ContractTests : IDisposable
     {
         var rules = await RunAsync(ModelAgent.Body(mistake).Replace(text, instead));
         Assert.Equal(id, rules.First(rule => rule.Verdict == RuleVerdict.Failed).Id);
+    }
+
+    /// <summary>On a busy machine the kill may miss the time of the lock, which leaves no mistake to find.</summary>
+    [Fact]
+    public async Task A_stop_that_fails_on_the_lock_of_a_killed_start_is_found()
+    {
+        var body = ModelAgent.Body("""
+            [ $1 != start ] || { mkdir $f.lock || exit 1; sleep 0.5; rmdir $f.lock; }
+            [ $1 != stop ] || [ ! -e $f.lock ] || exit 1
+            """);
+        var rules = await RunAsync(body);
+        for (var tries = 1; tries < 5 && !Directory.Exists(_folder.At("r.lock")); tries++) rules = await RunAsync(body);
+        Assert.Equal("start-killed", rules.First(rule => rule.Verdict == RuleVerdict.Failed).Id);
     }
 
     [Fact]
@@ -81,6 +92,14 @@ public sealed class ContractTests : IDisposable
         var rules = await RunAsync(ModelAgent.Body(), other: "");
         var rule = rules.Single(each => each.Verdict == RuleVerdict.Skipped);
         Assert.Equal("they cannot have the same file; try --other file=VALUE", rule.Detail);
+    }
+
+    [Fact]
+    public async Task A_rule_without_an_action_of_its_own_takes_no_time()
+    {
+        var rules = await RunAsync(ModelAgent.Body(), other: "");
+        Assert.Equal(
+            ["meta-data", "two-at-once"], rules.Where(rule => rule.Took == TimeSpan.Zero).Select(rule => rule.Id));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class MetaDataReaderTests
         Assert.Equal(("2.1", "A file as a resource"), (agent.Version, agent.ShortText));
         Assert.Equal("A resource that is a file.\n\nIt does nothing.", agent.LongText);
         Assert.True(agent.IsPromotable);
-        Assert.Equal(TimeSpan.FromSeconds(5), agent.TimeoutOf("monitor"));
+        Assert.Equal(TimeSpan.FromSeconds(90), agent.TimeoutOf("monitor"));
         Assert.Null(agent.TimeoutOf("recover"));
         var (file, level, color) = (agent.Parameters[0], agent.Parameters[1], agent.Parameters[2]);
         Assert.Equal((true, "file", null), (file.IsRequired, file.UniqueGroup, file.Default));
@@ -32,7 +32,7 @@ public sealed class MetaDataReaderTests
     [InlineData("name=\"level\"", "name=\"a-b\"", "line 16: 'a-b' cannot be the name of a parameter")]
     [InlineData("type=\"integer\"", "type=\"number\"", "line 16: level has the unknown type 'number'")]
     [InlineData("<version>1.1", "<version>2.0", "it follows version 2.0 of the standard, and this program follows 1.1")]
-    [InlineData("timeout=\"10s\"", "timeout=\"soon\"", "line 26: timeout=\"soon\" is no length of time")]
+    [InlineData("timeout=\"100s\"", "timeout=\"soon\"", "line 26: timeout=\"soon\" is no length of time")]
     [InlineData("<actions>", "<actions><step/>", "line 25: <step> does not belong into <actions>")]
     public void RA7_What_is_wrong_is_told_with_its_line(string right, string wrong, string fault)
     {
