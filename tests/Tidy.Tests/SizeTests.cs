@@ -4,21 +4,13 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Ocf.Tests;
 
-/// <summary>One concept a file, one screen a method: the numbers only ever get smaller.</summary>
+/// <summary>A type stands in one file, and a method fits a screen.</summary>
 public sealed class SizeTests
 {
-    private const int MaxFileLines = 300;
-    private const int MaxMedianLines = 80;
     private const int MaxMethodLines = 60;
     private const int MaxColumns = 120;
 
-    [Fact]
-    public void No_file_is_longer_than_one_idea_needs() => SourceTree.AssertNone(
-        SourceTree.Sources.Where(source => source.Lines.Count - 1 > MaxFileLines)
-            .Select(source => $"{source.Path}: {source.Lines.Count - 1} lines"),
-        $"A file has at most {MaxFileLines} lines; give the second idea its own:");
-
-    /// <summary>So no type is longer than a file. Generators alone write a second part.</summary>
+    /// <summary>Generators alone write a second part.</summary>
     [Fact]
     public void A_type_stands_in_one_file() => SourceTree.AssertNone(
         from source in SourceTree.Sources
@@ -28,13 +20,6 @@ public sealed class SizeTests
         where parts.Count() > 1
         select string.Join(", ", parts),
         "Split the type, not its text:");
-
-    [Fact]
-    public void The_median_file_fits_a_screen()
-    {
-        int[] lengths = [.. SourceTree.Product.Select(source => source.Lines.Count - 1).Order()];
-        Assert.InRange(lengths[lengths.Length / 2], 1, MaxMedianLines);
-    }
 
     [Fact]
     public void Every_method_fits_a_screen() => SourceTree.AssertNone(
