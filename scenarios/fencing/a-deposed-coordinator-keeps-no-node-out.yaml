@@ -4,7 +4,6 @@ name: a-deposed-coordinator-keeps-no-node-out
 summary: The coordinator keeps a node out behind a hanging power switch, and then its disk stalls. It cannot take that back, and its successor lets the node in.
 tags: [disk]
 seeds: 1..50
-limit: 30s
 
 cluster:
   nodes: {n1: {}, n2: {votes: 3}, n3: {}}

@@ -3,7 +3,6 @@ ocf: 1
 name: a-kept-out-node-joins-to-save-the-quorum
 summary: A node is kept out while its power switch hangs. Then a link between two of the three members breaks, and the coordinator takes the node in to keep its quorum.
 seeds: 1..50
-limit: 1m
 
 cluster:
   nodes: {count: 4}

@@ -4,7 +4,6 @@ name: a-resource-with-one-open-path-is-not-recovered
 summary: A lost node loses one of two fabrics and comes back. Its database can still write, so it starts elsewhere only after its stop.
 tags: [fencing, unfencing]
 seeds: 1..50
-limit: 2m
 
 cluster:
   nodes: [n1, n2, n3]

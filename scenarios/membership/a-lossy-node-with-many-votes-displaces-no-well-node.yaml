@@ -4,7 +4,6 @@ name: a-lossy-node-with-many-votes-displaces-no-well-node
 summary: A node with many votes loses half of the packets that come to it, while another one is no member. The three well nodes keep their quorum.
 tags: [gray]
 seeds: [1..50, 85, 339]
-limit: 1m
 
 cluster:
   nodes: {n1: {}, n2: {votes: 3}, n3: {votes: 3}, n4: {}}

@@ -17,7 +17,7 @@ cluster:
     - {location: vip if routers gt 0, score: 1000}
 
 steps:
-  - {at: 6s..7s, id: no-route, lose-route: n1, for: 8s}
+  - {when: members == all and owner(vip) == n1, after: 4s..5s, id: no-route, lose-route: n1, for: 8s}
 
 expect:
   always:

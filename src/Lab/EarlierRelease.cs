@@ -9,12 +9,12 @@ namespace Ocf.Lab;
 public static class EarlierRelease
 {
     /// <summary>
-    /// The last commit before protocol level 2. Once a newer level is released, name the last commit before that level.
+    /// The last commit before protocol level 3. Once a newer level is released, name the last commit before that level.
     /// </summary>
-    private const string Commit = "80cb8d82de1440b73525bcecde4586b2c49db9f0";
+    private const string Commit = "5b75f6fe403d1acacfd2104de464dc53bbd16c50";
 
     /// <summary>The newest protocol level that this commit speaks.</summary>
-    private const int Level = 1;
+    private const int Level = 2;
 
     private const string Find = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 

@@ -27,9 +27,10 @@ public sealed record LabResult(
         {
             var verdicts = Claims.Where(claim => claim.Claim.Kind != ClaimKind.Sometimes).Select(claim => claim.Verdict)
                 .Concat(Limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict)).ToList();
-            if (Promises.Any(promise => promise.Violation is { IsBeyondBudget: false })) return Verdict.Failed;
+            if (Promises.Any(promise => promise.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (verdicts.Contains(Verdict.Failed)) return Verdict.Failed;
-            var isOpen = Promises.Any(promise => promise.IsUnknown && Named.Contains(promise.Promise));
+            var isOpen = Promises.Any(
+                promise => promise.Pending is not null || (promise.IsUnknown && Named.Contains(promise.Promise)));
             return isOpen || verdicts.Contains(Verdict.Undecided) ? Verdict.Undecided : Verdict.Held;
         }
     }

@@ -73,9 +73,10 @@ public sealed class LabRun
         foreach (var workload in _programs) workload.Begin();
         loop.Run(IsOver, _lab.Truth.Look, Judge);
         var values = _meters.Finish();
+        var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
         return new LabResult(
             _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, values),
-            _promises.Results(), _scenario.Expect.Named, values, _story, Replaced(), loop.Now);
+            _promises.Results(isCutShort), _scenario.Expect.Named, values, _story, Replaced(), loop.Now);
     }
 
     private void Judge()
@@ -94,11 +95,13 @@ public sealed class LabRun
     // Before every node has started for the first time there is no cluster to make a claim about.
     private bool HasBegun() => _hasBegun |= _lab.Nodes.All(node => node.Life > 0);
 
+    private bool AreClientsDone => _commands.AreOver && _programs.All(workload => workload.IsOver);
+
     private bool IsOver()
     {
         var now = _lab.Loop.Now;
         if (_isStopped || now >= _scenario.Limit || _promises.AnyFailed || _judge.AnyFailed) return true;
-        if (!_steps.AllDone || !_commands.AreOver || _programs.Any(workload => !workload.IsOver)) return false;
+        if (!_steps.AllDone || !AreClientsDone) return false;
         if (!_promises.IsComplete(now - _steps.LastDeed))
         {
             _wholeSince = null;

@@ -24,9 +24,8 @@ internal static class FailureText
     }
 
     private static IEnumerable<string> Open(RunResult run) =>
-        from claim in run.Claims
-        where claim.Verdict == Verdict.Undecided
-        select $"'{claim.Claim.Id}' is not decided with seed {run.Seed}: {claim.Explanation}";
+        from open in run.Undecided
+        select $"'{open.Id}' is not decided with seed {run.Seed}: {open.Why}";
 
     private static ShrinkResult? Shrink(Scenario scenario, ulong seed)
     {

@@ -40,7 +40,10 @@ internal static class CampaignText
     {
         var writer = terminal.Output;
         var unseen = claim is { Kind: ClaimReport.Sometimes, Seen: 0 };
-        var mark = claim.Failed > 0 ? terminal.Bad("FAILED") : unseen ? terminal.Bad("unseen") : Good(claim, terminal);
+        var mark = claim.Failed > 0 ? terminal.Bad("FAILED")
+            : unseen ? terminal.Bad("unseen")
+            : claim is { Kind: not ClaimReport.Sometimes, Undecided: > 0 } ? terminal.Bad("open  ")
+            : Good(claim, terminal);
         writer.WriteLine($"  {mark}  {claim.Kind,-10}  {claim.Id,-20}  {claim.Text}{Numbers(claim)}".TrimEnd());
         foreach (var run in claim.Failures)
         {

@@ -22,7 +22,7 @@ internal static class LabReport
             result.Took,
             0,
             "",
-            [.. result.Promises.Select(promise => Promise(promise, result.Seed, repeat)),
+            [.. result.Promises.Select(promise => Promise(promise, result, repeat)),
                 .. result.Claims.Select(claim => Claim(claim, result, repeat))],
             result.Limits,
             [.. result.Story.Select(told => StoryLine.Of(told, scenario.Cluster))],
@@ -43,16 +43,14 @@ internal static class LabReport
         _ => RunVerdict.Undecided,
     };
 
-    private static ClaimReport Promise(PromiseResult result, ulong seed, string repeat)
+    private static ClaimReport Promise(PromiseResult result, LabResult run, string repeat)
     {
-        var (promise, violation, isUnknown) = result;
+        var (promise, violation, _) = result;
         var failures = new List<FailedRun>();
         if (violation is not null)
-            failures.Add(new FailedRun(seed, violation.At, violation.Kind, violation.Explanation, repeat));
-        var verdict = violation is { IsBeyondBudget: false } ? Verdict.Failed
-            : isUnknown ? Verdict.Undecided
-            : Verdict.Held;
-        return new ClaimReport(promise.Id, "invariant", promise.Sentence, 0, verdict, failures.Count, failures);
+            failures.Add(new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, repeat));
+        if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, null, pending, repeat));
+        return new ClaimReport(promise.Id, "invariant", promise.Sentence, 0, result.Verdict, failures.Count, failures);
     }
 
     private static ClaimReport Claim(ClaimResult claim, LabResult result, string repeat)

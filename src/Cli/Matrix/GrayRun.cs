@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 /// From the death of the other node until its resource runs again, or as long as the run waited for that.
 /// </param>
 /// <param name="Views">Views of two or more members that were installed in the whole run.</param>
-/// <param name="Broken">The first standing promise that was broken, or empty.</param>
+/// <param name="Broken">The first standing promise that was broken or left open, or empty.</param>
 internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool IsWellNodeFenced, string Broken)
 {
     public static GrayRun Of(RunResult run) => new(
@@ -17,5 +17,5 @@ internal sealed record GrayRun(ulong Seed, TimeSpan Failover, long Views, bool I
             - run.Deeds.First(deed => deed.Step.Id == "lost").At,
         run.Metrics[MembershipTestbed.SharedViewCount.Name][0],
         run.Claims.Any(result => result.Claim.Kind == ClaimKind.Never && result.Verdict == Verdict.Failed),
-        run.Promises.FirstOrDefault(result => result.Violation is { IsBeyondBudget: false })?.Promise.Id ?? "");
+        run.Promises.FirstOrDefault(result => result.Verdict != Verdict.Held)?.Promise.Id ?? "");
 }

@@ -26,7 +26,7 @@ internal sealed class SupposedScenario(SupposedCluster supposed, SchedulerInput 
             ocf: 1
             name: over-time
             limit: 1h
-            {RehearsedCluster.Write(supposed.Cluster, AgentModels.Measured, supposed.History, DeviceModels.Measured)}
+            {RehearsedCluster.Of(supposed.Cluster, AgentModels.Measured, supposed.History, DeviceModels.Measured).Text}
             steps:
             {string.Concat(Nodes().Concat(Places()).Concat(Events()).Select(step => $"  - {{{step}}}\n"))}
             expect:

@@ -16,7 +16,7 @@ internal sealed record Rehearsal(ClusterConfiguration Cluster, IReadOnlyList<Reh
     public IEnumerable<(string Title, string[] Items)> Advice => new (string, string[] Items)[]
     {
         ("What to cure", Items(row => row.IsGood ? "" : $"{row.Advice.Why}\n  {row.Advice.Cure}")),
-        ("What to make faster", Items(row => row.IsGood ? row.Cell.FasterThan(row.Median) : "")),
+        ("What to make faster", Items(row => row.IsGood ? row.Faster : "")),
     }.Where(part => part.Items.Length > 0);
 
     public static string Seconds(TimeSpan span) =>

@@ -8,8 +8,14 @@ namespace Ocf.Cli;
 /// <summary>One fault that strikes one service.</summary>
 internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup Service, RehearsedFault Fault)
 {
-    /// <summary>A service that is down for longer counts as down for good.</summary>
+    /// <summary>A service that is down for longer counts as down for good, if its agents are quick.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
+    /// <inheritdoc cref="RestartTime"/>
+    public TimeSpan Restart { get; init; }
+
+    /// <summary>Is added to the time before the fault and to the patience. Both have 30 s to spare.</summary>
+    public TimeSpan Allowance => TimeSpan.FromMinutes(Math.Round(Restart.TotalMinutes));
 
     public string Name => $"{Service.Id}-{Fault.Name}";
 
@@ -31,15 +37,13 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
 
     /// <summary>
     /// How long a service must run to count as back. A node that hangs or is cut off has its services until it is
-    /// fenced, and serves nobody meanwhile.
+    /// fenced, and serves nobody meanwhile. Nor is a service back that is still being stopped.
     /// </summary>
     private TimeSpan Hold =>
-        5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5) + Cluster.Properties.PriorityFencingDelay
+        5 * Cluster.Timing.Token + TimeSpan.FromSeconds(5 + (long)Restart.TotalSeconds)
+        + Cluster.Properties.PriorityFencingDelay
         + Cluster.Fencing.SelectMany(each => each.Delays.Append(each.IsWatchdog ? 2 * each.Timeout : default))
             .DefaultIfEmpty().Max();
-
-    /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
-    public string FasterThan(TimeSpan median) => Fault.FasterFor(Service, Cluster, median);
 
     /// <summary>The cell as a plain scenario file.</summary>
     /// <param name="cluster">The parts <c>cluster</c> and <c>agents</c> of the file.</param>
@@ -49,14 +53,15 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
         var homes = IsPromotable ? $"primary({part})" : $"owner({part})";
 
         // Of many equal instances any will do.
-        var home = Service.CloneOptions is { IsPromotable: false } or { PromotedMax: > 1 } ? "any" : homes;
-        var steps = Fault.Steps.Replace("HOME", home).Replace("PART", part);
+        var home = Service.CloneOptions is { IsPromotable: false } or { PromotedMax: > 1 } ? $"any-{homes}" : homes;
+        var quiet = 60 + (long)Allowance.TotalSeconds;
+        var steps = Fault.Steps.Replace("WHEN", $"{quiet}s..{quiet + 10}s").Replace("HOME", home).Replace("PART", part);
         return $"""
             ocf: 1
             name: {Name}
             summary: "A rehearsal: what happens to {Service.Id} when {Fault.Title}?"
             seeds: {seeds}
-            limit: {TimeText.Write(TimeSpan.FromMinutes(2) + Patience + Hold)}
+            limit: {TimeText.Write(TimeSpan.FromMinutes(2) + Patience + 2 * Allowance + Hold)}
 
             {cluster.TrimEnd()}
 
@@ -72,7 +77,7 @@ internal sealed record RehearsalCell(ClusterConfiguration Cluster, ResourceGroup
                 - id: back
                   that: "{IsBack(Service)} and not hampered({homes})"
                   after: fault
-                  within: {TimeText.Write(Patience)}
+                  within: {TimeText.Write(Patience + Allowance)}
                   hold: {TimeText.Write(Hold)}
 
             """;

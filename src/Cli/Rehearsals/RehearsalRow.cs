@@ -7,6 +7,7 @@ namespace Ocf.Cli;
 internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
 {
     private readonly List<TimeSpan> _downtimes = [];
+    private TimeSpan _longestFencing;
 
     public RehearsalCell Cell => cell;
 
@@ -36,8 +37,12 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
     public (string Why, string Cure) Advice => Broken is { } broken
         ? ($"It does not hold that {broken.Promise.Sentence}.", broken.Promise.Help)
         : Runs == 0
-            ? ("It does not run after a quiet minute.", "Look at its nodes, its constraints and the time of its start.")
+            ? ("It does not run before any fault.", "Look at its nodes, its constraints and its 'start-timeout'.")
         : cell.Fault.AdviceFor(cell.Service);
+
+    /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
+    public string Faster =>
+        cell.Fault.FasterFor(cell.Service, cell.Cluster, Median < _longestFencing ? Median : _longestFencing);
 
     public TimeSpan Median => At(50);
 
@@ -46,12 +51,14 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
     public void Add(RunResult run)
     {
         if (Runs == 0) WorstSeed = run.Seed;
-        if (run.Promises.FirstOrDefault(each => each.Violation is { IsBeyondBudget: false }) is { } broken)
+        if (run.Promises.FirstOrDefault(each => each.Verdict == Verdict.Failed) is { } broken)
             Broken ??= (broken.Promise, run.Seed);
         // Nothing can be taken from a service that never ran.
         if (!RehearsalCell.HasRun(run)) return;
         if (run.Deeds.FirstOrDefault(deed => deed.Step.Id == "fault") is not { } fault) return;
         Runs++;
+        _longestFencing = run.Metrics[FencingTestbed.FenceSeconds.Name]
+            .Select(TimeSpan.FromMicroseconds).Append(_longestFencing).Max();
         var back = RehearsalCell.ReturnIn(run);
         if (back.Verdict == Verdict.Held)
         {

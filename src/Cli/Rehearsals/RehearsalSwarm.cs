@@ -14,25 +14,26 @@ internal sealed record SwarmFailure(string Name, string What, string Cure, ulong
 /// Random faults that overlap, which no list of single faults covers. Every service must be back once they are mended.
 /// </summary>
 /// <param name="written">The parts <c>cluster</c> and <c>agents</c> of the scenario.</param>
-internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string written, SeedSet seeds)
+/// <param name="allowance">The longest <see cref="RehearsalCell.Allowance"/>.</param>
+internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string written, SeedSet seeds, TimeSpan allowance)
 {
     public const string Name = "random-faults";
     public const string Title = "Random faults, several at once";
 
     private readonly List<SwarmFailure> _failures = [];
 
-    public string Text { get; } = $$$"""
+    public string Text => $$$"""
         ocf: 1
         name: {{{Name}}}
         summary: "A rehearsal: does every service come back after a minute of random faults?"
         seeds: {{{seeds}}}
-        limit: 10m
+        limit: {{{TimeText.Write(TimeSpan.FromMinutes(10) + 4 * allowance)}}}
 
         {{{written.TrimEnd()}}}
 
         steps:
-        {{{RehearsedFault.StepsOfDevices(cluster)}}}  - {at: 30s, for: 60s, chaos: {mix: [{{{MixFor(cluster)}}}]}}
-          - {at: 100s, id: mended, every: 30s, times: 4, power-on: all}
+        {{{RehearsedFault.StepsOfDevices(cluster)}}}  - {at: {{{Begin}}}s, for: 60s, chaos: {mix: [{{{Mix}}}]}}
+          - {at: {{{Begin + 70}}}s, id: mended, every: 30s, times: 4, power-on: all}
 
         expect:
           eventually:
@@ -76,12 +77,16 @@ internal sealed class RehearsalSwarm(ClusterConfiguration cluster, string writte
             ? $"Give {worn.Id} a 'failure-timeout': after its 'migration-threshold' a node never tries again."
             : "Its smallest scenario shows which faults it takes.");
 
-    private static string MixFor(ClusterConfiguration cluster) => "power-off, kill, suspend, restart, resource-die"
+    /// <summary>The second at which the faults begin.</summary>
+    private long Begin => 30 + (long)allowance.TotalSeconds;
+
+    private string Mix => "power-off, kill, suspend, restart, resource-die"
         + (cluster.AllNodes.Count > 1 ? ", partition" : "");
 
     private static string IdOf(ResourceGroup service) => $"service-{service.Index + 1}";
 
-    private static string Claim(ResourceGroup service) =>
+    /// <summary>A start may have to end before the service can move, and the service may move back.</summary>
+    private string Claim(ResourceGroup service) =>
         $"    - {{id: {IdOf(service)}, that: \"{RehearsalCell.IsBack(service)}\", after: mended, "
-        + $"within: {TimeText.Write(RehearsalCell.Patience)}, hold: 10s}}\n";
+        + $"within: {TimeText.Write(RehearsalCell.Patience + 3 * allowance)}, hold: 10s}}\n";
 }

@@ -55,12 +55,13 @@ internal static class RehearseCommand
                     ExitCode.Usage, $"{paths[0]} has no resources that are to run, so there is nothing to rehearse");
             var asked = parsed.GetValue(seeds) ?? new SeedSet([new SeedRange(1, UsualRuns)]);
             var devices = DeviceMeasureCommand.ReadModels(parsed.GetValue(deviceTimes), terminal);
-            var written = parsed.GetValue(times) is { } path
-                ? RehearsedCluster.Write(cluster, AgentMeasureCommand.ReadModels(path, terminal), [], devices)
-                : RehearsedCluster.Write(cluster, AgentModels.Measured, source.History, devices);
-            var rows = Rehearse(cluster, written, asked, parsed.GetValue(folder), terminal, stop);
-            var rehearsal = new Rehearsal(cluster, rows, new RehearsalSwarm(cluster, written, asked));
-            Search(rehearsal.Swarm, parsed.GetValue(minutes), terminal, stop);
+            var timed = parsed.GetValue(times) is { } path
+                ? RehearsedCluster.Of(cluster, AgentMeasureCommand.ReadModels(path, terminal), [], devices)
+                : RehearsedCluster.Of(cluster, AgentModels.Measured, source.History, devices);
+            var rows = Rehearse(cluster, timed, asked, parsed.GetValue(folder), terminal, stop);
+            var swarm = new RehearsalSwarm(cluster, timed.Text, asked, rows.Max(row => row.Cell.Allowance));
+            var rehearsal = new Rehearsal(cluster, rows, swarm);
+            Search(swarm, parsed.GetValue(minutes), terminal, stop);
             if (parsed.GetValue(folder) is { } results) RehearsalFolder.Save(results, rehearsal, stop);
             Report(rehearsal, parsed.GetValue(format), parsed.GetValue(folder), terminal);
             return Task.FromResult(rehearsal.IsGood ? ExitCode.Success : ExitCode.ClaimFailed);
@@ -97,20 +98,21 @@ internal static class RehearseCommand
     }
 
     private static List<RehearsalRow> Rehearse(
-        ClusterConfiguration cluster, string written, SeedSet seeds, string? folder, Terminal terminal,
+        ClusterConfiguration cluster, RehearsedCluster timed, SeedSet seeds, string? folder, Terminal terminal,
         CancellationToken stop)
     {
         RehearsalCell[] cells =
         [
             .. from service in cluster.Groups.Where(each => each.Started)
+               let restart = timed.RestartOf(service)
                from fault in RehearsedFault.For(cluster)
-               select new RehearsalCell(cluster, service, fault),
+               select new RehearsalCell(cluster, service, fault) { Restart = restart },
         ];
         var rows = new List<RehearsalRow>();
         using var progress = new ProgressLine(terminal, cells.Length * (long)seeds.Count);
         foreach (var cell in cells)
         {
-            var text = cell.Write(written, seeds);
+            var text = cell.Write(timed.Text, seeds);
             if (folder is not null) RehearsalFolder.SaveScenario(folder, cell.Name, text);
             var row = new RehearsalRow(cell, RehearsedCluster.Read(text, cell.Name));
             SeedSweep.Run(

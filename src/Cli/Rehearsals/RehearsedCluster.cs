@@ -5,14 +5,15 @@ using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
-/// <summary>The parts <c>cluster</c> and <c>agents</c> of the scenarios that rehearse a cluster.</summary>
-internal static class RehearsedCluster
+/// <summary>A cluster with the times of its agents.</summary>
+/// <param name="Text">The parts <c>cluster</c> and <c>agents</c> of the scenarios that rehearse the cluster.</param>
+internal sealed record RehearsedCluster(ClusterConfiguration Timed, AgentModels Models, string Text)
 {
     /// <summary>
     /// A resource with a history takes the times that it has taken there. Its agent gets a name of its own, because
     /// another resource of the same agent may be much quicker, and have a shorter timeout.
     /// </summary>
-    public static string Write(
+    public static RehearsedCluster Of(
         ClusterConfiguration cluster, AgentModels known, IReadOnlyList<RecordedAction> history, DeviceModels devices)
     {
         var models = known.Only(cluster.Resources.Select(resource => resource.Agent));
@@ -20,8 +21,8 @@ internal static class RehearsedCluster
         {
             Groups = [.. cluster.Groups.Select(group => group with { Members = [.. group.Members.Select(Time)] })],
         };
-        return SimulatedCluster.Write(timed, devices)
-            + AgentModelsWriter.Write(models.Only(timed.Resources.Select(resource => resource.Agent)));
+        var agents = AgentModelsWriter.Write(models.Only(timed.Resources.Select(resource => resource.Agent)));
+        return new RehearsedCluster(timed, models, SimulatedCluster.Write(timed, devices) + agents);
 
         Resource Time(Resource resource)
         {
@@ -37,6 +38,9 @@ internal static class RehearsedCluster
             return resource with { Agent = name };
         }
     }
+
+    /// <inheritdoc cref="RestartTime"/>
+    public TimeSpan RestartOf(ResourceGroup service) => RestartTime.Of(Timed.Groups[service.Index], Timed, Models);
 
     /// <summary>Reads a scenario with these parts.</summary>
     /// <exception cref="CommandFailure">An imported cluster has a setting that Ocf refuses.</exception>

@@ -7,7 +7,7 @@ namespace Ocf.Cli;
 /// <param name="Name">For file names.</param>
 /// <param name="Title">What happens, in the table of the report.</param>
 /// <param name="Steps">
-/// Steps of a scenario. HOME stands for the node of the service, PART for its last resource.
+/// Steps of a scenario. WHEN stands for the time, HOME for the node of the service, PART for its last resource.
 /// </param>
 /// <param name="Why">Why a service may stay down then.</param>
 /// <param name="Cure">What would spare the users of the service that.</param>
@@ -37,31 +37,31 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
 
     private static readonly RehearsedFault[] Usual =
     [
-        new("power", "its node loses power", "- {at: 60s..70s, id: fault, power-off: HOME}", LostNode, AnotherDevice),
-        new("process", "the cluster process of its node dies", "- {at: 60s..70s, id: fault, kill: HOME}", LostNode,
+        new("power", "its node loses power", "- {at: WHEN, id: fault, power-off: HOME}", LostNode, AnotherDevice),
+        new("process", "the cluster process of its node dies", "- {at: WHEN, id: fault, kill: HOME}", LostNode,
             AnotherDevice),
-        new("hang", "its node hangs for a minute", "- {at: 60s..70s, id: fault, suspend: {node: HOME, for: 60s}}",
+        new("hang", "its node hangs for a minute", "- {at: WHEN, id: fault, suspend: {node: HOME, for: 60s}}",
             LostNode, AnotherDevice),
         new("network", "its node loses the network",
-            "- {at: 60s..70s, id: fault, drop: {from: HOME, to: all, both-ways: true}}", LostNode, AnotherDevice),
-        new("death", "it dies", "- {at: 60s..70s, id: fault, fail-resource: {id: PART, node: HOME, how: die}}",
+            "- {at: WHEN, id: fault, drop: {from: HOME, to: all, both-ways: true}}", LostNode, AnotherDevice),
+        new("death", "it dies", "- {at: WHEN, id: fault, fail-resource: {id: PART, node: HOME, how: die}}",
             "No node may run it after the failure.",
             "Give it a 'failure-timeout', so that a node may try again after some time."),
         new("stop", "it cannot be stopped",
-            "- {at: 59s, fail-resource: {id: PART, action: stop}}\n  - {at: 60s..70s, id: fault, standby: HOME}",
+            "- {at: 59s, fail-resource: {id: PART, action: stop}}\n  - {at: WHEN, id: fault, standby: HOME}",
             "What cannot be stopped may still run. Only fencing proves that it does not.", AnotherDevice),
-        new("standby", "its node is put in standby", "- {at: 60s..70s, id: fault, standby: HOME}",
+        new("standby", "its node is put in standby", "- {at: WHEN, id: fault, standby: HOME}",
             "No other node may run it.", "Allow it on a second node."),
     ];
 
     private static readonly RehearsedFault Split = new(
-        "split", "the network splits into halves", "- {at: 60s..70s, id: fault, partition: halves}",
+        "split", "the network splits into halves", "- {at: WHEN, id: fault, partition: halves}",
         "No half has a majority of the votes.",
         "Use an odd number of votes, so that one part of a split always has the majority.");
 
     private static readonly RehearsedFault Blackout = new(
         "blackout", "all nodes lose power for 10 s",
-        "- {at: 60s..70s, id: fault, power-off: all}\n  - {after: 10s, power-on: all}",
+        "- {at: WHEN, id: fault, power-off: all}\n  - {after: 10s, power-on: all}",
         "The nodes did not all come back.", "Look at the run: this should not happen.");
 
     /// <summary>For a service that stays down.</summary>
@@ -75,11 +75,10 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     };
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>
-    /// <param name="median">How long it is down.</param>
-    public string FasterFor(ResourceGroup service, ClusterConfiguration cluster, TimeSpan median)
+    /// <param name="fencing">How long the service has waited for fencing.</param>
+    public string FasterFor(ResourceGroup service, ClusterConfiguration cluster, TimeSpan fencing)
     {
-        if (Name == "hang" && median >= TimeSpan.FromMinutes(1)) return ""; // The node has woken up by itself.
-        if (Why == LostNode && cluster.Fencing.Any(device => device.Timeout <= median)) return LongTimeout;
+        if (Why == LostNode && cluster.Fencing.Any(device => device.Timeout <= fencing)) return LongTimeout;
         var monitor = service.Members[^1].Monitor;
         return IsDeath && monitor > UsualMonitor
             ? $"Its death is noticed by a 'monitor' every {Words.Exact(monitor)}. Shorten the interval."

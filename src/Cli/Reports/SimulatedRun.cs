@@ -19,7 +19,7 @@ internal static class SimulatedRun
     };
 
     public static IReadOnlyList<ClaimOutcome> Claims(RunResult run) =>
-        [.. run.Claims.Select(Outcome), .. run.Promises.Select(Outcome)];
+        [.. run.Claims.Select(Outcome), .. run.Promises.Select(result => Outcome(result, run.VirtualTime))];
 
     public static string Hash(ulong hash) => hash.ToString("x16");
 
@@ -43,14 +43,14 @@ internal static class SimulatedRun
         result.Explanation,
         result.Seen);
 
-    private static ClaimOutcome Outcome(PromiseResult result) => new(
+    private static ClaimOutcome Outcome(PromiseResult result, TimeSpan end) => new(
         result.Promise.Id,
         "invariant",
         result.Promise.Sentence,
         0,
-        result.Violation is { IsBeyondBudget: false } ? Verdict.Failed : Verdict.Held,
+        result.Verdict,
         result.Violation?.Kind,
-        result.Violation?.At ?? TimeSpan.Zero,
-        result.Violation?.Explanation ?? "",
+        result.Violation?.At ?? end,
+        result.Violation?.Explanation ?? result.Pending ?? "",
         true);
 }

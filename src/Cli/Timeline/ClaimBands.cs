@@ -25,12 +25,15 @@ internal static class ClaimBands
 
         foreach (var one in run.Result.Promises)
         {
+            if (one.Pending is { } pending)
+                yield return new BandRow("claims", "claim", one.Promise.Id, [Undecided((0, run.End), pending)]);
             if (one.Violation is not { } violation) continue;
             var bands = Judged((0, run.End), one.Promise.Id, one.Promise.Sentence, violation.At.Ticks, run);
             yield return new BandRow("claims", "claim", one.Promise.Id, [.. bands]);
         }
 
-        var held = run.Result.Promises.Where(one => one.Violation is null).Select(one => one.Promise.Id).ToArray();
+        var held = run.Result.Promises.Where(one => one is { Violation: null, Pending: null })
+            .Select(one => one.Promise.Id).ToArray();
         if (held.Length == 0) yield break;
         var names = string.Join(", ", held);
         yield return new BandRow(

@@ -37,6 +37,14 @@ public sealed record SpanDistribution(DistributionKind Kind, TimeSpan First, Tim
 
     public bool IsFixed => Kind == DistributionKind.Fixed;
 
+    /// <summary>A time that few draws exceed, unless the tail is heavy.</summary>
+    public TimeSpan High => Kind switch
+    {
+        DistributionKind.Fixed or DistributionKind.Uniform => Second,
+        DistributionKind.Normal => First + 3 * Second,
+        _ => 5 * First,
+    };
+
     public static SpanDistribution Fixed(TimeSpan span) => new(DistributionKind.Fixed, span, span);
 
     public static SpanDistribution Uniform(TimeSpan least, TimeSpan most) => new(DistributionKind.Uniform, least, most);

@@ -68,13 +68,19 @@ public sealed class PromiseJudge
     public void Fail(string why) => Record(StepsTestbed.Wait, why);
 
     /// <summary>Of each promise that the scenario expects, and of a wait that was in vain.</summary>
-    public IReadOnlyList<PromiseResult> Results()
+    /// <param name="isCutShort">The run has reached its limit after the last fault.</param>
+    public IReadOnlyList<PromiseResult> Results(bool isCutShort = false)
     {
         var results = new List<PromiseResult>();
         foreach (var promise in _expect.Promises)
         {
-            var isUnknown = !_checkers.Exists(each => each.Promise == promise);
-            results.Add(new PromiseResult(promise, _violations.GetValueOrDefault(promise.Id), isUnknown));
+            var checker = _checkers.Find(each => each.Promise == promise).Checker;
+            var violation = _violations.GetValueOrDefault(promise.Id);
+            var missing = isCutShort && violation is null && !_excused.Contains(promise) ? checker?.Missing() : null;
+            results.Add(new PromiseResult(promise, violation, IsUnknown: checker is null)
+            {
+                Pending = missing is null ? null : $"the run reached its 'limit' too early for a verdict: {missing}",
+            });
         }
 
         if (_violations.TryGetValue(StepsTestbed.Wait.Id, out var vain))

@@ -27,8 +27,7 @@ public sealed record NodeSelector(IReadOnlyList<NodeChoice> Choices)
 /// <summary>One part of a <see cref="NodeSelector"/>.</summary>
 /// <param name="Nodes">For <see cref="ChoiceKind.Named"/>.</param>
 /// <param name="Resource">
-/// For <see cref="ChoiceKind.Owner"/> and <see cref="ChoiceKind.Primary"/>: an index in
-/// <c>ClusterConfiguration.Resources</c>.
+/// For the owners and primaries of a resource: an index in <c>ClusterConfiguration.Resources</c>.
 /// </param>
 public sealed record NodeChoice(ChoiceKind Kind, NodeSet Nodes = default, int Resource = -1);
 
@@ -67,4 +66,10 @@ public enum ChoiceKind
 
     /// <summary>The node on which a resource has the promoted role, if there is one.</summary>
     Primary,
+
+    /// <summary>One of the nodes on which a clone is active, drawn.</summary>
+    AnyOwner,
+
+    /// <summary>One of the nodes on which a clone has the promoted role, drawn.</summary>
+    AnyPrimary,
 }

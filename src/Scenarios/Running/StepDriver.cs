@@ -31,6 +31,10 @@ internal sealed class StepDriver
         }
     }
 
+    /// <summary>A step runs, or will run again by the clock. Waiting for a condition does not count.</summary>
+    public bool AreUnderWay =>
+        _steps.Any(step => step is { Open: > 0 } or { Runs: > 0, IsDone: false, Step.Repeat.Every: not null });
+
     public bool IsDone(int step) => _steps[step].IsDone;
 
     public void Begin()

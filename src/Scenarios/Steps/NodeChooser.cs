@@ -92,6 +92,8 @@ internal sealed class NodeChooser(IStage stage, Dice dice, NodeId loopNode)
         ChoiceKind.Coordinator => Coordinator(),
         ChoiceKind.Owner => stage.Facts.ActiveOn(choice.Resource),
         ChoiceKind.Primary => stage.Facts.PromotedOn(choice.Resource),
+        ChoiceKind.AnyOwner => Draw(stage.Facts.ActiveOn(choice.Resource), 1, dice),
+        ChoiceKind.AnyPrimary => Draw(stage.Facts.PromotedOn(choice.Resource), 1, dice),
         ChoiceKind.LoopNode => NodeSet.Of(loopNode),
         _ => throw new InvariantViolation($"the choice {choice.Kind} is not implemented"),
     };

@@ -62,7 +62,9 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
                         "'$node' means something only inside the 'each' of a 'rolling' step");
                 return new NodeChoice(ChoiceKind.LoopNode);
             default:
-                return ReadPlace(word, "owner(", ChoiceKind.Owner) ?? ReadPlace(word, "primary(", ChoiceKind.Primary);
+                return ReadPlace(word, "owner(", ChoiceKind.Owner) ?? ReadPlace(word, "primary(", ChoiceKind.Primary)
+                    ?? ReadPlace(word, "any-owner(", ChoiceKind.AnyOwner)
+                    ?? ReadPlace(word, "any-primary(", ChoiceKind.AnyPrimary);
         }
     }
 

@@ -27,6 +27,8 @@ internal sealed class SelectorText(ClusterConfiguration cluster)
         ChoiceKind.Coordinator => "dc",
         ChoiceKind.Owner => $"owner({cluster.Resources[choice.Resource].Id})",
         ChoiceKind.Primary => $"primary({cluster.Resources[choice.Resource].Id})",
+        ChoiceKind.AnyOwner => $"any-owner({cluster.Resources[choice.Resource].Id})",
+        ChoiceKind.AnyPrimary => $"any-primary({cluster.Resources[choice.Resource].Id})",
         ChoiceKind.LoopNode => "$node",
         _ => throw new InvariantViolation($"the choice {choice.Kind} has no text"),
     };

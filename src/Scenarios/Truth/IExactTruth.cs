@@ -8,6 +8,9 @@ namespace Ocf.Scenarios;
 /// </summary>
 public interface IExactTruth : IProgramTruth
 {
+    /// <summary>How long the actions of the resource agents take.</summary>
+    AgentModels Agents { get; }
+
     /// <summary>What programs have been told of their locks.</summary>
     LockLedger Locks { get; }
 

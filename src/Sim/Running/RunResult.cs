@@ -46,11 +46,18 @@ public sealed record RunResult(
         get
         {
             if (Bug != "") return Verdict.Failed;
-            if (Promises.Any(result => result.Violation is { IsBeyondBudget: false })) return Verdict.Failed;
+            if (Promises.Any(result => result.Verdict == Verdict.Failed)) return Verdict.Failed;
             if (Claims.Any(claim => claim.Verdict == Verdict.Failed)) return Verdict.Failed;
-            return Claims.Any(IsOpen) ? Verdict.Undecided : Verdict.Held;
+            return Undecided.Any() ? Verdict.Undecided : Verdict.Held;
         }
     }
+
+    /// <summary>The claims and promises that the run leaves open, with the reason for each.</summary>
+    public IEnumerable<(string Id, string Why)> Undecided =>
+        Claims.Where(IsOpen).Select(result => (result.Claim.Id, result.Explanation)).Concat(
+            from result in Promises
+            where result.Verdict == Verdict.Undecided
+            select (result.Promise.Id, result.Pending ?? result.Promise.WhyUnknown));
 
     // What this run did not see come true, another may: that is for the sweep to say.
     private static bool IsOpen(ClaimResult result) =>

@@ -81,8 +81,9 @@ internal sealed class ScenarioRun
         }
 
         var now = new TimeSpan(_world.Simulation.Now);
+        var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         return new RunResult(
-            seed, _judge.Finish(now), _promises.Results(), now, _world.Simulation.Events, _world.Steps,
+            seed, _judge.Finish(now), _promises.Results(isCutShort), now, _world.Simulation.Events, _world.Steps,
             _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
             [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
             Recording)

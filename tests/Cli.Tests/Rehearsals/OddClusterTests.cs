@@ -8,8 +8,13 @@ public sealed class OddClusterTests : IDisposable
     private const string Cib = "samples/pacemaker/drbd-pair.xml";
 
     private readonly string _file = Path.GetTempFileName();
+    private readonly string _times = Path.GetTempFileName();
 
-    public void Dispose() => File.Delete(_file);
+    public void Dispose()
+    {
+        File.Delete(_file);
+        File.Delete(_times);
+    }
 
     [Fact]
     public async Task A_service_on_a_hung_node_is_down_although_the_node_is_not_fenced()
@@ -22,6 +27,38 @@ public sealed class OddClusterTests : IDisposable
     [Fact]
     public async Task A_fault_strikes_only_one_of_two_primaries() => Assert.Matches(
         @"its node is put in standby +0\.0 s", await RehearsePair("clone: {promotable: true, promoted-max: 2}"));
+
+    [Theory]
+    [InlineData("clone: {clone-max: 2}")]
+    [InlineData("clone: {promotable: true, promoted-max: 2}")]
+    public async Task A_fault_strikes_a_node_that_has_an_instance(string clone)
+    {
+        foreach (var node in (string[])["n1", "n2"])
+            Assert.Matches("put in standby +for good", await RehearsePair($"{clone}, avoid: {{{node}: INFINITY}}"));
+    }
+
+    [Fact]
+    public async Task A_service_that_starts_for_minutes_is_waited_for()
+    {
+        await File.WriteAllTextAsync(_times, """agents: [{agent: "ocf:heartbeat:Dummy", start: 5m, stop: 15s}]""");
+        await File.WriteAllTextAsync(_file, """
+            name: a
+            key-file: k
+            nodes: {n1: {address: 10.0.0.1}, n2: {address: 10.0.0.2}, n3: {address: 10.0.0.3}}
+            fencing: [{id: pdu, agent: fence_apc_snmp, targets: all}]
+            resources: [{id: db, agent: "ocf:heartbeat:Dummy", start-timeout: 10m}]
+            """);
+        var run = await ProgramRun.Of("rehearse", _file, "--seeds", "1", "--agent-times", _times);
+        Assert.Matches(@"  its node loses power +30\d\.\d s", run.Output);
+        Assert.Matches(@"its node is put in standby +31\d\.\d s", run.Output);
+        Assert.Contains("every service came back in 1 of 1 runs", run.Output);
+        Assert.DoesNotMatch("never ran|is broken|What to make faster", run.Output);
+    }
+
+    [Fact]
+    public async Task A_fence_device_that_costs_its_timeout_is_named() => Assert.Contains(
+        "costs its whole 'timeout'",
+        (await ProgramRun.Of("rehearse", "samples/clusters/postgresql.yaml", "--seeds", "1")).Output);
 
     [Fact]
     public async Task No_fault_is_blamed_for_a_service_that_never_ran()

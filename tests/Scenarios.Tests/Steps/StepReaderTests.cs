@@ -151,11 +151,13 @@ public sealed class StepReaderTests
     [InlineData("majority", ChoiceKind.Majority)]
     [InlineData("dc", ChoiceKind.Coordinator)]
     [InlineData("owner(web)", ChoiceKind.Owner)]
+    [InlineData("any-owner(web)", ChoiceKind.AnyOwner)]
+    [InlineData("any-primary(web)", ChoiceKind.AnyPrimary)]
     public void Selectors_are_left_to_the_runner(string text, ChoiceKind kind)
     {
         var choice = Assert.Single(Assert.IsType<Kill>(Sample.Verb($"kill: {text}")).Nodes.Choices);
         Assert.Equal(kind, choice.Kind);
-        Assert.Equal(kind == ChoiceKind.Owner ? 1 : -1, choice.Resource);
+        Assert.Equal(text.Contains("web") ? 1 : -1, choice.Resource);
     }
 
     [Theory]

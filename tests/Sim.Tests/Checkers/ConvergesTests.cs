@@ -79,6 +79,35 @@ public sealed class ConvergesTests
         Assert.Null(Failure.FirstOf(ScenarioRunner.Run(ScenarioTexts.Read(text), 1)));
     }
 
+    [Theory]
+    [InlineData("2m", Verdict.Undecided)]
+    [InlineData("6m", Verdict.Failed)]
+    public void A_cluster_that_never_recovers_does_not_pass(string limit, Verdict verdict)
+    {
+        var text = Text("power-off: n1", 3).Replace("limit: 6m", $"limit: {limit}");
+        var run = ScenarioRunner.Run(ScenarioTexts.Read(text), 1, Planting.Hears<QuorumDecided>("manager", _ => null));
+        Assert.Equal(verdict, run.Verdict);
+        Assert.Equal("L1", Assert.Single(run.Promises, each => each.Verdict == verdict).Promise.Id);
+    }
+
+    [Theory]
+    [InlineData(false, Verdict.Held)]
+    [InlineData(true, Verdict.Failed)]
+    public void A_slow_agent_gets_a_longer_time_that_still_ends(bool hasBug, Verdict verdict)
+    {
+        var text = Text("power-off: n1", 3).Replace("Dummy\"", "Dummy\", start-timeout: 10m")
+            .Replace("limit: 6m", "limit: 20m\nagents: [{agent: \"ocf:heartbeat:Dummy\", start: 5m}]");
+        var bug = Planting.Hears<QuorumDecided>("manager", decided => hasBug ? null : decided);
+        Assert.Equal(verdict, ScenarioRunner.Run(ScenarioTexts.Read(text), 1, bug).Verdict);
+    }
+
+    [Fact]
+    public void No_recovery_is_awaited_while_faults_go_on()
+    {
+        var text = Text("kill: {node: all, down-for: 1s}\n    every: 10s", 3).Replace("limit: 6m", "limit: 31100ms");
+        Assert.Equal(Verdict.Held, ScenarioRunner.Run(ScenarioTexts.Read(text), 1).Verdict);
+    }
+
     [Fact]
     public void An_instance_that_dies_unnoticed_keeps_its_place()
     {

@@ -43,6 +43,7 @@ public sealed class ScenarioFilesTests
         foreach (var run in result.Failures.Take(5))
         {
             if (run.Bug != "") yield return $"seed {run.Seed}: {run.Bug}";
+            foreach (var (id, why) in run.Undecided) yield return $"seed {run.Seed}: {id} is open: {why}";
             foreach (var broken in run.Promises)
                 if (broken.Violation is { } violation)
                     yield return $"seed {run.Seed}: {broken.Promise.Id} at {violation.At}: {violation.Explanation}";

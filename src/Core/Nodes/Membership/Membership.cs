@@ -241,8 +241,12 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private bool IsViewDue(NodeSet group) =>
         !_state.IsView(group) || _state.IsRenewalDue || _state.HasMemberBehind() || IsHandOverDue;
 
-    /// <summary>The next view has the present coordinator as the youngest member.</summary>
-    private bool IsHandOverDue => View is { } view && _state.Contacts.UnfitToLead.Contains(view.Coordinator);
+    /// <summary>
+    /// The next view has the present coordinator as the youngest member. Without a fit successor each view would call
+    /// for another (a-slow-disk-without-a-successor-keeps-its-view).
+    /// </summary>
+    private bool IsHandOverDue => View is { } view && _state.Contacts.UnfitToLead is var unfit
+        && unfit.Contains(view.Coordinator) && !unfit.Contains(view.Nodes);
 
     /// <summary>A leader that does not propose in time is refused, and the next oldest member leads.</summary>
     private void Await(NodeId leader, NodeSet group, Instant now, Effects effects)

@@ -11,6 +11,7 @@ internal sealed class MissingNodes(ManagerView view)
 {
     private Connectivity? _contacts;
     private NodeSet _heard;
+    private NodeSet _restarting;
     private bool _hasLasted;
     private bool _isPatienceOver;
     private bool _waitsForBadLinks;
@@ -93,6 +94,9 @@ internal sealed class MissingNodes(ManagerView view)
                 return OnAgreementHeldUp(input.Now, effects);
             case ViewLasted lasted:
                 return OnViewLasted(input.Now, lasted, effects);
+            case RestartsAwaited awaited:
+                _restarting = awaited.Nodes;
+                return false;
             case DeadtimeOver over when over.Turn != _additions:
                 return false;
             default:
@@ -165,7 +169,7 @@ internal sealed class MissingNodes(ManagerView view)
     {
         // A node that was cut off itself has missed all others, and knows nothing of which are gone when it is back.
         if (!_hasLasted || !view.IsQuorate || view.Current is null) return false;
-        var lost = view.Configuration.AllNodes - view.Members;
+        var lost = view.Configuration.AllNodes - view.Members - _restarting;
         if (Missed.Contains(lost)) return false;
         var silent = lost - _heard - (_contacts?.Returning ?? NodeSet.Empty);
         var missed = Missed | (_isPatienceOver && !HasMemberMovedOn() ? lost : silent);

@@ -35,6 +35,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
+            typeof(RestartsAwaited),
         ],
         Raises =
         [
@@ -173,7 +174,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _coordinator.OnFencingChanged(changed, effects);
                 _commands.OnFencingChanged(changed, effects);
                 break;
-            case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver:
+            case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:
                 if (input.Event is ConnectivityChanged heard) _coordinator.Sick?.OnHeard(heard.Connectivity, effects);
                 if (_coordinator.Missing.Step(input, effects)) _coordinator.Replan(effects);
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);

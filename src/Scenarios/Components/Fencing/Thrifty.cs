@@ -29,7 +29,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
     private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
     private long _seen;
 
-    public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views;
+    public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views | Aspect.Machines;
 
     private NeedlessStops Stops => field ??= new NeedlessStops(truth, HasLasted);
 

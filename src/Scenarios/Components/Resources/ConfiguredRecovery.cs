@@ -28,9 +28,12 @@ internal sealed class ConfiguredRecovery(ITruth truth)
         return truth.Now < _patientUntil ? null : missing;
     }
 
-    /// <summary>The group may wait for a long timeout or monitor interval of a resource that a fault struck.</summary>
+    /// <summary>
+    /// The group may wait for slow agents, or for a long timeout or monitor interval of a resource that a fault struck.
+    /// </summary>
     private bool HasTimeLeft(ResourceGroup group, TimeSpan waited) =>
-        TiedGroups.Of(group, truth.Cluster).SelectMany(each => each.Members).Any(resource =>
+        (truth is IExactTruth exact && waited <= Waits * RestartTime.Of(group, truth.Cluster, exact.Agents))
+        || TiedGroups.Of(group, truth.Cluster).SelectMany(each => each.Members).Any(resource =>
             truth.Resource(resource.Index).IsDisturbed && waited <= Waits * WaitsOf(resource).Max());
 
     private static TimeSpan[] WaitsOf(Resource resource) =>

@@ -24,6 +24,9 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     // By node: the last of its disks with which it had quorum. The vote of a newer disk does not count yet.
     private readonly int[] _countedDisk = new int[truth.Cluster.Nodes.Count];
 
+    // By node: when it was last seen at one end of a broken link, whose other end was not well.
+    private readonly long?[] _cutAt = new long?[truth.Cluster.Nodes.Count];
+
     // Nodes that had a reason to stop everything.
     private NodeSet _troubled;
 
@@ -32,15 +35,44 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
         foreach (var node in truth.Cluster.MemberNodes)
             if (DiskOf(node) != _countedDisk[node.Index] && truth.Quorate(node))
                 _countedDisk[node.Index] = DiskOf(node);
+        var well = FindWell();
+        NoteCuts(well);
         foreach (var node in truth.Cluster.AllNodes - _troubled)
-            if ((HasLostQuorum(node) && MayLoseQuorum(node)) || !truth.HasStorage(node) || truth.HasFailedAction(node)
-                || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter)
+            if ((HasLostQuorum(node) && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
+                || truth.HasFailedAction(node) || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter)
                 _troubled += node;
         for (var i = 0; i < truth.ResourceCount; i++)
             foreach (var node in truth.Resource(i).Stopping - _troubled)
                 if (truth.Cluster.Resources[i] is var resource && !HasReason(GroupOf(resource), node))
                     return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
         return null;
+    }
+
+    private NodeSet FindWell()
+    {
+        var well = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+            if (hasLasted(truth.WellSince(node)) && !truth.IsLetGo(node))
+                well += node;
+        return well;
+    }
+
+    /// <summary>
+    /// A link that is down may cost either end, also the faster one. That end may learn so only when the link has
+    /// healed (the-end-of-a-healed-link-may-still-lose-its-quorum).
+    /// </summary>
+    private void NoteCuts(NodeSet well)
+    {
+        foreach (var other in truth.Cluster.AllNodes - well)
+        {
+            if (!truth.IsUp(other)) continue;
+            var cut = NodeSet.Empty;
+            foreach (var node in well)
+                if (!truth.AreInContact(node, other))
+                    cut += node;
+            if (cut == well) continue;
+            foreach (var node in cut) _cutAt[node.Index] = truth.Now;
+        }
     }
 
     private int DiskOf(NodeId node) => truth.DiskOf(node, (ulong)truth.LifeOf(node));
@@ -61,27 +93,29 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     /// A node that is well keeps its quorum while the nodes that are well have most votes. With wait-for-all
     /// a new life needs all nodes (a-restarted-node-waits-for-a-stalled-disk-without-quorum).
     /// </summary>
-    private bool MayLoseQuorum(NodeId node)
+    private bool MayLoseQuorum(NodeId node, NodeSet well)
     {
         // Until all its members have new votes, a view counts by the old ones.
         if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
             && view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))) return true;
-        var (well, uncounted) = (NodeSet.Empty, NodeSet.Empty);
+        var uncounted = NodeSet.Empty;
         foreach (var each in truth.Cluster.AllNodes)
-        {
-            if (hasLasted(truth.WellSince(each)) && !truth.IsLetGo(each)) well += each;
-            if (DiskOf(each) != _countedDisk[each.Index]) uncounted += each;
-        }
-
+            if (DiskOf(each) != _countedDisk[each.Index])
+                uncounted += each;
         if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
             && !well.Contains(truth.Cluster.MemberNodes)) return true;
-        // A link that is down may cost either end, also if the other end is slower than this one.
-        foreach (var other in truth.Cluster.AllNodes - well)
-        foreach (var third in well - node)
-            if (truth.IsUp(other) && !truth.AreInContact(node, other) && truth.AreInContact(third, other))
-                return true;
+        if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) return true;
+        if (IsBeingFenced(node)) return true;
         return !well.Contains(node) || !MostVotes.Have(well - uncounted, truth.Cluster);
     }
+
+    /// <summary>
+    /// The order was judged when it was given, and keeps the node out however well it is by now
+    /// (a-healed-node-may-lose-its-quorum-while-it-is-being-fenced).
+    /// </summary>
+    private bool IsBeingFenced(NodeId node) =>
+        truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is { } last
+        && (last.Kind == FencingKind.Asked || !hasLasted(last.Time));
 
     private bool HasReason(ResourceGroup group, NodeId node) =>
         Placers.Of(truth.Cluster, group) != PlacedBy.None || MayCountAsSick(node) || HasRival(group, node)

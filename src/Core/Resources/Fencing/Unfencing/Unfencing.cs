@@ -23,9 +23,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
     private readonly List<Gate> _gates = [];
+    private readonly AwaitedRestarts _restarts = new();
+    private View? _view;
+    private StorageLifeOver? _end;
     private StorageAccess _told = StorageAccess.Open;
     private int _toldCuts;
     private bool _isUnused;
@@ -44,8 +48,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
+        Messages = [StorageRestart.Wire],
         Hears = [typeof(ViewInstalled), typeof(StorageUnused)],
-        Raises = [typeof(StorageChanged)],
+        Raises = [typeof(StorageChanged), typeof(RestartsAwaited)],
         Tells = [typeof(StorageLifeOver)],
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
     };
@@ -70,7 +75,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             case Started:
                 foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
                 break;
-            case ViewInstalled:
+            case ViewInstalled installed:
+                _restarts.OnView(_view = installed.View, effects);
+                if (_end is not null) TryAnnounceEnd(effects);
                 foreach (var gate in _gates)
                     if (gate.Access == StorageAccess.Open)
                         Ask(gate, PowerAction.Check, effects);
@@ -84,12 +91,22 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             case StorageUnused:
                 OnStorageUnused(effects);
                 break;
+            case StorageRestart restart when _view is not null:
+                _restarts.OnAnnounced(input.From, restart.Life, _view, effects);
+                break;
+            case RestartOverdue overdue:
+                _restarts.OnOverdue(overdue, effects);
+                break;
+            case RestartDue:
+                Invariant.That(_end is not null);
+                effects.Raise(_end);
+                break;
         }
 
         Tell(effects);
     }
 
-    private Gate? GateOf(long call) => _gates.Find(gate => gate.Call == call);
+    private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
 
     private void OnStorageUnused(Effects effects)
     {
@@ -110,10 +127,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         switch (gate.Action, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
-                effects.Raise(new StorageLifeOver("has its storage back"));
+                End("has its storage back", effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:
-                effects.Raise(new StorageLifeOver("has lost its storage"));
+                End("has lost its storage", effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off):
                 gate.Access = StorageAccess.Cut;
@@ -128,6 +145,23 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
         Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
         effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
+    }
+
+    /// <summary>The notice costs no safety, because the device might as well have answered that much later.</summary>
+    private void End(string why, Effects effects)
+    {
+        Invariant.That(_end is null);
+        _end = new StorageLifeOver(why);
+        if (TryAnnounceEnd(effects)) effects.After(Notice, new RestartDue());
+        else effects.Raise(_end);
+    }
+
+    private bool TryAnnounceEnd(Effects effects)
+    {
+        if (_view is not { Level: >= StorageRestart.Level } view) return false;
+        Invariant.That(view.Contains(_self));
+        effects.Send(view.Nodes - _self, new StorageRestart(view.IncarnationOf(_self)));
+        return true;
     }
 
     private void Ask(Gate gate, PowerAction action, Effects effects)

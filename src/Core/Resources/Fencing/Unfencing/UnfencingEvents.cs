@@ -6,5 +6,25 @@ namespace Ocf.Resources;
 /// <summary>This life has lost its storage, or has got back what only the next one may use.</summary>
 public sealed record StorageLifeOver(string Why) : LifeOver(Why);
 
+/// <summary>The sender is about to begin a new life, because it has lost its storage or got it back.</summary>
+/// <param name="Life">The life that ends.</param>
+[Wire(18, 0), Since(3)]
+public sealed partial record StorageRestart(ulong Life) : Message
+{
+    /// <summary>The protocol level since which members understand it.</summary>
+    public const int Level = 3;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>These nodes are on their way to a new life, so their absence is no reason to fence them yet.</summary>
+public sealed record RestartsAwaited(NodeSet Nodes) : Event;
+
+/// <summary>The members have had the time to hear of the restart of this node.</summary>
+public sealed record RestartDue : Alarm;
+
+/// <summary>The node has had the time to join with the life after this one.</summary>
+public sealed record RestartOverdue(NodeId Node, ulong Life) : Alarm;
+
 /// <summary>Time to ask a device again, unless that has been done since this call.</summary>
 public sealed record AccessDue(long Call) : Alarm;

@@ -1,0 +1,46 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The peers that have announced a new life because of their storage (paper 4.4.3). If that short absence had a node
+/// fenced, each unfencing would cause the next fencing (a-node-is-not-fenced-for-the-restart-that-unfencing-needs).
+/// </summary>
+internal sealed class AwaitedRestarts
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private NodeSet _nodes;
+
+    // By node index: the last life that has announced its end.
+    private ulong[] _lives = [];
+
+    public void OnAnnounced(NodeId node, ulong life, View view, Effects effects)
+    {
+        NodeSet.Of(node).MakeRoomIn(ref _lives);
+        if (life <= _lives[node.Index] || life < view.LastLifeOf(node)) return;
+        _lives[node.Index] = life;
+        effects.After(Patience, new RestartOverdue(node, life));
+        Tell(_nodes + node, effects);
+    }
+
+    public void OnView(View view, Effects effects)
+    {
+        Invariant.That(_nodes.IndexLimit <= _lives.Length);
+        foreach (var node in _nodes)
+            if (view.LastLifeOf(node) > _lives[node.Index])
+                Tell(_nodes - node, effects);
+    }
+
+    public void OnOverdue(RestartOverdue overdue, Effects effects)
+    {
+        Invariant.That(overdue.Life <= _lives[overdue.Node.Index]);
+        if (overdue.Life == _lives[overdue.Node.Index]) Tell(_nodes - overdue.Node, effects);
+    }
+
+    private void Tell(NodeSet nodes, Effects effects)
+    {
+        if (nodes != _nodes) effects.Raise(new RestartsAwaited(_nodes = nodes));
+    }
+}
