@@ -197,9 +197,13 @@ public sealed class Section4_5_LockManager
 
     /// <summary>LK17. The absent node may have a release without locks, so the cluster stays at level 1.</summary>
     [Fact]
-    public void A_cluster_whose_nodes_have_never_all_met_says_why_it_grants_nothing()
+    public void A_cluster_in_the_middle_of_an_upgrade_says_why_it_grants_nothing()
     {
         var cluster = new MiniCluster(3);
+        cluster.Nodes[2].Speaks = new(1, 1);
+        cluster.BootAll().RunSeconds(5);
+        foreach (var node in cluster.Nodes) node.Crash();
+        cluster.Nodes[2].Speaks = cluster.Nodes[0].Speaks;
         foreach (var node in cluster.Nodes[..2]) node.Boot();
         var user = new LockUser(cluster, 0);
         var wanted = user.Take("a");

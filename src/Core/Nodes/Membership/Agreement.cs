@@ -189,8 +189,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
             effects.After(state.Deadline(proposal.Propose.Members), LookDue.Instance);
         }
 
-        if (proposal.Missing.IsEmpty) Complete(proposal, effects);
-        return false;
+        return proposal.Missing.IsEmpty && !TryComplete(proposal, effects);
     }
 
     /// <summary>
@@ -257,18 +256,42 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return true;
     }
 
-    private void Complete(Proposal proposal, Effects effects)
+    /// <summary>
+    /// Only the answers show which nodes were never part of the cluster, so a view that could speak a newer level is
+    /// proposed again (a-new-cluster-that-lacks-a-node-gets-a-primary).
+    /// </summary>
+    private bool TryComplete(Proposal proposal, Effects effects)
     {
         Invariant.That(proposal.Epoch == promise.Epoch && promise.Founder == state.Self);
         var contacts = state.Contacts;
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
         var view = proposal.ToView(state.Self, yielding);
+        if (view.Level < state.Speaks.Newest && state.CommonLevel(view.Nodes, StrangersTo(view)) is var level
+            && level > view.Level)
+        {
+            promise.HearLevel(level);
+            GiveUp(effects);
+            return false;
+        }
+
         Invariant.That(view.Level == promise.Level); // What is in force must outlive each member.
         Proposal = null;
         state.Phase = MembershipPhase.Promised;
         // To itself too: a founder that is alone has asked no other, so nothing has waited for its promise to be
         // durable, and after a crash it could give the same id to another view.
         effects.Send(view.Nodes, new Install(view));
+        return true;
+    }
+
+    /// <summary>All that a founding majority lacks; later, the nodes that a majority has never seen.</summary>
+    private NodeSet StrangersTo(View view)
+    {
+        var (remembering, strangers) = (view.Nodes - view.Newcomers, NodeSet.Empty);
+        if (!state.Contacts.HaveMostVotes(remembering.IsEmpty ? view.Nodes : remembering)) return strangers;
+        foreach (var node in state.AllNodes - view.Nodes - view.Remotes)
+            if (remembering.IsEmpty || view.LastLifeOf(node) == 0)
+                strangers += node;
+        return strangers;
     }
 
     private void SendAccept(NodeSet to, Effects effects)

@@ -59,7 +59,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
             ?
             [
                 $"stays at protocol level {view.Level} until all nodes are members at once, because an absent node may "
-                + "have an earlier release; locks, groups and the replicated state need level 2",
+                + "have an earlier release"
+                + (view.Level == 1 ? "; locks, groups and the replicated state need level 2" : ""),
             ]
             : [];
 

@@ -36,6 +36,9 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public ulong Incarnation { get; set; }
 
+    /// <summary>Members and remote nodes.</summary>
+    public NodeSet AllNodes => configuration.AllNodes;
+
     /// <summary>The protocol levels that this node speaks.</summary>
     public LevelRange Speaks { get; set; }
 
@@ -261,17 +264,17 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// The newest protocol level that all of these members speak, if every configured node is one of them: a node that
     /// is away may come back with the program that it had. Else the oldest.
     /// </summary>
-    public int CommonLevel(NodeSet members)
+    /// <param name="strangers">Nodes that were never part of this cluster. Their absence holds nothing back.</param>
+    public int CommonLevel(NodeSet members, NodeSet strangers = default)
     {
         // No release before that level reads a configuration with remote nodes.
         var least = configuration.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
-        if (members != _members) return Math.Min(least, Speaks.Newest);
+        if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
-        foreach (var remote in configuration.RemoteNodes)
+        foreach (var remote in configuration.RemoteNodes - strangers)
             newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said[remote.Index].Newest ?? 0));
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
-        Invariant.That(newest >= Speaks.Oldest); // Liveness hears no node whose release does not fit.
-        return newest;
+        return Math.Max(newest, Speaks.Oldest);
     }
 
     /// <summary>

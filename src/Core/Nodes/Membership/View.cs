@@ -50,7 +50,8 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// an older life of a node (that it is off, say) is out of date.
 /// </param>
 /// <param name="Level">
-/// The protocol level in force. It rises once every configured node is there and speaks a newer one, and never sinks.
+/// The protocol level in force. It rises once every node that was ever part of the cluster is there and speaks a newer
+/// one, and never sinks.
 /// </param>
 /// <param name="After">
 /// The view of the founder before this one, as one number, if no member has agreed to another in between. No other view

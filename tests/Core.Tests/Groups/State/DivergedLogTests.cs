@@ -44,19 +44,15 @@ public sealed class DivergedLogTests
         Assert.Single(Warnings(cluster));
     }
 
-    /// <summary>The second node misses a change, and then leads three nodes that have lost their disks.</summary>
+    /// <summary>Four nodes lose their disks and found a new cluster, while the first one is cut off.</summary>
     private static MiniCluster Diverged()
     {
         var cluster = Formed(5);
         foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.Failed;
-        cluster.Isolate(1);
-        cluster.RunSeconds(5);
         cluster.Nodes[0].Set("a", "old");
         cluster.RunSeconds(1);
-        cluster.Cut = (from, to) => from.Index < 2 || to.Index < 2;
-        foreach (var node in cluster.Nodes[2..]) node.Restart(hasNewDisk: true);
-        cluster.RunSeconds(10);
         cluster.Isolate(0);
+        foreach (var node in cluster.Nodes[1..]) node.Restart(hasNewDisk: true);
         cluster.RunSeconds(10);
         cluster.Nodes[2].Set("a", "new");
         cluster.RunSeconds(1);
