@@ -29,6 +29,9 @@ public readonly record struct AttributeValue(AttributeName Name, string? Value);
 public sealed record AttributesChanged(
     IReadOnlyList<AttributeValue> Changes, bool IsWhole, bool IsCurrent = false) : Event;
 
+/// <summary>On the coordinator: it follows each <see cref="AttributesChanged"/> of that state.</summary>
+internal sealed record AttributesCurrent(StateCurrent State) : Event;
+
 /// <summary>The delay of a change is over. One that was set for an earlier change may end it early.</summary>
 internal sealed record DelayOver(string Key) : Alarm;
 

@@ -30,6 +30,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isBootTold;
     private bool _isQuorate;
     private bool _isCurrent;
+    private bool _isCoordinator;
+
+    // This member may lack changes from before its view.
+    private bool _isCatchingUp;
+
+    // The boot to which the known attributes of this node belong.
+    private string? _knownBoot;
 
     public static ComponentKind Kind { get; } = new("attributes", "replicated", 16)
     {
@@ -40,9 +47,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(QuorumDecided), typeof(Reconfigured),
-            typeof(RoutersCounted),
+            typeof(RoutersCounted), typeof(StateCurrent),
         ],
-        Raises = [typeof(ComponentCommand), typeof(AttributesChanged)],
+        Raises = [typeof(ComponentCommand), typeof(AttributesChanged), typeof(AttributesCurrent)],
         Commands = [typeof(SetAttribute)],
     };
 
@@ -58,6 +65,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                select new AttributeValue(name.Value, entry.Value),
         ],
         IsWhole: true, IsCurrent: true);
+
+    /// <summary>The attributes of an earlier boot are about to be removed.</summary>
+    private bool IsOwnCopyGood => _isCurrent && _knownBoot == _boot;
 
     public void Step(in Input input, Effects effects)
     {
@@ -77,8 +87,13 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
                 break;
             case QuorumDecided decided:
-                _isQuorate = decided.Quorate;
+                (_isQuorate, _isCoordinator) = (decided.Quorate, decided.View.Coordinator == self);
+                _isCatchingUp = configuration.MemberNodes.Contains(self);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
+                break;
+            case StateCurrent current:
+                _isCatchingUp = false;
+                if (_isCoordinator) effects.Raise(new AttributesCurrent(current));
                 break;
             case Reconfigured reconfigured:
                 // Other attributes may decide now where resources run.
@@ -114,7 +129,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
-        if (refusal is null && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
+        // That an outdated copy has the value proves nothing: a ticket may have been granted since.
+        var isCopyGood = isOwn ? IsOwnCopyGood : _isCurrent && !_isCatchingUp;
+        if (refusal is null && isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)
         {
@@ -152,7 +169,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Invariant.That(counted.Reached is not < 0);
         var name = new AttributeName(AttributeName.Transient, _self, Routers);
         var value = counted.Reached?.ToString();
-        if (value == (_changes.Find(name.Key) is { } open ? open.Value : Find(name))) return;
+        var isKnown = _changes.Find(name.Key) is { } open
+            ? value == open.Value
+            : value == Find(name) && (value is null || IsOwnCopyGood);
+        if (isKnown) return;
         OnSet(new SetAttribute(name, value, TimeSpan.Zero), effects);
     }
 
@@ -171,9 +191,10 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 
     /// <summary>
     /// The dampened changes of all nodes follow the first one within a round trip
-    /// (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing).
+    /// (a-dampened-attribute-that-changes-on-all-nodes-moves-nothing). What this node has missed is old already.
     /// </summary>
-    private TimeSpan? CalmOf(AttributeName name) => name.Name == Routers ? RoutersCalm
+    private TimeSpan? CalmOf(AttributeName name) => _isCatchingUp ? null
+        : name.Name == Routers ? RoutersCalm
         : _changes.Find((name with { Owner = _self }).Key) is { IsDampened: true } ? configuration.Timing.Token
         : null;
 
@@ -182,11 +203,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         Invariant.That(changed.IsWhole || _isBootTold);
         if (changed.IsWhole) _known.Clear();
         var values = new List<AttributeValue>();
-        var boot = default(string);
+        if (changed.IsWhole) _knownBoot = null;
         for (var i = 0; i < changed.Entries.Count; i++)
         {
             var entry = changed.Entries[i];
-            if (entry.Key == _bootKey) boot = entry.Value;
+            if (entry.Key == _bootKey) _knownBoot = entry.Value;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
@@ -197,7 +218,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }
 
-        if (!_isBootTold && boot != _boot)
+        if (!_isBootTold && _knownBoot != _boot)
         {
             var renewal = new StateAction(StateActionKind.Renew, _bootKey, _boot);
             effects.Raise(new ComponentCommand(StateCommand.Of(renewal)));

@@ -30,10 +30,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly StateEditor _editor;
     private readonly DecisionEntries _decisions;
     private readonly LocalState _local;
+    private readonly CatchUp _catchUp;
     private ViewId _followedIn;
     private NodeSet _fenced;
-    // It has applied something of its own view, and so everything from before.
-    private bool _isCurrent;
     private bool _mayHoldForLost;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
@@ -49,6 +48,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
         _local = new LocalState(_node);
+        _catchUp = new CatchUp(self, _log, _machine, _requests);
     }
 
     /// <param name="procedures">The rules of upper components, which run where the log is applied.</param>
@@ -71,7 +71,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Raises =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged),
-            typeof(DecisionsLogged),
+            typeof(DecisionsLogged), typeof(StateCurrent),
         ],
         Tells = [typeof(StateApplied)],
         Commands = [typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded)],
@@ -164,12 +164,13 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case Started started:
                 _requests.Life = started.Incarnation;
                 _member.Restore(started.Records, effects);
-                StateNews.TellAll(_machine, _isCurrent, effects);
+                StateNews.TellAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
                 _member.OnViewInstalled(installed.View, effects);
                 break;
             case QuorumDecided decided:
+                _catchUp.OnQuorumDecided(decided);
                 _member.OnQuorumDecided(decided, effects);
                 if (_member.View is null) _sessions.Lose("this node has lost quorum", effects);
                 _mayHoldForLost = true;
@@ -247,12 +248,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position);
+        _catchUp.Report(view, effects);
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
-        {
-            if (!_isCurrent) StateNews.TellAll(_machine, isCurrent: true, effects);
-            _isCurrent = true;
             _sessions.LookForLost(current, effects);
-        }
 
         foreach (var read in _requests.TakeReads(_machine.At.Position)) _readers.Answer(read, effects);
         if (_mayHoldForLost && _member is { Leading: { IsOpen: true } leading, View: { } led })
@@ -279,6 +277,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _holds.OnApplied(entry, result, effects);
         _sessions.Tell(_editor.Notices, effects);
         _readers.OnApplied(effects);
+        _catchUp.OnApplied(entry);
         effects.Raise(new StateApplied(entry.At, _machine.Digest, IsFetched: false));
     }
 
@@ -294,7 +293,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _holds.OnReplaced(effects);
         _sessions.Lose("this node has fallen too far behind the others", effects);
         _readers.OnReplaced(effects);
-        StateNews.TellAll(_machine, _isCurrent, effects);
+        StateNews.TellAll(_machine, _catchUp.WasCurrent, effects);
+        _catchUp.OnReplaced();
         effects.Raise(new StateApplied(_machine.At, _machine.Digest, IsFetched: true));
     }
 }

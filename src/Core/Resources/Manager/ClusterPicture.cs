@@ -24,8 +24,10 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
     /// <summary>What the members have reported, as far as this node has heard them.</summary>
     public MemberReports Reports => view.IsHead ? coordinator.Reports : _own;
 
-    /// <summary>Null without quorum, or while a member has not reported.</summary>
-    public Situation? Now => view.IsQuorate && IsWhole ? coordinator.Observe(Reports) : null;
+    /// <summary>Null without quorum, or while a member has not reported. A dry run waits for no state.</summary>
+    public Situation? Now => !view.IsQuorate || !IsWhole ? null
+        : coordinator.Observe(Reports) is var now && now.IsStale ? now
+        : now with { Currency = StateCurrency.Current };
 
     /// <summary>What was gathered in an earlier view is out of date.</summary>
     public void Forget()

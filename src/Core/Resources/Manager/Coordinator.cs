@@ -27,6 +27,7 @@ internal sealed class Coordinator
         Reports = new MemberReports(view);
         Actions = new OrderedActions(view);
         Missing = new MissingNodes(view);
+        State = new StateWait(view);
         _lost = new LostNodes(view);
         _said = new WhatIsSaid(Configuration);
         Dates = new DateRules(Configuration);
@@ -43,6 +44,8 @@ internal sealed class Coordinator
     public OrderedActions Actions { get; }
 
     public MissingNodes Missing { get; }
+
+    public StateWait State { get; }
 
     public SickNodes? Sick => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
@@ -68,6 +71,8 @@ internal sealed class Coordinator
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
         && Plan.IsSettled && !Departure.Locked.IsUnderWay;
+
+    private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
@@ -192,6 +197,13 @@ internal sealed class Coordinator
         if (isNews) Replan(effects);
     }
 
+    public void OnStateNews(Event news, Effects effects)
+    {
+        var before = Currency;
+        State.Take(news);
+        if (Currency != before) Replan(effects);
+    }
+
     public void Replan(Effects effects)
     {
         if (!_view.IsCoordinator || _view.Current is not { } view)
@@ -268,6 +280,7 @@ internal sealed class Coordinator
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All,
         AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },
+        Currency = Currency,
         Date = Dates.Date,
         Locks = Locks.All,
     };

@@ -97,7 +97,7 @@ public static class FencingNeed
     /// </summary>
     private static NodeSet LeftWithout(TicketConstraint ticket, in Situation situation)
     {
-        if (ticket.LossPolicy != TicketConstraint.Fences || !situation.AreTicketsKnown) return NodeSet.Empty;
+        if (ticket.LossPolicy != TicketConstraint.Fences || !situation.KnowsState) return NodeSet.Empty;
         if (situation.Tickets.Any(held => held.Id == ticket.Ticket)) return NodeSet.Empty;
         var (configuration, table, nodes) = (situation.Configuration, situation.Table, NodeSet.Empty);
         Invariant.That(configuration.FindGroupWith(ticket.Resource) >= 0);

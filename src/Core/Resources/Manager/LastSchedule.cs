@@ -63,6 +63,7 @@ internal sealed class LastSchedule(SchedulerModel model)
         facts.Add(plan.NotKnownOff.IsEmpty ? 0UL : 1);
         facts.Add(situation.MayMigrate ? 1UL : 0);
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
+        facts.Add((ulong)situation.Currency);
         facts.Add(situation.LacksAttributes ? 1UL : 0);
         facts.Add((ulong)situation.Date);
         foreach (var group in model.Groups)

@@ -22,7 +22,7 @@ internal sealed class LastTargets(int groups)
         var nodes = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
         for (var i = 0; i < situation.Configuration.Resources.Count; i++)
             nodes |= situation.Table.In(i, ResourceState.Unknown);
-        return situation.AreTicketsKnown ? nodes : nodes | situation.Members;
+        return situation.KnowsState ? nodes : nodes | situation.Members;
     }
 
     public void OnReconfigured(ClusterConfiguration former, ClusterConfiguration next)

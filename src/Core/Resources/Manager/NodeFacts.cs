@@ -27,7 +27,7 @@ internal sealed class NodeFacts
         All = Array.ConvertAll(_all, Listed);
         foreach (var location in configuration.Locations)
             if (location.Rules is [var rule])
-                Ask(rule);
+                _askedFor.UnionWith(AttributesOf(rule));
         for (var i = 0; i < configuration.Colocations.Count; i++)
             if (configuration.Colocations[i].NodeAttribute is { } attribute)
                 _askedFor.Add(attribute);
@@ -68,12 +68,13 @@ internal sealed class NodeFacts
         || (_configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None
             && name.StartsWith(Health, StringComparison.Ordinal));
 
-    private void Ask(Rule rule)
-    {
-        Invariant.That(rule.Conditions.Count > 0);
-        if (rule.ScoreAttribute is { } score) _askedFor.Add(score);
-        foreach (var condition in rule.Conditions)
-            if (condition is AttributeCondition asked) _askedFor.Add(asked.Attribute);
-            else if (condition is NestedCondition nested) Ask(nested.Rule);
-    }
+    /// <summary>The names of the attributes that a rule reads.</summary>
+    public static IEnumerable<string> AttributesOf(Rule rule) => rule.Conditions
+        .SelectMany(condition => condition switch
+        {
+            AttributeCondition asked => [asked.Attribute],
+            NestedCondition nested => AttributesOf(nested.Rule),
+            _ => [],
+        })
+        .Concat(rule.ScoreAttribute is { } score ? [score] : []);
 }

@@ -8,7 +8,7 @@ namespace Ocf.Resources;
 /// and the coordinator alone changes them.
 /// </summary>
 /// <remarks>
-/// No coordinator waits for the log, which may have no leader for long. Until its own log is whole it goes by the
+/// The log may have no leader for long. Until its own log is whole a coordinator goes by the
 /// newest copy among the reports of its members: one of them has whatever was confirmed in an earlier view.
 /// </remarks>
 internal sealed class OperatorDecisions

@@ -39,7 +39,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// </summary>
     internal static bool Delays(ResourceGroup group, in Situation situation) =>
         MayConcern(group, situation.Configuration.Properties)
-        && (!situation.AreTicketsKnown || MissingFor(group, situation) is not null);
+        && (!situation.KnowsState || MissingFor(group, situation) is not null);
 
     /// <summary>The locks as they are when the missing ones are written.</summary>
     internal static IReadOnlyList<PlacementLock> Foresee(Situation situation) =>

@@ -67,7 +67,7 @@ internal sealed class PlacementLocks(ClusterConfiguration configuration, Placeme
     public void Update(in Situation situation, NodeSet fenced, Effects effects)
     {
         Invariant.That(situation.Quorate);
-        if (!situation.AreTicketsKnown || situation.Reported != situation.Members) return;
+        if (!situation.KnowsState || situation.Reported != situation.Members) return;
         for (var i = 0; i < configuration.Groups.Count; i++)
             if (PlacementLock.MissingFor(configuration.Groups[i], situation) is { } missing)
                 Write(configuration.Groups[i].Id, missing.Node is { } at ? configuration.NameOf(at) : NoNode, effects);

@@ -36,7 +36,8 @@ public static class Planner
         FencingNeed.Find(situation, plan);
         Invariant.That(situation.Configuration.AllNodes.Contains(situation.Members));
         var silent = situation.Members - situation.Reported;
-        if (silent.IsEmpty) plan.Schedule(situation);
-        else plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, silent));
+        if (!silent.IsEmpty) plan.Block(Obstacle.Of(ObstacleKind.WaitsForReports, silent));
+        else if (situation.Currency != StateCurrency.Awaited) plan.Schedule(situation);
+        else plan.Block(Obstacle.Of(ObstacleKind.WaitsForState, situation.Members));
     }
 }

@@ -35,7 +35,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
-            typeof(RestartsAwaited),
+            typeof(RestartsAwaited), typeof(AttributesCurrent),
         ],
         Raises =
         [
@@ -196,6 +196,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case AttributesChanged changed:
                 _coordinator.OnAttributesChanged(changed, effects);
                 break;
+            case AttributesCurrent or StateOverdue:
+                _coordinator.OnStateNews(input.Event, effects);
+                break;
             case EverythingStopped or DepartGranted or DepartureKnown:
                 if (_coordinator.Departure.Step(input, effects)) _commands.OnLeft(effects);
                 break;
@@ -214,6 +217,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             _picture.Forget();
         }
 
+        _coordinator.State.OnQuorumDecided(decided, effects);
         if (_view.IsQuorate) _coordinator.Missing.OnQuorate(effects);
         _coordinator.Departure.OnQuorumDecided(effects);
         _quorumLoss.OnQuorumDecided(effects);

@@ -145,7 +145,8 @@ internal sealed class ScheduledPlan
         var members = group.Members;
         for (var i = 0; i < members.Count; i++)
             if (ObstacleOf(members[i].Index) is { Kind: not ObstacleKind.None } obstacle)
-                return obstacle.Kind == ObstacleKind.WaitsForAction && PlacementLock.Delays(group, _situation)
+                return obstacle.Kind == ObstacleKind.WaitsForAction
+                    && (PlacementLock.Delays(group, _situation) || LacksState(group))
                     ? obstacle with { Kind = ObstacleKind.WaitsForState }
                     : obstacle;
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
@@ -164,11 +165,14 @@ internal sealed class ScheduledPlan
         for (var i = 0; i < members.Count; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
                 return After(ObstacleKind.Invalid, says, members[i].Index);
+        if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
         if (!_schedule.ActiveOn(members[^1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
         return Refusals.MissingTicket(_situation, group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);
     }
+
+    private bool LacksState(ResourceGroup group) => _situation.IsStale && _model.Stale.HoldsBack(group, _situation);
 
     private NodeSet Demanding(int resource, OnFail demand) =>
         _situation.Table.Demanding(resource, demand) & _situation.Members;

@@ -55,9 +55,12 @@ internal sealed class SchedulerModel
             && KeptApart.Any(rivals => rivals.Count > 0);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = InputOf(configuration);
+        Stale = new StalePolicy(configuration);
     }
 
     public SchedulerInput Input { get; }
+
+    public StalePolicy Stale { get; }
 
     public ResourceGroup[] Groups { get; }
 

@@ -77,7 +77,7 @@ internal static class SchedulerStatus
         var records = new List<NodeRecord>(model.Input.Nodes.Count);
         foreach (var node in situation.Configuration.AllNodes)
             records.Add(Describe(model, situation, node, resting.Contains(node), plan.Fence.Contains(node)));
-        return model.Input with
+        var input = model.Input with
         {
             Resources = changed is null ? model.Input.Resources : InstanceRoles.Gather(model.Groups, changed),
             Now = situation.Date, Locations = locations, Status = records, Tickets = situation.Tickets,
@@ -85,6 +85,7 @@ internal static class SchedulerStatus
                 ? model.Input.TicketConstraints
                 : [.. model.Input.TicketConstraints.Select(each => each with { LossPolicy = "freeze" })],
         };
+        return situation.IsStale ? model.Stale.Restrict(input, model, situation) : input;
     }
 
     private static OperationRecord Done(string task, int code, int expected, int call) => new(
@@ -105,7 +106,7 @@ internal static class SchedulerStatus
         {
             var member = group.Members[i].Index;
             nodes |= situation.Table.BannedOn(member) | StepRules.HeldByRivals(model, situation, member);
-            if (situation.FailedBefore is { } before) nodes |= before[member];
+            if (situation is { IsStale: false, FailedBefore: { } before }) nodes |= before[member];
             if (group.CloneOptions is null && situation.Table.InvalidSays(member).Overlaps(situation.Members))
                 return situation.Members;
         }
@@ -125,7 +126,7 @@ internal static class SchedulerStatus
         var place = group.CloneOptions is null ? PlaceOf(situation, group) : null;
         // What would have to wait for a lost node before it can start elsewhere is not stopped for a better place.
         // Nor does anything move before this node knows what is said of the others.
-        var isInformed = situation.AreTicketsKnown || situation.LacksAttributes;
+        var isInformed = situation.KnowsState || situation.LacksAttributes;
         if (place is { } here && !(plan.NotKnownOff.IsEmpty && isInformed)) return (here, Score.Infinity);
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
@@ -172,14 +173,18 @@ internal static class SchedulerStatus
         if (!situation.Members.Contains(node)) return model.DownRecords[node.Index];
         var (name, resources) = (situation.Configuration.NameOf(node), situation.Configuration.Resources);
         List<(string Name, string Value)>? attributes = isResting ? new() { ("standby", "on") } : null;
-        if (situation.Facts?[node.Index] is { Count: > 0 } facts) (attributes ??= []).AddRange(facts);
+        if (!situation.IsStale && situation.Facts?[node.Index] is { Count: > 0 } facts)
+            (attributes ??= []).AddRange(facts);
         var records = new List<ResourceRecord>(resources.Count);
         for (var i = 0; i < resources.Count; i++)
         {
             var (resource, status) = (resources[i], situation.Table[node, i]);
             // What was said of an instance that has ended says nothing of the next one.
             var isOver = status.State is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
-            if (!isOver && situation.PromotionScores?[resource.Index, node.Index] is { } score)
+            var known = situation.IsStale && resource.IsPromotable
+                ? StalePolicy.ScoreOf(status.State)
+                : situation.PromotionScores?[resource.Index, node.Index];
+            if (!isOver && known is { } score)
                 (attributes ??= []).Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
             // What cannot be stopped ends with its node.
             var operations = isToFence && status.State == ResourceState.StopFailed

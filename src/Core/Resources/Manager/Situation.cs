@@ -88,6 +88,13 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>False until this node has caught up with what operators have said of tickets.</summary>
     public bool AreTicketsKnown { get; init; } = true;
 
+    /// <summary>Whether scores, attributes, tickets, remembered failures and locks may be relied on.</summary>
+    internal StateCurrency Currency { get; init; }
+
+    internal bool IsStale => Currency == StateCurrency.Stale;
+
+    internal bool KnowsState => AreTicketsKnown && Currency == StateCurrency.Current;
+
     /// <summary>True at protocol level 1, where nothing can be said of nodes, so no move waits for that.</summary>
     public bool LacksAttributes { get; init; }
 

@@ -34,6 +34,23 @@ public sealed class NodeAttributesTests
         Assert.All(cluster.Nodes, node => Assert.Equal("3", Find(node, OfFirst)));
     }
 
+    [Fact]
+    public void A_member_that_missed_a_grant_does_not_take_the_revocation_for_done()
+    {
+        var cluster = Formed();
+        var ticket = AttributeName.Ticket("site");
+        cluster.Isolate(2);
+        cluster.RunSeconds(4);
+        Set(cluster.Nodes[0], ticket, AttributeName.Granted);
+        cluster.RunSeconds(1);
+        cluster.Heal();
+        while (cluster.Nodes[2].View?.Nodes.Count != 3) cluster.Run(TimeSpan.FromMicroseconds(100));
+        var call = Set(cluster.Nodes[2], ticket, null);
+        cluster.RunSeconds(5);
+        Assert.Equal(AttributeName.Granted, Find(cluster.Nodes[0], ticket));
+        Assert.NotEqual(StateOutcome.Done, OutcomeOf(cluster.Nodes[2], call));
+    }
+
     /// <summary>The former primary of a database must not forbid the new one to be the primary.</summary>
     [Fact]
     public void What_a_lost_node_said_of_another_does_not_undo_what_was_said_since()

@@ -1,0 +1,94 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Groups;
+
+/// <summary>The state of this node includes everything that was committed before that view.</summary>
+/// <param name="HaveJoinersCaughtUp">
+/// The same is true of each member that has joined, and what it wrote while it was away is applied here.
+/// </param>
+internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Event;
+
+/// <summary>Finds out, in each view anew, when this node's copy of the state is current.</summary>
+/// <remarks>
+/// A member that joins brings commands that could not be committed without quorum, such as the end of the attributes of
+/// its last boot. Once it is current it sends an empty command as a marker. The commands of a node are applied in
+/// order, so whoever has applied the marker has applied those too.
+/// </remarks>
+internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
+{
+    /// <summary>The protocol level since which members send markers.</summary>
+    private const int MarkerLevel = 3;
+
+    private View? _view;
+    private bool _isQuorate;
+    private NodeSet _joiners;
+
+    // By node index: the first term whose marker counts.
+    private ulong[] _joinedIn = [];
+    private StateCurrent? _reported;
+
+    /// <summary>The state has been current in some view of this incarnation.</summary>
+    public bool WasCurrent => _reported is not null;
+
+    public void OnQuorumDecided(QuorumDecided decided)
+    {
+        var view = decided.View;
+        view.Nodes.MakeRoomIn(ref _joinedIn);
+        _joiners &= view.Nodes;
+        if (view.Id != _view?.Id && view.Level >= MarkerLevel)
+            for (var i = 0; i < view.Members.Count; i++)
+                if (view.Members[i] is var member && HasJoined(member, view))
+                    (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);
+        (_view, _isQuorate) = (view, decided.Quorate);
+    }
+
+    public void OnApplied(LogEntry entry)
+    {
+        if (entry is { Caller.Node: var node, Command.Actions.Count: 0 } && _joiners.Contains(node)
+            && entry.At.Term >= _joinedIn[node.Index]) _joiners -= node;
+    }
+
+    /// <summary>A fetched snapshot does not show which markers it covers.</summary>
+    public void OnReplaced() => _joiners &= NodeSet.Of(self);
+
+    public void Report(ViewId view, Effects effects)
+    {
+        if (_reported?.View != view)
+        {
+            if (view == ViewId.None || !IsCurrentIn(view)) return;
+            if (!WasCurrent) StateNews.TellAll(machine, isCurrent: true, effects);
+            if (_joiners.Contains(self)) requests.Give(StateCommand.Nothing, null, effects);
+        }
+        else if (_reported.HaveJoinersCaughtUp || !_joiners.IsEmpty)
+        {
+            return;
+        }
+
+        effects.Raise(_reported = new StateCurrent(view, _joiners.IsEmpty));
+    }
+
+    /// <summary>
+    /// A member that cannot lead is the youngest of each view, although it was never away. It cannot tell that from an
+    /// absence, so it sends a marker, but no failover waits for its slow disk.
+    /// </summary>
+    private bool HasJoined(Member member, View view) => member.Born == view.Id.Epoch
+        ? member.Node == self || !_isQuorate || _view?.IncarnationOf(member.Node) != member.Incarnation
+        : !_isQuorate && view.BornOf(self) < view.Id.Epoch;
+
+    /// <summary>
+    /// A log with an entry of this view has all that was committed before (Raft's leader completeness). Mostly nothing
+    /// of that is left to apply, and a failover then waits for no commit.
+    /// </summary>
+    private bool IsCurrentIn(ViewId view)
+    {
+        if (log.Last.Term != view.Packed) return false;
+        for (var position = machine.At.Position + 1; position <= log.Last.Position; position++)
+        {
+            if (log[position].At.Term == view.Packed) break;
+            if (log[position].Command.Actions.Count > 0) return false;
+        }
+
+        return true;
+    }
+}

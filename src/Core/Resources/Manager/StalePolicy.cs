@@ -1,0 +1,83 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What may run while the coordinator's copy of the replicated state may be outdated, as when the log has no leader.
+/// Nothing is promoted, and nothing starts that a ticket or an attribute could forbid. Nothing is demoted or stopped
+/// because of a score or an attribute. All else goes on, so a node can still leave and a plain service is recovered.
+/// </summary>
+internal sealed class StalePolicy
+{
+    private readonly ClusterConfiguration _configuration;
+
+    // By group: the state may forbid it to start.
+    private readonly bool[] _isConfined;
+
+    public StalePolicy(ClusterConfiguration configuration)
+    {
+        (_configuration, _isConfined) = (configuration, new bool[configuration.Groups.Count]);
+        Array.Fill(_isConfined, configuration.Properties.NodeHealthStrategy != NodeHealthStrategy.None);
+        foreach (var location in configuration.Locations.Where(each => Reads(each) && MayForbidStart(each)))
+        foreach (var id in location.Resources)
+            Confine(id);
+        foreach (var colocation in configuration.Colocations.Where(Reads)) Confine(colocation.Dependent);
+        foreach (var ticket in configuration.Tickets.Where(each => each.Role != Role.Promoted))
+            Confine(ticket.Resource);
+        ReadsAttributes = _isConfined.Contains(true) || configuration.Locations.Any(Reads)
+            || configuration.Groups.Any(group => group.IsPromotable);
+    }
+
+    /// <summary>Some resource is placed by attributes, promotion scores or tickets.</summary>
+    public bool ReadsAttributes { get; }
+
+    public bool Allows(AgentAction action, ResourceGroup group) => action switch
+    {
+        AgentAction.Promote => false,
+        AgentAction.Start or AgentAction.Expect => !_isConfined[group.Index],
+        _ => true,
+    };
+
+    /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
+    public bool HoldsBack(ResourceGroup group, in Situation situation) =>
+        (_isConfined[group.Index] && situation.Table.RunningOn(group.Members[^1].Index).IsEmpty)
+        || (group.IsPromotable && situation.HomesOf(group).IsEmpty);
+
+    /// <summary>The promotion score with which an instance keeps its role.</summary>
+    public static int ScoreOf(ResourceState state) =>
+        state is ResourceState.Promoted or ResourceState.Promoting ? Score.Infinity : Score.MinusInfinity;
+
+    /// <summary>Replaces the constraints that read attributes: what they place stays where it is.</summary>
+    public SchedulerInput Restrict(SchedulerInput input, SchedulerModel model, in Situation situation)
+    {
+        var locations = input.Locations.Where(each => !Reads(each)).ToList();
+        foreach (var group in model.Groups.Where(each => _isConfined[each.Index]))
+        foreach (var node in situation.Members)
+        {
+            var isAbsent = situation.Table[node, group.Members[0].Index].State
+                is ResourceState.Stopped or ResourceState.Starting;
+            var wish = model.Wish(group, node, isAbsent ? Score.MinusInfinity : Score.Infinity);
+            locations.Add(wish with { Discovery = LocationConstraint.Always });
+        }
+
+        return input with { Locations = locations, Colocations = [.. input.Colocations.Where(each => !Reads(each))] };
+    }
+
+    private void Confine(string id) => _isConfined[_configuration.FindGroupWith(id)] = true;
+
+    /// <summary>A mere preference forbids nothing, unless it is what admits the resource to a node.</summary>
+    private bool MayForbidStart(LocationConstraint location) => location.Role != Role.Promoted
+        && location.Rules.Any(rule => rule.Role != Role.Promoted
+            && (rule.Score < 0 || rule.ScoreAttribute is not null || !_configuration.Properties.SymmetricCluster));
+
+    private static bool Reads(LocationConstraint location) =>
+        location.Rules.SelectMany(NodeFacts.AttributesOf).Any(IsReplicated);
+
+    private static bool Reads(ColocationConstraint colocation) =>
+        colocation.NodeAttribute is { } attribute && IsReplicated(attribute);
+
+    private static bool IsReplicated(string attribute) => attribute is not ("#uname" or "#id" or "#kind");
+}

@@ -1,0 +1,63 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>How far a plan may rely on this node's copy of the replicated state.</summary>
+internal enum StateCurrency
+{
+    Current,
+
+    /// <summary>The copy may be outdated, and is expected to catch up: nothing is ordered.</summary>
+    Awaited,
+
+    /// <summary>The copy has not caught up in time: see <see cref="StalePolicy"/>.</summary>
+    Stale,
+}
+
+/// <summary>The replicated state has had its time to catch up in that view.</summary>
+internal sealed record StateOverdue(ViewId View) : Alarm;
+
+/// <summary>
+/// A coordinator acts only on state that includes everything committed before its view (paper 4.4.5). The timeout
+/// decides only when the resources go on that need no such state.
+/// </summary>
+internal sealed class StateWait(ManagerView view)
+{
+    private const int TimeoutTokens = 2;
+
+    private StateCurrent? _current;
+    private ViewId _armedIn;
+    private ViewId _overdueIn;
+    private bool _actsAlone;
+
+    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
+    {
+        var cluster = view.Configuration;
+        _actsAlone = !decided.Quorate || (cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled
+            && !view.Members.Contains(cluster.MemberNodes));
+        if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level == 1) return;
+        effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
+    }
+
+    public void Take(Event happened)
+    {
+        if (happened is AttributesCurrent attributes) _current = attributes.State;
+        else if (happened is StateOverdue overdue && overdue.View == view.Id) _overdueIn = overdue.View;
+    }
+
+    /// <param name="wasCurrent">The copy has been current in some view of this incarnation.</param>
+    public StateCurrency Judge(bool wasCurrent)
+    {
+        if (view.Current is not { Level: > 1 }) return StateCurrency.Current; // Level 1 has no replicated state.
+        // A member only shows the plan. And an administrator who lets a partition act with neither a majority nor
+        // fencing has chosen the last copy over an outage: its log never gets a leader.
+        if (!view.IsHead || _actsAlone) return wasCurrent ? StateCurrency.Current : StateCurrency.Stale;
+        var isOverdue = _overdueIn == view.Id;
+        if (_current?.View != view.Id) return isOverdue ? StateCurrency.Stale : StateCurrency.Awaited;
+        return _current.HaveJoinersCaughtUp || isOverdue || !SchedulerModel.Of(view.Configuration).Stale.ReadsAttributes
+            ? StateCurrency.Current
+            : StateCurrency.Awaited;
+    }
+}
