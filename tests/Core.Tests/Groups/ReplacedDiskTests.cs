@@ -90,6 +90,21 @@ public sealed class ReplacedDiskTests
         Assert.Equal([4UL, 7UL], written.Disks);
     }
 
+    /// <summary>No node of the first primary remembers it, so only the other voters can prevent a second one.</summary>
+    [Fact]
+    public void The_other_voters_remember_a_first_primary()
+    {
+        var cluster = Formed(4);
+        Join(cluster.Nodes[0], "", cluster, LastView);
+        Assert.True(IsQuorate(cluster.Nodes[1], Join(cluster.Nodes[1], "", cluster, LastView)));
+        foreach (var node in cluster.Nodes[..2]) node.Restart(hasNewDisk: true);
+        cluster.RunSeconds(10);
+
+        var members = cluster.Nodes[1..].Select(node => (node, Join(node, "", cluster, LastView))).ToArray();
+
+        foreach (var (node, member) in members) Assert.False(IsQuorate(node, member));
+    }
+
     /// <summary>The group shrinks from the last three nodes to the first of them.</summary>
     private static ClientCall FormAloneOnThird(MiniCluster cluster)
     {

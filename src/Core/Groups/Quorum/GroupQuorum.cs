@@ -16,6 +16,9 @@ public sealed class GroupQuorum : IComponent
 
     private const int Level = 2;
 
+    /// <summary>Since this level a first primary has witnesses, and a number that no lost disk has used.</summary>
+    private const int GuardLevel = 3;
+
     private readonly NodeId _self;
     private readonly ForgottenGroups _forgotten;
     private readonly SortedDictionary<string, GroupNodesChanged> _groups = new(StringComparer.Ordinal);
@@ -28,6 +31,7 @@ public sealed class GroupQuorum : IComponent
     private readonly SortedDictionary<NodeId, GroupNamesWanted> _early = [];
     private ClusterConfiguration _configuration;
     private View? _view;
+    private ViewId? _guardedSince;
     private ulong _lastNumber;
     private bool _isClusterQuorate;
 
@@ -40,7 +44,10 @@ public sealed class GroupQuorum : IComponent
     public static ComponentKind Kind { get; } = new("group-quorum", "rules", 19)
     {
         Create = node => new GroupQuorum(node.Self, node.Configuration),
-        Messages = [PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire],
+        Messages =
+        [
+            PrimaryKnown.Wire, PrimaryTried.Wire, GroupNamesWanted.Wire, GroupNamesTold.Wire, FirstPrimaryFormed.Wire,
+        ],
         Records = [PrimaryRecord.Wire, UnheardRecord.Wire, VotersRecord.Wire],
         Hears = [typeof(GroupNodesChanged), typeof(ViewInstalled), typeof(QuorumDecided), typeof(VotesChanged)],
         Raises = [typeof(GroupQuorumDecided)],
@@ -63,6 +70,9 @@ public sealed class GroupQuorum : IComponent
                 break;
             case PrimaryTried tried:
                 OnFormed(tried.Group, VoteOf(tried.Group)?.Hear(input.From, tried, effects), effects);
+                break;
+            case FirstPrimaryFormed first:
+                VoteOf(first.Group)?.Witness(first.Primary, effects);
                 break;
             case ViewInstalled installed:
                 OnViewInstalled(installed.View, effects);
@@ -99,6 +109,7 @@ public sealed class GroupQuorum : IComponent
     {
         Invariant.That(_configuration.MemberNodes.Contains(view.Nodes));
         _view = view;
+        if (view.Level >= GuardLevel) _guardedSince ??= view.Id;
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
         if (_early.Count == 0) return;
         var early = _early.ToArray();
@@ -144,7 +155,10 @@ public sealed class GroupQuorum : IComponent
             case GroupQuorumRule.LastView:
                 if (!goesOn) Decide(changed.Group, false, effects);
                 var (vote, voters) = (VoteOf(changed.Group), VotersOf(changed.Rules));
-                OnFormed(changed.Group, vote?.Begin(changed.Nodes, voters, _forgotten.State, effects), effects);
+                // All nodes must number alike, and the last changes of a view come after the next one is installed.
+                var guarding = changed.Nodes.View >= _guardedSince?.Packed ? _view?.Nodes : null;
+                var formed = vote?.Begin(changed.Nodes, voters, _forgotten.State, effects, guarding ?? NodeSet.Empty);
+                OnFormed(changed.Group, formed, effects);
                 break;
         }
     }

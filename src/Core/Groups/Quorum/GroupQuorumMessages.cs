@@ -34,6 +34,16 @@ public sealed partial record PrimaryTried([Max(GroupName.MaxText)] string Group,
     public override Channel Channel => Channel.Reliable;
 }
 
+/// <summary>
+/// Tells the other voters of the first primary of a group. If its nodes are removed or lose their disks, these voters
+/// would otherwise form a second first one.
+/// </summary>
+[Wire(19, 4), Since(3)]
+public sealed partial record FirstPrimaryFormed([Max(GroupName.MaxText)] string Group, GroupPrimary Primary) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
 /// <summary>What a node knows of the primaries of a group.</summary>
 /// <param name="Number">Tells the groups of this node from each other.</param>
 /// <param name="Disks">By node index: its oldest disk in the attempts. Zeros at the end are left out.</param>

@@ -13,18 +13,24 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
 {
     public const int MaxTried = 64;
 
+    // An incarnation has at most 40 bits and a node 6, which leaves these to count the primaries from a disk on.
+    private const int NumberBits = 18;
+
     private readonly SortedDictionary<NodeId, PrimaryKnown> _known = [];
     private readonly SortedDictionary<NodeId, GroupNodes> _tried = [];
     private GroupNodes _now;
     private GroupPrimary? _attempt;
+    private NodeSet _guarding;
 
     /// <summary>Other nodes have members now. Those of this node may not act until a new primary is formed.</summary>
     /// <param name="voters">Before its first primary the group needs most of them.</param>
+    /// <param name="guarding">The view, if its protocol level guards first primaries against lost disks.</param>
     /// <returns>The primary, if this node now knows that it is formed.</returns>
-    public GroupPrimary? Begin(GroupNodes now, NodeSet voters, Forgetting forgetting, Effects effects)
+    public GroupPrimary? Begin(
+        GroupNodes now, NodeSet voters, Forgetting forgetting, Effects effects, NodeSet guarding = default)
     {
         Invariant.That(now.IsAfter(_now));
-        (_now, _attempt) = (now, null);
+        (_now, _attempt, _guarding) = (now, null, guarding);
         if (known.Last.Number == 0 && !voters.IsEmpty) known = known with { Last = new GroupPrimary(0, voters) };
         Tell(forgetting, effects);
         return GoOn(effects);
@@ -55,6 +61,13 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
     {
         Invariant.That(known.Last == _attempt && known.Tried.Count == 0);
         effects.Write(known);
+    }
+
+    /// <summary>Other nodes have formed the first primary. A node with members learns that in its attempt.</summary>
+    public void Witness(GroupPrimary first, Effects effects)
+    {
+        if (known is { Last.Number: 0, Tried.Count: 0 } && !_now.Nodes.Contains(self))
+            effects.Write(known = known with { Last = first });
     }
 
     /// <summary>Whether a primary may have been formed, or may yet be with that node in an earlier view.</summary>
@@ -92,6 +105,9 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
             if (!HasTried(node))
                 return null;
         Invariant.That(attempt.Nodes == _now.Nodes && known.Tried.Contains(attempt));
+        // A primary of one node ends with its disk, so the group may begin again then.
+        if (known.Last.Number == 0 && attempt.Nodes.Count > 1)
+            effects.Send((known.Last.Nodes & _guarding) - attempt.Nodes, new FirstPrimaryFormed(known.Group, attempt));
         // Members act before that is written. After a crash it counts as an attempt that cannot be refuted.
         known = known with { Last = attempt, Tried = [], Disks = [] };
         return attempt;
@@ -127,6 +143,7 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         if (!open.Concat(lasts).All(primary => primary.IsContinuedBy(Knowing(primary, said)))) return;
         if (open.Length >= MaxTried) return;
         var newest = said.SelectMany(each => each.Tried).Append(last).Max(primary => primary.Number);
+        if (last.Number == 0 && !_guarding.IsEmpty) newest = Math.Max(newest, said.Max(ForgottenNumbers));
         _attempt = new GroupPrimary(newest + 1, nodes);
         // The open attempts that a new disk copies may have succeeded with the old one.
         if (!WouldKnow(own) && AttemptDisks.IsReplaced(own, said)) doubted = newest;
@@ -136,6 +153,15 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         effects.Write(known);
         effects.Send(nodes, new PrimaryTried(known.Group, _now));
     }
+
+    /// <summary>
+    /// A bound for the numbers of primaries that only earlier disks of that node knew. A node that can form the first
+    /// primary alone has no peer to tell it that its disk is a new one.
+    /// </summary>
+    private static ulong ForgottenNumbers(PrimaryKnown said) =>
+        said.Disk > 0 && (said.HadEmptyDisk || said.Last.IsContinuedBy(NodeSet.Of(said.From)))
+            ? (said.Disk * NodeSet.Capacity + said.From.Index) << NumberBits
+            : 0;
 
     /// <summary>
     /// Was it never formed? One of its nodes has gone on without writing it down. Or all its nodes are here, remember
