@@ -30,7 +30,7 @@ public sealed class Hold : IAsyncDisposable
 
     /// <summary>
     /// Cancelled when it is lost: the node has ended or leaves the cluster, an administrator took it away, or its lease
-    /// is about to run out. The program must then stop what it needs it for.
+    /// or that of its node runs out. The program must then stop what it needs it for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 
@@ -81,6 +81,8 @@ public sealed class Hold : IAsyncDisposable
 
                     if (told is { State: HoldState.Ended, Outcome: StateOutcome.Held or StateOutcome.Invalid })
                         throw new RequestRefusedException($"'{entry.Key}' cannot be held: {told.Outcome}");
+                    // A candidate loses its place while its node is out of the view, and asks again.
+                    if (told.State == HoldState.Ended) break;
                 }
             }
             finally

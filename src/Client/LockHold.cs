@@ -44,8 +44,8 @@ public sealed class LockHold : IAsyncDisposable
     public bool IsValueStale => _told.Value.IsStale;
 
     /// <summary>
-    /// Cancelled when the lock is lost, because the node has ended or leaves the cluster, and when it is released. The
-    /// program must then stop what it needs the lock for.
+    /// Cancelled when the lock is lost, because the node has ended, leaves the cluster or has lost its lease, and when
+    /// it is released. The program must then stop what it needs the lock for.
     /// </summary>
     public CancellationToken Lost => _lost.Token;
 

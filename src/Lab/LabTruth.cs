@@ -23,6 +23,7 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     private readonly ResourceTruth[] _promotions =
         [.. lab.Cluster.Resources.Select(_ => new ResourceTruth(lab.Nodes.Length))];
 
+    private readonly long?[] _seenPausedAt = new long?[lab.Nodes.Length];
     private readonly ulong[] _lastLives = new ulong[lab.Nodes.Length];
 
     // By node: on each disk that it had, the first life that was possible there.
@@ -89,6 +90,12 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool IsListening(NodeId node) => IsUp(node) && _statuses[node.Index] is not null;
 
     public bool OwesAnswers(NodeId node) => IsWell(node) && Quorate(node);
+
+    public bool MayRevokeLate(NodeId node)
+    {
+        if (lab.Nodes[node.Index].IsPaused) _seenPausedAt[node.Index] = Now;
+        return HolderExemptions.IsFrozenNode(Cluster, Now - _seenPausedAt[node.Index]);
+    }
 
     public int DiskOf(NodeId node, ulong incarnation) =>
         _firstLives[node.Index].FindLastIndex(first => first <= incarnation);

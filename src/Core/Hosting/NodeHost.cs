@@ -29,6 +29,7 @@ public sealed class NodeHost
     private readonly HeldEffects _held = new(MaxHeld);
     private readonly long[] _dependsOn;
     private readonly long[] _hearsLateUpTo;
+    private readonly long[] _answersWaitFor;
     private readonly bool[] _hasStarted;
     private BootRecord? _boot;
     private long _written;
@@ -44,6 +45,7 @@ public sealed class NodeHost
         _observer = observer;
         _dependsOn = new long[stack.Components.Length];
         _hearsLateUpTo = new long[stack.Components.Length];
+        _answersWaitFor = new long[stack.Components.Length];
         _hasStarted = new bool[stack.Components.Length];
     }
 
@@ -221,6 +223,11 @@ public sealed class NodeHost
             case EffectKind.Raise:
                 Raise(component, effect.Event);
                 break;
+            case EffectKind.Answer when effect.Event is Answered { Answer.IsRevocation: true, Call: var call }:
+                // It may overtake a grant to the same call, and only a lost call never gets that grant.
+                if (_answersWaitFor[component] > _durable) _ports.Clients.Lose(call);
+                else Emit(component, effect);
+                break;
             case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _dependsOn[component] > _durable:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Hold(component, _dependsOn[component], effect);
@@ -256,6 +263,7 @@ public sealed class NodeHost
     /// </summary>
     private void Hold(int component, long after, in Effect effect)
     {
+        if (effect.Kind == EffectKind.Answer) _answersWaitFor[component] = after;
         if (_held.TryAdd(new HeldEffect(component, after, _diskSilentSince, effect))) return;
         if (effect.Event is Answered answered) _ports.Clients.Lose(answered.Call);
         else Halt("the disk has not answered for so long that the node can keep no more promises");

@@ -43,6 +43,9 @@ public enum ClientAccess
 public abstract record ClientAnswer : Message
 {
     public sealed override Channel Channel => Channel.Local;
+
+    /// <summary>It takes from a client what another one may get next, so it waits for no disk.</summary>
+    internal virtual bool IsRevocation => false;
 }
 
 /// <summary>One request of one program, with all the answers to it.</summary>

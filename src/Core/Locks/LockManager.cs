@@ -2,7 +2,6 @@ using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
-using Ocf.Resources;
 
 namespace Ocf.Locks;
 
@@ -12,8 +11,8 @@ namespace Ocf.Locks;
 /// </summary>
 /// <remarks>
 /// What was granted is remembered by the node of the program that has it. So a master that knows the locks of all
-/// members knows all that there are, once every other node is known to be off: it grants nothing before that. This is
-/// the whole recovery, and it is the same after the loss of a member, of a master and of the network.
+/// members knows all that there are, once the <see cref="Tenure"/> of every other node is over: it grants nothing
+/// before that. This is the whole recovery, after the loss of a member, of a master and of the network.
 /// </remarks>
 public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 {
@@ -31,17 +30,18 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
     private readonly LockLists _lists = new();
     private readonly List<(NodeId From, LockMessage Message)> _early = [];
     private readonly ComponentContext _node;
+    private readonly Tenure _tenure;
     private LockTerm? _term;
     private bool _isQuorate;
     private bool _isTooEarly;
-    private FencingChanged? _fencing;
 
     public LockManager(NodeId self, ClusterConfiguration configuration)
     {
         (_self, _node) = (self, new ComponentContext(self, configuration));
+        _tenure = new Tenure(_node);
         _post = new LockPost(self);
         _search = new MasterSearch();
-        _wishes = new LockWishes(_locks, _post, _search, _delegated, configuration.Timing.Token);
+        _wishes = new LockWishes(_locks, _post, _search, _delegated, _tenure, configuration.Timing.Token);
         _programs = new LockPrograms(_locks, _wishes, _node);
         _purges = new LockPurges(_locks, _wishes, _node);
         _report = new LockReport(self, _locks, _delegated, _node);
@@ -59,10 +59,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             CancelLock.Wire, ReleaseLock.Wire, OpenLockspace.Wire, PurgeLocks.Wire, LocksPurged.Wire, PurgeWanted.Wire,
             PurgeDone.Wire,
         ],
-        Hears =
-        [
-            typeof(QuorumDecided), typeof(FencingChanged), typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured),
-        ],
+        Hears = [.. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded), typeof(Reconfigured)],
         Raises = [typeof(LockMasterOpened), typeof(LockspaceUsed), typeof(DeadlockEnded)],
         Commands =
         [
@@ -86,23 +83,22 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 
     public IEnumerable<string> Warnings => !Awaited.IsEmpty && Waiting > 0
         ? [$"grants no locks before these nodes are known to be off: {string.Join(' ', NamesOf(Awaited))}"]
+        : !_tenure.IsValid && Waiting > 0 ? ["grants no locks before a majority has renewed the lease of this node"]
         : [];
 
     private int Waiting => _locks.All.Count(each => each.Wish is not null);
 
     /// <summary>
-    /// The nodes outside the view whose programs may have locks. A node that never was in a view has none, and without
-    /// fencing a lost one counts as off.
+    /// The nodes outside the view whose programs may have locks. A node that never was in a view has none.
     /// </summary>
     private NodeSet Awaited
     {
         get
         {
             var awaited = NodeSet.Empty;
-            if (_term is not { View: var view } || !_node.Configuration.Properties.FencingEnabled) return awaited;
-            var off = _fencing?.View == view.Id ? _fencing.KnownOff : NodeSet.Empty;
-            foreach (var node in _node.Configuration.MemberNodes - view.Nodes - off)
-                if (view.LastLifeOf(node) > 0)
+            if (_term is not { View: var view }) return awaited;
+            foreach (var node in _node.Configuration.MemberNodes - view.Nodes)
+                if (view.LastLifeOf(node) > 0 && !_tenure.IsOverFor(node))
                     awaited += node;
             return awaited;
         }
@@ -114,6 +110,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 
     public void Step(in Input input, Effects effects)
     {
+        OnTenure(_tenure.Take(input), input.Now, effects);
         switch (input.Event)
         {
             case LockMessage message:
@@ -141,9 +138,6 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             case LeaveBegun:
                 _programs.Leave(effects);
                 break;
-            case FencingChanged changed:
-                _fencing = changed;
-                break;
             case QuorumDecided { View.Level: >= Level } decided:
                 (_isQuorate, _isTooEarly) = (decided.Quorate, false);
                 if (decided.View.Id != _term?.View.Id) Begin(input.Now, decided.View, effects);
@@ -155,12 +149,7 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
 
         if (_isTooEarly) _lists.AnswerTooEarly(_report, input.Now, effects);
         if (_term is { IsReady: true } && _isQuorate && Awaited.IsEmpty) _term.Open(effects);
-        while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
-        {
-            Invariant.That(orders.Length + news.Length > 0);
-            foreach (var order in orders) term.OnOrder(order, effects);
-            foreach (var each in news) _wishes.OnNews(each, effects);
-        }
+        TakeOwnPost(effects);
     }
 
     public void Describe(StateText state)
@@ -177,22 +166,54 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
                 $"{own.Taken.Name}: has {own.Mode}, wants {own.Wish?.Mode}, token {own.Token}");
     }
 
+    private void OnTenure(TenureChange change, Instant now, Effects effects)
+    {
+        switch (change)
+        {
+            case TenureChange.Ended:
+                _wishes.Revoke(effects);
+                _term?.ForgetEarlierValues();
+                break;
+            case TenureChange.Confirmed:
+                _wishes.GiveWaiting(_locks.All, now, effects);
+                TakeEarly(now, effects);
+                break;
+        }
+
+        TakeOwnPost(effects);
+    }
+
+    private void TakeOwnPost(Effects effects)
+    {
+        while (_term is { } term && _post.TryTakeOwn(out var orders, out var news))
+        {
+            Invariant.That(orders.Length + news.Length > 0);
+            foreach (var order in orders) term.OnOrder(order, effects);
+            foreach (var each in news) _wishes.OnNews(each, effects);
+        }
+    }
+
     private void Begin(Instant now, View view, Effects effects)
     {
         Invariant.That(view.Contains(_self));
         _post.Clear();
         _search.Begin(view.Id, _node.Configuration.Timing.Join);
-        // A node that leaves counts as off before its process ends, so the others may have granted locks without it.
-        var legacy = _programs.IsLeaving ? [] : _term?.Legacy ?? [];
+        // The others may have granted locks without a node that leaves, or whose lease has ended.
+        var legacy = _programs.IsLeaving || !_tenure.IsValid ? [] : _term?.Legacy ?? [];
         _delegated.Clear();
         _term = new LockTerm(view, legacy, _post, _delegated, _node.Configuration.Timing.Join);
         _wishes.Begin(view, now, effects);
         _purges.Abort(effects);
         _lists.Begin(view, effects);
+        TakeEarly(now, effects);
+        Invariant.That(!_term.IsOpen && _delegated.Count == 0);
+    }
+
+    private void TakeEarly(Instant now, Effects effects)
+    {
         var early = _early.ToArray();
         _early.Clear();
         foreach (var (from, message) in early) OnMessage(now, from, message, effects);
-        Invariant.That(!_term.IsOpen && _delegated.Count == 0);
     }
 
     private void OnMessage(Instant now, NodeId from, LockMessage message, Effects effects)
@@ -203,6 +224,9 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
         if (message is PostedMessage posted && !_post.TryAccept(from, posted)) return;
         switch (message)
         {
+            case LocksWanted when !_tenure.IsConfirmed:
+                if (!_early.Contains((from, message))) _early.Add((from, message));
+                break;
             case MasterOpen:
                 _search.OnOpen(from);
                 _wishes.OnMasterOpen(from, now, effects);

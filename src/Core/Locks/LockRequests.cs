@@ -183,6 +183,8 @@ public sealed partial record LockTold(
     [Max(200)] string Why = "",
     ulong Signal = 0) : ClientAnswer
 {
+    internal override bool IsRevocation => Outcome == LockOutcome.Lost;
+
     internal static LockTold Of(LockOutcome outcome, string why = "") =>
         new(outcome, LockMode.Null, 0, LockValue.None, Why: why);
 }

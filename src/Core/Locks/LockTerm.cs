@@ -39,6 +39,9 @@ internal sealed class LockTerm(
 
     private DeadlockSearch Deadlocks => field ??= new DeadlockSearch(view, LockWishes.LongWait);
 
+    /// <summary>Other masters may have granted these names since the earlier views.</summary>
+    public void ForgetEarlierValues() => values = [];
+
     /// <summary>Grants from now on: all that can have a lock is known.</summary>
     public void Open(Effects effects)
     {

@@ -9,7 +9,7 @@ namespace Ocf.Locks;
 /// </summary>
 /// <param name="patience">How long a program waits for a master if it does not want to wait for others.</param>
 internal sealed class LockWishes(
-    OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, TimeSpan patience)
+    OwnLocks locks, LockPost post, MasterSearch masters, DelegatedNames delegated, Tenure tenure, TimeSpan patience)
 {
     /// <summary>A transaction that has waited for so long may wait for ever.</summary>
     public static readonly TimeSpan LongWait = TimeSpan.FromSeconds(1);
@@ -133,8 +133,23 @@ internal sealed class LockWishes(
     public void OnMasterOpen(NodeId master, Instant now, Effects effects)
     {
         Invariant.That(masters.IsOpen(master));
-        var waiting = locks.All.Where(own => own.Master == master && own.Wish is { IsGiven: false });
+        GiveWaiting(locks.All.Where(own => own.Master == master), now, effects);
+    }
+
+    /// <summary>Passes on the wishes of these locks that no master knows yet.</summary>
+    public void GiveWaiting(IEnumerable<OwnLock> some, Instant now, Effects effects)
+    {
+        var waiting = some.Where(own => own.Wish is { IsGiven: false });
         foreach (var own in waiting.OrderBy(own => (own.Mode is null, own.Wish?.Turn))) Give(own, now, effects);
+    }
+
+    /// <summary>The lease has ended, and with it each lock that is granted or whose grant may be under way.</summary>
+    public void Revoke(Effects effects)
+    {
+        Invariant.That(!tenure.IsValid);
+        foreach (var own in locks.All.ToArray())
+            if (own is not { Mode: null, Wish.IsGiven: false })
+                Drop(own, isClean: false, effects);
     }
 
     public void OnNews(LockNews news, Effects effects)
@@ -200,7 +215,7 @@ internal sealed class LockWishes(
         if (leavesValue && own.Wish is { IsGiven: false }) isClean = false;
         var isSpoilt = !isClean && own.Mode?.IsWriting() == true;
         if (isSpoilt || leavesValue) locks.Spoil(own);
-        var newest = own.Master is { } master && !masters.IsOpen(master) ? own.Newest : null;
+        var newest = own.Master is { } master && !masters.IsOpen(master) && tenure.IsValid ? own.Newest : null;
         if (isSpoilt && newest is { } value) newest = value with { IsStale = true };
         var kind = isClean ? LockOrderKind.Release : LockOrderKind.Abandon;
         Order(own, new LockOrder(kind, own.Number, own.Key, Newest: newest), effects);
@@ -224,7 +239,7 @@ internal sealed class LockWishes(
         {
             masters.Want(master, effects);
         }
-        else if (own.Master is not null)
+        else if (own.Master is not null && tenure.IsValid)
         {
             wish.Resume(now);
             wish.IsBinding = !own.IsSpace && wish.ChangesValue;

@@ -27,6 +27,7 @@ public static class Composition
         NodeQuorum.Majority,
         NodeQuorum.TwoNode,
         RemoteAttachment.Kind,
+        ClientLease.Kind,
         MembershipWatch.Kind,
         LivenessWatch.Kind,
         LeaveWatch.Kind,
@@ -110,7 +111,7 @@ public static class Composition
     {
         var named = configuration.Components.OfType<ComponentKind>().ToList();
         var roles = Kinds.Where(kind => !kind.IsOnlyForRemoteNodes || !configuration.RemoteNodes.IsEmpty)
-            .Select(kind => kind.Role).Distinct().ToList();
+            .Where(kind => kind.IsNeeded(configuration)).Select(kind => kind.Role).Distinct().ToList();
         return
         [
             .. roles.Select(role => named.Find(kind => kind.Role == role) ?? DefaultOf(role, configuration)),

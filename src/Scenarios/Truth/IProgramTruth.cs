@@ -18,6 +18,9 @@ public interface IProgramTruth : ITruth
 
     /// <summary>Whether nothing excuses the node for leaving its programs waiting.</summary>
     bool OwesAnswers(NodeId node);
+
+    /// <summary>See <see cref="HolderExemptions.IsFrozenNode"/>.</summary>
+    bool MayRevokeLate(NodeId node) => false;
 }
 
 /// <summary>An event, and the node that raised it.</summary>

@@ -13,6 +13,12 @@ public sealed class LockLedger(ClusterConfiguration cluster)
 {
     private readonly Dictionary<string, LockedName> _names = [];
 
+    // Names with holders that exclude each other, of which one is on a frozen node.
+    private readonly SortedSet<string> _contested = new(StringComparer.Ordinal);
+
+    /// <inheritdoc cref="IProgramTruth.MayRevokeLate"/>
+    public Predicate<NodeId> MayRevokeLate { get; init; } = _ => false;
+
     /// <summary>The first thing that was wrong, as a sentence.</summary>
     public string? Offence { get; private set; }
 
@@ -30,6 +36,10 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     {
         var known = NameOf(name);
         var holder = Hold(name, program, node, told.Mode, range);
+        // A frozen node may deliver an old grant, and cannot keep a value alive.
+        known.MayBeGone |= known.Holders.TrueForAll(each => each == holder || MayRevokeLate(each.Node))
+            && known.Holders.Count > 1;
+        if (MayRevokeLate(node)) return;
         if (range is not null) return; // Writers of other ranges have other tokens at the same time, and no value.
         if (holder.Rights.WritesAlone && told.Token <= known.LastToken)
             Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
@@ -61,7 +71,11 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     }
 
     /// <summary>A program has been told that others can read its value from now on.</summary>
-    public void Wrote(string name, long value) => NameOf(name).Write(value);
+    public void Wrote(string name, long value)
+    {
+        var known = NameOf(name);
+        if (!known.Holders.Exists(each => each.Leaves == value && MayRevokeLate(each.Node))) known.Write(value);
+    }
 
     /// <summary>A program has the lock no more.</summary>
     /// <param name="isClean">It has not died, and everything that it changed is told in the value.</param>
@@ -71,22 +85,46 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         if (known.Holders.Find(each => each.Program == program) is not { } holder) return;
         known.Holders.Remove(holder);
         // Another program may have read the value before its writer heard that it is there.
-        known.IsSpoilt |= !isClean && holder.Range is null
+        known.IsSpoilt |= !isClean && holder.Range is null && !MayRevokeLate(holder.Node)
             && (holder.Rights.WritesAlone || holder.Leaves > known.Value);
-        known.MayBeGone |= known.Holders.Count == 0;
+        known.MayBeGone |= known.Holders.TrueForAll(each => MayRevokeLate(each.Node));
     }
 
     /// <summary>A program was told something that the rules do not allow.</summary>
     public void Blame(string offence) => Offence ??= offence;
+
+    /// <summary>The first offence, also that of a node which has thawed and has not revoked a lock.</summary>
+    internal string? Look()
+    {
+        if (_contested.Count == 0) return Offence;
+        var names = _contested.ToArray();
+        _contested.Clear();
+        foreach (var name in names)
+        foreach (var holder in _names[name].Holders)
+            JudgeRivals(name, holder);
+        return Offence;
+    }
+
+    private void JudgeRivals(string name, LockHolder holder)
+    {
+        foreach (var rival in _names[name].Holders)
+        {
+            if (rival == holder || !rival.Rights.Excludes(holder.Rights) || !Overlap(rival.Range, holder.Range))
+                continue;
+            if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node)))
+                _contested.Add(name);
+            else if (!HolderExemptions.IsUnfencedPair(cluster))
+                Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
+                    + "and exclude each other");
+        }
+    }
 
     private LockHolder Hold(string name, object program, NodeId node, LockMode mode, LockRange? range)
     {
         var known = NameOf(name);
         var holder = new LockHolder(program, node, LockRights.Of(mode), range);
         known.Holders.RemoveAll(each => each.Program == program);
-        var rival = known.Holders.Find(each => each.Rights.Excludes(holder.Rights) && Overlap(each.Range, range));
-        if (rival is not null && cluster.Properties.FencingEnabled)
-            Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, and exclude each other");
+        JudgeRivals(name, holder);
         known.Holders.Add(holder);
         return holder;
     }

@@ -43,7 +43,11 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
     {
         _call = node.Programs.Connect(this);
         if (plan.IsPersistent && _willDie) (_sentinel, _text) = (new Sentinel(this, node), $"{workload.NextValue()}");
-        Take();
+        // The end of a lease spares a sentinel that still waits.
+        if (_sentinel is not null && !_isOrphan && HolderExemptions.HasLeases(workload.World.Configuration))
+            _sentinel.OnGranted = Take;
+        else
+            Take();
     }
 
     /// <summary>The program has worked with what it has, and wants something else now.</summary>
@@ -209,9 +213,12 @@ internal sealed class LockProgram(LockWorkload workload, SimNode node, Dice dice
             program.Ask(new TakeLock("sentinel", LockMode.Null, LockPlan.Forever, "", "") { Call = _call });
         }
 
+        public Action? OnGranted { get; set; }
+
         public void Told(ClientAnswer answer, bool isLast)
         {
             if (isLast) Ended();
+            else if (answer is LockTold { Outcome: LockOutcome.Granted }) OnGranted?.Invoke();
         }
 
         public void Ended() => _program.Ended();

@@ -21,6 +21,9 @@ internal sealed class MachineTruth
     /// <summary>When that last changed.</summary>
     public long SoundChangedAt { get; set; }
 
+    /// <summary>Until when its present daemon, or its clock, stood still or was slow; null if they never did.</summary>
+    public long? HamperedUntil { get; private set; }
+
     /// <summary>When it last had worse links than others; -1 for never.</summary>
     public long LinksFaultyAt { get; set; } = -1;
 
@@ -49,6 +52,9 @@ internal sealed class MachineTruth
             SoundChangedAt = now;
         }
 
+        if (!world.Nodes[node.Index].IsRunning) HamperedUntil = null;
+        else if (!IsSound) HamperedUntil = long.MaxValue;
+        else if (HamperedUntil > now) HamperedUntil = now;
         var isGood = world.Network.HasGoodLinks(node);
         if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
         HasGoodLinks = isGood;

@@ -66,6 +66,9 @@ internal sealed class PhysicalTruth
     public TimeSpan? TroubledSince(NodeId node) =>
         Machines[node.Index].TroubledSince is >= 0 and var since ? new TimeSpan(since) : null;
 
+    public bool MayRevokeLate(NodeId node) =>
+        HolderExemptions.IsFrozenNode(_world.Configuration, _world.Simulation.Now - Machines[node.Index].HamperedUntil);
+
     public void PowerChanged(NodeId node, bool on, string why)
     {
         Changed |= Aspect.Machines;

@@ -25,7 +25,6 @@ internal sealed class World : IHostObserver
         ITraceWindow? window = null)
     {
         (Configuration, Files) = (configuration, [configuration]);
-        Locks = new LockLedger(configuration);
         _buildStack = buildStack;
         (Format, Records) = (format, new DecodedRecords(format));
         Choices = choices;
@@ -35,6 +34,7 @@ internal sealed class World : IHostObserver
         Trace = new Trace(window);
         Watcher = new Watcher(this);
         Truth = new PhysicalTruth(this);
+        Locks = new LockLedger(configuration) { MayRevokeLate = Truth.MayRevokeLate };
         Network = new SimNetwork(this, options.Network);
         Power = new SimPower(this);
         Operators = new OperatorClients(this);

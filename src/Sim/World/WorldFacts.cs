@@ -37,6 +37,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public IReadOnlyDictionary<string, List<EntryHolder>> Holders => world.Holders;
 
+    public bool MayRevokeLate(NodeId node) => world.Truth.MayRevokeLate(node);
+
     public AgentModels Agents => world.Options.Agents;
 
     public LockLedger Locks => world.Locks;

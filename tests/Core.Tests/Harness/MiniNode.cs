@@ -140,7 +140,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         var read = Composition.Codec.DecodeMessage(_writer.Written);
         Assert.NotNull(read);
         foreach (var node in to) cluster.Deliver(id, node, read);
-        CountEffect(isRoutine: message is Heartbeat);
+        CountEffect(isRoutine: message is Heartbeat or ClientLeaseWanted or ClientLeaseGranted);
     }
 
     void IDisk.Write(long sequence, Record record)

@@ -2,7 +2,6 @@ using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Nodes;
-using Ocf.Resources;
 
 namespace Ocf.Tests.Locks;
 
@@ -74,7 +73,7 @@ internal sealed class LockPair
         foreach (var node in alive)
         {
             Ask(node.Index, new QuorumDecided(view, true));
-            Ask(node.Index, new FencingChanged(view.Id, Configuration.AllNodes - view.Nodes, NodeSet.Empty));
+            Ask(node.Index, new NodesKnownOff(Configuration.AllNodes - view.Nodes, NodeSet.Empty));
         }
     }
 

@@ -24,13 +24,13 @@ public sealed class LockFailoverTests : IDisposable
     [Fact]
     public async Task The_lock_of_a_frozen_node_waits_for_its_fencing()
     {
-        await StartAsync();
+        await StartAsync("fencing: [{id: pdu, agent: fence_test}]");
         var frozen = await Locks(1).AcquireAsync("a");
         await using var other = await Locks(2).AcquireAsync("b");
         var next = Locks(0).AcquireAsync("a");
         await Task.Delay(500);
         Assert.False(next.IsCompleted);
-        using (var stop = Process.Start("/bin/kill", ["-STOP", $"{_nodes[1].Id}"])) await stop.WaitForExitAsync();
+        await SignalAsync(1, "-STOP");
         await using var hold = await next.WaitAsync(TimeSpan.FromSeconds(60));
         Assert.True(File.Exists(_folder.At("b.off")), "the lock was granted before the node was off");
         Assert.True(hold.Token > frozen.Token);
@@ -38,15 +38,51 @@ public sealed class LockFailoverTests : IDisposable
         await frozen.DisposeAsync();
     }
 
-    private ClusterLocks Locks(int node) => new Cluster(_folder.At($"{Names[node]}.sock")).Locks;
+    /// <summary>The candidate on the frozen node loses its place, and must get a new one.</summary>
+    [Fact]
+    public async Task Without_fencing_a_lock_and_a_lead_fail_over_and_the_thawed_holders_lose_them()
+    {
+        await StartAsync("properties: {fencing-enabled: false}");
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        await using var oldLock = await Locks(1).AcquireAsync("a", cancellation: limit.Token);
+        await using var oldLead = await On(1).LeadAsync("e", cancellation: limit.Token);
+        var candidate = On(1).LeadAsync("e", cancellation: limit.Token);
 
-    private async Task StartAsync()
+        await SignalAsync(1, "-STOP");
+        await using var newLock = await Locks(0).AcquireAsync("a", cancellation: limit.Token);
+        await using (var newLead = await On(2).LeadAsync("e", cancellation: limit.Token))
+        {
+            await SignalAsync(1, "-CONT");
+            foreach (var lost in (CancellationToken[])[oldLock.Lost, oldLead.Lost])
+                await Task.WhenAny(Task.Delay(Timeout.Infinite, lost)).WaitAsync(limit.Token);
+            await using var afterRejoin = await Locks(1).AcquireAsync("b", cancellation: limit.Token);
+
+            Assert.True(newLock.Token > oldLock.Token && newLead.Token > oldLead.Token);
+            Assert.False(newLock.Lost.IsCancellationRequested || newLead.Lost.IsCancellationRequested);
+            Assert.Null(await Locks(1).TryAcquireAsync("a", cancellation: limit.Token));
+            Assert.False(candidate.IsCompleted);
+        }
+
+        await using var third = await candidate;
+    }
+
+    private Cluster On(int node) => new(_folder.At($"{Names[node]}.sock"));
+
+    private ClusterLocks Locks(int node) => On(node).Locks;
+
+    private async Task SignalAsync(int node, string signal)
+    {
+        using var kill = Process.Start("/bin/kill", [signal, $"{_nodes[node].Id}"]);
+        await kill.WaitForExitAsync();
+    }
+
+    private async Task StartAsync(string fencing)
     {
         var id = Environment.ProcessId;
         var nodes = Names.Select((name, i) => $"  {name}: {{address: 127.{80 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
         await File.WriteAllTextAsync(
             _folder.At("cluster.yaml"),
-            $"name: locks\nkey-file: key\nfencing: [{{id: pdu, agent: fence_test}}]\nnodes:\n{string.Concat(nodes)}");
+            $"name: locks\nkey-file: key\n{fencing}\nnodes:\n{string.Concat(nodes)}");
         (await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"))).Dispose();
         _folder.Script("fence/fence_test", """
             cd "$(dirname "$0")/.."

@@ -1,7 +1,6 @@
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Nodes;
-using Ocf.Resources;
 
 namespace Ocf.Sim.Tests;
 
@@ -11,9 +10,9 @@ internal static class LockBugs
     public static IEnumerable<PlantedBug> All =>
     [
         Bug("a-lost-node-has-no-locks", "A new master grants before the lost nodes are known to be off.",
-            Planting.In("locks", site => Planting.Deaf<FencingChanged>(site.Sound, changed => changed with
+            Planting.In("locks", site => Planting.Deaf<NodesKnownOff>(site.Sound, off => off with
             {
-                KnownOff = site.Cluster.AllNodes - site.Self,
+                Nodes = site.Cluster.AllNodes - site.Self,
             }))),
         Bug("a-member-brings-only-one-lock", "The rest of what it has is taken for free.",
             Planting.Does<LocksBrought>("locks", brought => brought with { Locks = [.. brought.Locks.Take(1)] })),

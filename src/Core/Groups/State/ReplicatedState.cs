@@ -23,6 +23,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly StateMachine _machine;
     private readonly LogMember _member;
     private readonly RequestsUnderWay _requests;
+    private readonly Tenure _tenure;
     private readonly StateHolds _holds;
     private readonly StateReaders _readers;
     private readonly ComponentCommands _components;
@@ -32,7 +33,6 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly LocalState _local;
     private readonly CatchUp _catchUp;
     private ViewId _followedIn;
-    private NodeSet _fenced;
     private bool _mayHoldForLost;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
@@ -43,7 +43,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         _member = new LogMember(self, configuration, _log, _machine);
         _requests = new RequestsUnderWay(self, _machine);
         _sessions = new ProgramSessions(self, _requests);
-        _holds = new StateHolds(self, _machine, _requests);
+        _tenure = new Tenure(_node);
+        _holds = new StateHolds(self, _machine, _requests, _tenure);
         _readers = new StateReaders(_node, _machine);
         _components = new ComponentCommands(_machine, _requests);
         _decisions = new DecisionEntries(_log, _machine);
@@ -64,7 +65,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire, LocalRecord.Wire],
         Hears =
         [
-            typeof(ViewInstalled), typeof(QuorumDecided), typeof(NodesKnownOff), typeof(LeaveBegun), typeof(CallEnded),
+            typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
             typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal),
         ],
@@ -101,6 +102,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         var from = input.From;
         _member.Now = input.Now;
         if (_member.Leading is { } leader) leader.Now = input.Now;
+        _holds.OnTenure(_tenure.Take(input), effects);
         switch (input.Event)
         {
             case EntriesGiven given:
@@ -178,7 +180,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case NodesKnownOff off:
                 _member.OnKnownOff(off.Nodes, effects);
                 _sessions.OnKnownOff(off.Nodes, effects);
-                (_fenced, _mayHoldForLost) = (off.Fenced, true);
+                _mayHoldForLost = true;
+                break;
+            case PeerLeasesExpired:
+                _mayHoldForLost = true;
                 break;
             case LeaveBegun:
                 _member.IsLeaving = true;
@@ -256,7 +261,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         if (_mayHoldForLost && _member is { Leading: { IsOpen: true } leading, View: { } led })
         {
             _mayHoldForLost = false;
-            _holds.EndLost(leading, led, _fenced, effects);
+            _holds.EndLost(leading, led, effects);
         }
 
         _decisions.Tell(view, effects);

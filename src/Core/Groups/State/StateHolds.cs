@@ -7,12 +7,15 @@ namespace Ocf.Groups;
 /// The entries of the replicated state that programs on this node hold, or wait for. What a program is told follows
 /// from the state alone: whether its request is the holder of the entry, or among those that wait.
 /// </summary>
-internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnderWay requests)
+internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnderWay requests, Tenure tenure)
 {
     private readonly SortedDictionary<ulong, Hold> _holds = [];
+
+    // Exclusive requests that wait until this node has a lease.
+    private readonly List<HoldEntry> _deferred = [];
     private bool _isLeaving;
 
-    public int Count => _holds.Count;
+    public int Count => _holds.Count + _deferred.Count;
 
     public void Begin(HoldEntry hold, Effects effects)
     {
@@ -24,15 +27,38 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
             return;
         }
 
+        if (hold.IsExclusive && !tenure.IsValid)
+        {
+            _deferred.Add(hold);
+            return;
+        }
+
         var number = requests.Give(command, null, effects);
         Invariant.That(requests.IsUnderWay(number)); // Else the hold would miss its result.
-        _holds.Add(number, new Hold(hold.Call, hold.Key, null));
+        _holds.Add(number, new Hold(hold, null));
+    }
+
+    /// <summary>
+    /// A holder loses its entry with the lease. A request that waits begins anew: the log may have given it the entry,
+    /// and taken it back, and this node would apply the grant first.
+    /// </summary>
+    public void OnTenure(TenureChange change, Effects effects)
+    {
+        if (change == TenureChange.Confirmed) BeginDeferred(effects);
+        if (change != TenureChange.Ended) return;
+        foreach (var (number, hold) in _holds.Where(each => each.Value.Request.IsExclusive).ToArray())
+        {
+            if (hold.Told == HoldState.Held) End(number, hold, StateOutcome.Unavailable, effects);
+            else if (_holds.Remove(number)) _deferred.Add(hold.Request);
+            Release(number, hold, effects);
+        }
     }
 
     /// <summary>This node is about to leave: its programs hold nothing any more, and will not.</summary>
     public void Leave(Effects effects)
     {
         _isLeaving = true;
+        BeginDeferred(effects);
         foreach (var (number, hold) in _holds.ToArray())
         {
             End(number, hold, StateOutcome.Unavailable, effects);
@@ -45,6 +71,7 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     /// <summary>A program wants no more answers, or has ended.</summary>
     public void End(ClientCall call, Effects effects)
     {
+        _deferred.RemoveAll(each => each.Call == call);
         foreach (var (number, hold) in _holds.ToArray())
         {
             if (hold.Call != call) continue;
@@ -76,24 +103,37 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     }
 
     /// <summary>
-    /// Takes back what programs hold whose nodes are out of the view, or were cut off. A node that leaves in good order
-    /// gives back itself what its programs hold: that it runs no resources any more says nothing of them.
+    /// Takes back what the clients of nodes outside the view hold: exclusive entries once their tenure is over, and all
+    /// else at once. Watchers see the reason, so a node that is not fenced counts as left first.
     /// </summary>
-    public void EndLost(LogLeader leading, View view, NodeSet fenced, Effects effects)
+    public void EndLost(LogLeader leading, View view, Effects effects)
     {
-        Invariant.That(!fenced.Contains(self));
-        var actions = new List<StateAction>();
+        Invariant.That(!tenure.Fenced.Contains(self));
+        var (actions, afterwards) = (new List<StateAction>(), new List<StateAction>());
         foreach (var (node, oldest, newest, isOnlyExclusive) in machine.Holders())
         {
             var life = view.IncarnationOf(node);
-            if (life > oldest) actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: life - 1));
-            else if (fenced.Contains(node))
-                actions.Add(new StateAction(StateActionKind.NodeOver, Node: node, Life: newest));
-            else if (life == 0 && !isOnlyExclusive)
-                actions.Add(new StateAction(StateActionKind.NodeLeft, Node: node, Life: newest));
+            var over = new StateAction(StateActionKind.NodeOver, Node: node, Life: life > 0 ? life - 1 : newest);
+            if (life > oldest || tenure.Fenced.Contains(node) && tenure.IsOverFor(node))
+            {
+                actions.Add(over);
+            }
+            else if (life == 0)
+            {
+                if (!isOnlyExclusive) actions.Add(over with { Kind = StateActionKind.NodeLeft });
+                if (tenure.IsOverFor(node)) afterwards.Add(over);
+            }
         }
 
         if (actions.Count > 0) leading.Take(new StateCommand([], actions), effects);
+        if (afterwards.Count > 0) leading.Take(new StateCommand([], afterwards), effects);
+    }
+
+    private void BeginDeferred(Effects effects)
+    {
+        var deferred = _deferred.ToArray();
+        _deferred.Clear();
+        foreach (var hold in deferred) Begin(hold, effects);
     }
 
     private void Look(StateEntry? entry, Effects effects)
@@ -148,5 +188,10 @@ internal sealed class StateHolds(NodeId self, StateMachine machine, RequestsUnde
     }
 
     /// <param name="Told">What the program knows; null while its command is under way.</param>
-    private sealed record Hold(ClientCall Call, string Key, HoldState? Told);
+    private sealed record Hold(HoldEntry Request, HoldState? Told)
+    {
+        public ClientCall Call => Request.Call;
+
+        public string Key => Request.Key;
+    }
 }

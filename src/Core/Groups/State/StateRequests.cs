@@ -131,4 +131,7 @@ public enum HoldState
 /// </param>
 /// <param name="Outcome">Why the request is over.</param>
 [Wire(10, 21), Since(2)]
-public sealed partial record HoldTold(HoldState State, ulong Token, StateOutcome Outcome) : ClientAnswer;
+public sealed partial record HoldTold(HoldState State, ulong Token, StateOutcome Outcome) : ClientAnswer
+{
+    internal override bool IsRevocation => Outcome == StateOutcome.Unavailable;
+}

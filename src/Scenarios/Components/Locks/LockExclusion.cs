@@ -11,5 +11,5 @@ internal sealed class LockExclusion(IProgramTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Operators;
 
-    public string? Look() => (truth as IExactTruth)?.Locks.Offence ?? _entries.Look();
+    public string? Look() => (truth as IExactTruth)?.Locks.Look() ?? _entries.Look();
 }

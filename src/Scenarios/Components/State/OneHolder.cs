@@ -2,8 +2,8 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// No two programs hold an exclusive entry at once. A program holds it from the moment in which it is told so until
-/// it gives the entry back, is told that it has lost it, or cannot run any more. Without fencing a lost node counts as
-/// off while its programs go on; then only their tokens tell them apart.
+/// it gives the entry back, is told that it has lost it, or cannot run any more.
+/// <see cref="HolderExemptions"/> has the cases in which only their tokens tell two holders apart.
 /// </summary>
 internal sealed class OneHolder(IProgramTruth truth)
 {
@@ -11,8 +11,9 @@ internal sealed class OneHolder(IProgramTruth truth)
 
     public string? Look()
     {
-        foreach (var (key, holders) in truth.Holders)
+        foreach (var (key, all) in truth.Holders)
         {
+            var holders = all.FindAll(each => !truth.MayRevokeLate(each.Node));
             foreach (var (node, token) in holders)
             {
                 var last = _tokens.GetValueOrDefault(key);
@@ -21,7 +22,7 @@ internal sealed class OneHolder(IProgramTruth truth)
                 _tokens[key] = Math.Max(last, token);
             }
 
-            if (holders.Count > 1 && truth.Cluster.Properties.FencingEnabled)
+            if (holders.Count > 1 && !HolderExemptions.IsUnfencedPair(truth.Cluster))
                 return $"programs on {string.Join(" and ", holders.Select(each => truth.Cluster.NameOf(each.Node)))} "
                     + $"hold '{key}' at once";
         }

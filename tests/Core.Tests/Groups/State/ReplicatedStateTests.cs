@@ -117,7 +117,7 @@ public sealed class ReplicatedStateTests
     [Fact]
     public void An_exclusive_entry_of_a_lost_node_is_free_only_when_that_node_is_off()
     {
-        var cluster = Formed(3);
+        var cluster = TestProgram.Formed(3);
         var first = cluster.Nodes[0].Hold("lock", "x", true);
         cluster.RunSeconds(1);
         var second = cluster.Nodes[1].Hold("lock", "y", true);

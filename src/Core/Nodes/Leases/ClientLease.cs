@@ -1,0 +1,192 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// The lease under which the clients of a node hold locks and leads, in clusters where a lost node may keep running
+/// (paper 4.4.3 and 4.5). A majority of the votes renews it, and a member grants it only within its own view. The next
+/// majority shares a node with that one, so it knows when the lease of a lost node has expired.
+/// </summary>
+/// <remarks>
+/// The holder counts from its request, and a grantor counts a quarter more from its grant. That quarter covers clocks
+/// of different speed, and is the time that a client has to stop.
+/// </remarks>
+internal sealed class ClientLease(NodeId self, ClusterConfiguration configuration) : IComponent
+{
+    private const int Tokens = 3;
+    private const int RequestsPerLease = 8;
+
+    private readonly Peer[] _peers = new Peer[NodeSet.Capacity];
+    private MajorityRule _majority = new(configuration.Nodes);
+    private NodeSet _members = configuration.MemberNodes;
+    private QuorumDecided? _decided;
+    private NodeSet _knownOff;
+    private NodeSet _expired;
+    private ClientLeaseRenewed? _lease;
+
+    // The last view in which a majority has renewed the lease.
+    private ViewId _confirmedIn;
+
+    public static ComponentKind Kind { get; } = new("client-lease", "majority", 37)
+    {
+        IsNeeded = cluster => !cluster.Properties.FencingEnabled
+            || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Overlaps(cluster.MemberNodes)),
+        HearsLate = true,
+        Create = node => new ClientLease(node.Self, node.Configuration),
+        Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
+        Hears = [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured)],
+        Raises = [typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(PeerLeasesExpired)],
+    };
+
+    private TimeSpan Length => new(configuration.Timing.Token.Ticks * Tokens);
+
+    public void Step(in Input input, Effects effects)
+    {
+        var now = input.Now;
+        if (now >= _lease?.Until) End(effects);
+        switch (input.Event)
+        {
+            case ClientLeaseWanted wanted when wanted.View.CompareTo(_decided?.View.Id ?? ViewId.None) >= 0:
+                _peers[input.From.Index].Request = wanted;
+                Grant(now, input.From, effects);
+                break;
+            case ClientLeaseGranted granted when granted.View == _decided?.View.Id:
+                // The clock of a suspended machine has missed the end of the lease.
+                if (granted.ExpiredIn.CompareTo(_confirmedIn) > 0) End(effects);
+                OnGranted(now, input.From, new Instant(granted.Until), effects);
+                break;
+            case LeaseRenewalDue due:
+                effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
+                Request(now, effects);
+                break;
+            case QuorumDecided decided:
+                OnQuorumDecided(now, decided, effects);
+                break;
+            case NodesKnownOff off when off.Nodes != _knownOff:
+                _knownOff = off.Nodes;
+                Request(now, effects);
+                break;
+            case VotesChanged { Configuration: var voters }:
+                (_majority, _members) = (new MajorityRule(voters.Nodes), voters.MemberNodes);
+                break;
+            case Reconfigured changed:
+                configuration = changed.Next;
+                break;
+            case Started:
+                effects.Raise(new ClientLeaseEnded());
+                // The last incarnation may have granted leases just before it ended.
+                foreach (var node in _members) Promise(now, node, Length);
+                effects.After(TimeSpan.Zero, new LeaseRenewalDue());
+                break;
+        }
+    }
+
+    private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
+    {
+        var (view, before) = (decided.View, _decided?.View);
+        _decided = decided;
+        if (view.Id != before?.Id)
+        {
+            (_knownOff, _expired) = (NodeSet.Empty, NodeSet.Empty);
+            foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
+            // Here a lost node may have renewed its lease without this one.
+            if (before is not null && (IsOldLevel(before) || !_majority.IsQuorate(view.Nodes)))
+                foreach (var node in before.Nodes - view.Nodes)
+                    Promise(now, node, Length);
+        }
+
+        if (IsOldLevel(view) && !decided.Quorate) End(effects);
+        Request(now, effects);
+        // A request can overtake its view.
+        foreach (var node in view.Nodes - self) Grant(now, node, effects);
+    }
+
+    private void Request(Instant now, Effects effects)
+    {
+        if (_decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
+        var expired = NodeSet.Empty;
+        foreach (var node in _members - view.Nodes)
+        {
+            if (now < _peers[node.Index].PromisedUntil) continue;
+            expired += node;
+            _peers[node.Index].ExpiredIn = view.Id;
+        }
+
+        var wanted = _peers[self.Index].Request = new ClientLeaseWanted(view.Id, (now + Length).Ticks, Length, expired);
+        if (!IsOldLevel(view)) effects.Send(view.Nodes - self, wanted);
+        OnGranted(now, self, now + Length, effects);
+        ReportExpired(view, effects);
+    }
+
+    private void Grant(Instant now, NodeId to, Effects effects)
+    {
+        if (_peers[to.Index].Request is not { } wanted || wanted.View != _decided?.View.Id) return;
+        Promise(now, to, wanted.Length);
+        effects.Send(to, new ClientLeaseGranted(wanted.View, wanted.Until, _peers[to.Index].ExpiredIn));
+        ReportExpired(_decided.View, effects);
+    }
+
+    private void Promise(Instant now, NodeId to, TimeSpan length)
+    {
+        var until = now + new TimeSpan(length.Ticks + length.Ticks / 4);
+        if (!(_peers[to.Index].PromisedUntil > until)) _peers[to.Index].PromisedUntil = until;
+    }
+
+    private void OnGranted(Instant now, NodeId by, Instant until, Effects effects)
+    {
+        Invariant.That(_decided is not null);
+        var (view, grantors) = (_decided.View, NodeSet.Empty);
+        if (until <= now || until <= _peers[by.Index].GrantedUntil) return;
+        _peers[by.Index].GrantedUntil = until;
+        if (_lease?.View == view.Id && until <= _lease.Until) return;
+        foreach (var node in view.Nodes)
+            if (_peers[node.Index].GrantedUntil >= until)
+                grantors += node;
+        if (!AreEnough(grantors, view)) return;
+        if (_majority.IsQuorate(view.Nodes)) _confirmedIn = view.Id;
+        // No other node can take the locks of the only member, however long that is frozen.
+        if (_members.Count == 1) until = new Instant(long.MaxValue);
+        else effects.After(until - now, new LeaseEndDue());
+        effects.Raise(_lease = new ClientLeaseRenewed(view.Id, until));
+    }
+
+    private void ReportExpired(View view, Effects effects)
+    {
+        var before = _expired;
+        foreach (var lost in _members - view.Nodes - before)
+        {
+            var reporters = NodeSet.Empty;
+            foreach (var node in view.Nodes)
+                if (_peers[node.Index].Request is { } last && last.View == view.Id && last.Expired.Contains(lost))
+                    reporters += node;
+            if (AreEnough(reporters, view)) _expired += lost;
+        }
+
+        if (_expired != before) effects.Raise(new PeerLeasesExpired(view.Id, _expired));
+    }
+
+    private void End(Effects effects)
+    {
+        if (_lease is not null) effects.Raise(new ClientLeaseEnded());
+        _lease = null;
+    }
+
+    /// <summary>Both nodes of a pair have quorum when their link is cut, and fencing decides between them.</summary>
+    private bool MayAct(View view) => _majority.IsQuorate(view.Nodes) || !configuration.Properties.FencingEnabled
+        || (view.Nodes | _knownOff).Contains(_members);
+
+    private bool AreEnough(NodeSet nodes, View view) =>
+        IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes);
+
+    /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its own view.</summary>
+    private static bool IsOldLevel(View view) => view.Level < ClientLeaseWanted.Level;
+
+    /// <param name="Request">Its last one.</param>
+    /// <param name="GrantedUntil">The end of the lease that it has granted to this node in this view.</param>
+    /// <param name="PromisedUntil">Until then it may rely on a grant of this node.</param>
+    /// <param name="ExpiredIn">See <see cref="ClientLeaseGranted.ExpiredIn"/>.</param>
+    private record struct Peer(
+        ClientLeaseWanted? Request, Instant? GrantedUntil, Instant? PromisedUntil, ViewId ExpiredIn);
+}

@@ -1,0 +1,79 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// The one rule for all that clients hold exclusively (paper 4.5): whether those of this node may hold something, and
+/// whether those of a lost node still may. A component that grants such things passes each input to it first.
+/// </summary>
+internal sealed class Tenure(ComponentContext context)
+{
+    // Set before the first view, in a cluster that runs the component for leases.
+    private bool _needsLease;
+    private ClientLeaseRenewed? _lease;
+    private ViewId _view;
+    private NodeSet _left;
+    private NodeSet _expired;
+
+    /// <summary>What that component has to hear.</summary>
+    public static IReadOnlyList<Type> Events { get; } =
+    [
+        typeof(QuorumDecided), typeof(NodesKnownOff), typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded),
+        typeof(PeerLeasesExpired),
+    ];
+
+    /// <summary>The clients of this node may hold something.</summary>
+    public bool IsValid => !_needsLease || _lease is not null;
+
+    /// <summary>The members of the present view have passed on nothing that these clients hold.</summary>
+    public bool IsConfirmed => !_needsLease || _lease?.View == _view;
+
+    /// <summary>The nodes outside the view that a device or an operator has confirmed as fenced.</summary>
+    public NodeSet Fenced { get; private set; }
+
+    /// <summary>Whether the clients of that node outside the view have ended, or were told of their loss.</summary>
+    public bool IsOverFor(NodeId node)
+    {
+        // A node revokes everything before it leaves, and is removed only when it is off.
+        if (_left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
+        return (Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled)
+            && (_expired.Contains(node) || !_needsLease);
+    }
+
+    public TenureChange Take(in Input input)
+    {
+        // After a freeze other inputs can come before the timer of the lease.
+        var hasEnded = input.Now >= _lease?.Until || input.Event is ClientLeaseEnded && IsValid;
+        if (hasEnded) (_lease, _needsLease) = (null, true);
+        switch (input.Event)
+        {
+            case QuorumDecided { View.Id: var view } when view != _view:
+                (_view, _left, Fenced, _expired) = (view, NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
+                break;
+            case NodesKnownOff off:
+                (_left, Fenced) = (off.Nodes - off.Fenced, off.Fenced);
+                break;
+            case PeerLeasesExpired expired when expired.View == _view:
+                _expired = expired.Nodes;
+                break;
+            case ClientLeaseRenewed renewed when !hasEnded && input.Now < renewed.Until:
+                var isNew = renewed.View != _lease?.View;
+                _lease = renewed;
+                return isNew ? TenureChange.Confirmed : TenureChange.None;
+        }
+
+        return hasEnded ? TenureChange.Ended : TenureChange.None;
+    }
+}
+
+internal enum TenureChange
+{
+    None,
+
+    /// <summary>This node has a lease again, or its first one in a view.</summary>
+    Confirmed,
+
+    /// <summary>The clients of this node lose what they hold, before the input is handled.</summary>
+    Ended,
+}

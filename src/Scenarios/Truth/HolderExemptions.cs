@@ -1,0 +1,23 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The two cases in which S7 allows a second holder, because only the token can protect.</summary>
+public static class HolderExemptions
+{
+    /// <summary>The length of a lease. A clock that stood still needs so long to notice its end.</summary>
+    private const int Tokens = 3;
+
+    /// <summary>"Unfenced pair": nothing decides between two nodes that each have quorum.</summary>
+    public static bool IsUnfencedPair(ClusterConfiguration cluster) =>
+        cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled;
+
+    /// <summary>"Frozen node": it keeps its power when it is fenced, and could not tell its clients in time.</summary>
+    /// <param name="ticksSinceFrozen">Since its daemon or clock last stood still or was slow; null for never.</param>
+    public static bool IsFrozenNode(ClusterConfiguration cluster, long? ticksSinceFrozen) =>
+        ticksSinceFrozen <= Tokens * cluster.Timing.Token.Ticks && HasLeases(cluster);
+
+    /// <summary>Whether a lost node may keep running, so that its clients hold their locks under a lease.</summary>
+    public static bool HasLeases(ClusterConfiguration cluster) =>
+        !cluster.Properties.FencingEnabled || cluster.Fencing.Any(device => device.LeavesPower);
+}
