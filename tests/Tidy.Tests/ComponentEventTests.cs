@@ -12,6 +12,9 @@ namespace Ocf.Tests;
 /// </summary>
 public sealed class ComponentEventTests
 {
+    /// <summary>This class hears for each component that makes one, and not for that of its folder.</summary>
+    private const string SharedListener = "Tenure";
+
     /// <summary>These come to the component that they are for, whatever it declares.</summary>
     private static readonly Type[] Addressed =
     [
@@ -60,7 +63,10 @@ public sealed class ComponentEventTests
     }
 
     private static IEnumerable<string> Heard(string folder) =>
-        from tree in In(folder)
+        from tree in ProductCode.Trees
+        where Path.GetFileName(tree.FilePath) == $"{SharedListener}.cs"
+            ? In(folder).Any(user => user.ToString().Contains($"new {SharedListener}(", StringComparison.Ordinal))
+            : Path.GetDirectoryName(tree.FilePath) == folder
         from type in Patterns(tree)
         where IsRouted(type)
         select type.Name;

@@ -44,10 +44,13 @@ internal sealed class Tenure(ComponentContext context)
     public TenureChange Take(in Input input)
     {
         // After a freeze other inputs can come before the timer of the lease.
-        var hasEnded = input.Now >= _lease?.Until || input.Event is ClientLeaseEnded && IsValid;
-        if (hasEnded) (_lease, _needsLease) = (null, true);
+        var hasEnded = input.Now >= _lease?.Until;
+        if (hasEnded) _lease = null;
         switch (input.Event)
         {
+            case ClientLeaseEnded when IsValid:
+                (_lease, _needsLease) = (null, true);
+                return TenureChange.Ended;
             case QuorumDecided { View.Id: var view } when view != _view:
                 (_view, _left, Fenced, _expired) = (view, NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
                 break;
