@@ -14,19 +14,8 @@ internal static class CampaignFile
         var shard = report.Shard;
         var name = shard == Shard.Whole ? Whole : $"explore-{shard.Index}-of-{shard.Count}.json";
         var path = Path.Combine(folder, name);
-        var unfinished = path + ".unfinished";
-        try
-        {
-            Directory.CreateDirectory(folder);
-            // A program that collects the shards must never meet half of one.
-            using (var stream = File.Create(unfinished)) CampaignJson.Write(report, stream);
-            File.Move(unfinished, path, overwrite: true);
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
-        }
-
+        // A program that collects the shards must never meet half of one.
+        WholeFile.Write(path, stream => CampaignJson.Write(report, stream));
         return path;
     }
 

@@ -31,20 +31,8 @@ internal static class TraceFiles
         terminal.Error.WriteLine($"wrote {path}");
     }
 
-    public static void Write(string path, RunTrace trace)
-    {
-        var unfinished = path + ".unfinished";
-        try
-        {
-            if (Path.GetDirectoryName(path) is { Length: > 0 } folder) Directory.CreateDirectory(folder);
-            using (var stream = File.Create(unfinished)) TraceWriter.Write(trace, stream);
-            File.Move(unfinished, path, overwrite: true);
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
-        }
-    }
+    public static void Write(string path, RunTrace trace) =>
+        WholeFile.Write(path, stream => TraceWriter.Write(trace, stream));
 
     /// <summary>What begins like a trace was meant to be one.</summary>
     public static bool IsTrace(string path)

@@ -53,16 +53,6 @@ internal static class FormatCommand
     private static void Write(string path, string text)
     {
         var target = File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? path;
-        var unfinished = target + ".unfinished";
-        try
-        {
-            File.Copy(target, unfinished, overwrite: true); // With its permissions.
-            File.WriteAllText(unfinished, text);
-            File.Move(unfinished, target, overwrite: true);
-        }
-        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
-        {
-            throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
-        }
+        WholeFile.Write(target, stream => stream.Write(System.Text.Encoding.UTF8.GetBytes(text)));
     }
 }
