@@ -68,8 +68,11 @@ public sealed class PromiseJudge
     public void Fail(string why) => Record(StepsTestbed.Wait, why);
 
     /// <summary>Of each promise that the scenario expects, and of a wait that was in vain.</summary>
+    public IReadOnlyList<PromiseResult> Results() => Results(isCutShort: false);
+
+    /// <inheritdoc cref="Results()"/>
     /// <param name="isCutShort">The run has reached its limit after the last fault.</param>
-    public IReadOnlyList<PromiseResult> Results(bool isCutShort = false)
+    public IReadOnlyList<PromiseResult> Results(bool isCutShort)
     {
         var results = new List<PromiseResult>();
         foreach (var promise in _expect.Promises)

@@ -9,7 +9,7 @@ namespace Ocf.Scenarios;
 public interface IExactTruth : IProgramTruth
 {
     /// <summary>How long the actions of the resource agents take.</summary>
-    AgentModels Agents { get; }
+    AgentModels Agents => new();
 
     /// <summary>What programs have been told of their locks.</summary>
     LockLedger Locks { get; }
