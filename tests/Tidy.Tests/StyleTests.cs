@@ -72,6 +72,13 @@ public sealed partial class StyleTests
         select $"{source.Path} holds {types[0]}",
         "A file with one type bears its name, but for the events and records of a component:");
 
+    [Fact]
+    public void No_file_is_synced_without_a_check() => SourceTree.AssertNone(
+        from source in SourceTree.Product
+        where source.Path != "src/Real/Platform/DurableFile.cs" && source.Lines.Any(Sync().IsMatch)
+        select source.Path,
+        ".NET drops the errors of fsync. Use DurableFile:");
+
     private static IEnumerable<string> Types(SourceFile source) => source.Syntax
         .DescendantNodes(outer => outer is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax)
         .OfType<BaseTypeDeclarationSyntax>()
@@ -90,6 +97,9 @@ public sealed partial class StyleTests
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]
     private static partial Regex Later();
+
+    [GeneratedRegex(@"[fF]lushToDisk|\.Flush\(true|Libc\.Sync\b")]
+    private static partial Regex Sync();
 
     [GeneratedRegex(@"^//\s*([{}]|.*(;|\)\s*\{)\s*$)")]
     private static partial Regex DeadCode();

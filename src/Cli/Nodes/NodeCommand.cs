@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Ocf.Configuration;
+using Ocf.Kernel;
 using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -32,9 +33,12 @@ internal static class NodeCommand
         var fences = new Option<string?>("--fence-agents") { Description = "Where fence agents are" };
         var patience = SecondsOption.Create("--stop-timeout", "Seconds that a clean stop may take");
         var ordinary = new Option<bool>("--no-realtime") { Description = "Run at ordinary priority" };
+        var level = NumberOption.Optional(
+            "--max-protocol-level", "N", "Offer no newer level, so that an upgrade can be taken back",
+            ProtocolLevel.Oldest, ProtocolLevel.Newest);
         var command = new Command("run", "Run this machine's node until it is told to stop")
         {
-            config, node, data, socket, format, root, fences, patience, ordinary,
+            config, node, data, socket, format, root, fences, patience, ordinary, level,
         };
         command.SetAction(parsed =>
         {
@@ -51,6 +55,7 @@ internal static class NodeCommand
                     FenceAgentFolder = parsed.GetValue(fences) ?? usual.FenceAgentFolder,
                     StopTimeout = TimeSpan.FromSeconds(parsed.GetValue(patience)),
                     Realtime = !parsed.GetValue(ordinary),
+                    MaxProtocolLevel = parsed.GetValue(level) ?? usual.MaxProtocolLevel,
                 },
                 Read,
                 Console.OpenStandardError());
@@ -79,7 +84,7 @@ internal static class NodeCommand
             {
                 ClusterKey.Create(file);
             }
-            catch (IOException fault)
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
             {
                 throw new CommandFailure(ExitCode.CannotCreate, fault.Message);
             }

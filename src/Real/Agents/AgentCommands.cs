@@ -94,7 +94,7 @@ internal sealed class AgentCommands
     private static void Keep(string path, byte[] content)
     {
         if (!File.Exists(path) || !File.ReadAllBytes(path).AsSpan().SequenceEqual(content))
-            AtomicFile.Write(path, content);
+            DurableFile.Replace(path, content);
     }
 
     private static byte[] Text(string line) => System.Text.Encoding.UTF8.GetBytes(line + "\n");

@@ -23,6 +23,9 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
 
     /// <summary>Whether this process inherits the orphans of its machine and must collect them.</summary>
     public bool AdoptsOrphans { get; init; }
+
+    /// <summary>The protocol levels that the node offers.</summary>
+    public LevelRange Speaks { get; init; } = LevelRange.Ours;
 }
 
 /// <summary>Why a node ended by itself.</summary>
@@ -72,7 +75,8 @@ internal sealed class RealNode : IDisposable
         Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
         _carrier = WatchCarrier(place.EndPoints);
         if (events is not null) Network.Refused.Told += events.OnPacketsRefused;
-        _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable);
+        Migration = new StoreMigration(configuration, self);
+        _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable, Migration);
         var notes = new ChildNotes(place.DataDirectory);
         EndedLeftovers = notes.EndLeft();
         _children = new ChildRunner(place.AdoptsOrphans, notes);
@@ -95,7 +99,7 @@ internal sealed class RealNode : IDisposable
         };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
-        _host = new NodeHost(self, Stack, ports, _voice);
+        _host = new NodeHost(self, Stack, ports, _voice) { Speaks = place.Speaks };
         _removal = new NodeRemoval(Stack, _host.OnCommand);
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         _voice.Failed += reason => End(NodeEnd.Store, $"agents cannot keep attributes: {reason}");
@@ -132,6 +136,8 @@ internal sealed class RealNode : IDisposable
     public ClientPort Clients { get; }
 
     public int TornBytes => _disk.TornBytes;
+
+    public StoreMigration Migration { get; }
 
     /// <summary>Agents of the last life that still ran, and were killed.</summary>
     public int EndedLeftovers { get; }

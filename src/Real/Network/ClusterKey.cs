@@ -64,19 +64,7 @@ public sealed record ClusterKey
     }
 
     /// <summary>Makes a new key file that only its owner can read. Never replaces one.</summary>
-    public static void Create(string path)
-    {
-        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.Write,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        };
-        using var file = new FileStream(path, options);
-        file.Write(RandomNumberGenerator.GetBytes(MinBytes));
-        file.Flush(flushToDisk: true);
-    }
+    public static void Create(string path) => DurableFile.Create(path, RandomNumberGenerator.GetBytes(MinBytes));
 
     /// <summary>The place of a key among <see cref="Known"/>; -1 if it is none of them.</summary>
     internal int IndexOf(ClusterKey other) =>

@@ -24,6 +24,8 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     /// <summary>The change that should have replaced this content of the cluster file; null if there is none.</summary>
     public NextConfiguration? ReadInsteadOf(ReadOnlySpan<byte> content)
     {
+        // The first change may have failed between its two files.
+        if (!File.Exists(_agreed)) return null;
         if (!File.Exists(_outdated) || !content.SequenceEqual(File.ReadAllBytes(_outdated))) return null;
         var (number, text) = ReadAgreed();
         return ConfigurationChange.Parse(text) is { } change
@@ -44,18 +46,20 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
         var why = default(string);
         var target = Path.GetFullPath(
             File.ResolveLinkTarget(clusterFile, returnFinalTarget: true)?.FullName ?? clusterFile);
+        // If only the sync of the directory fails, the file shows the new content and a crash brings this one back.
+        var former = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {
-            AtomicFile.Write(target, content);
-            File.Delete(_outdated);
+            DurableFile.Replace(target, content);
+            DurableFile.Delete(_outdated);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            AtomicFile.Write(_outdated, File.ReadAllBytes(target));
+            DurableFile.Replace(_outdated, former);
             why = fault.Message;
         }
 
-        AtomicFile.Write(
+        DurableFile.Replace(
             _agreed, System.Text.Encoding.UTF8.GetBytes($"{number.ToString(CultureInfo.InvariantCulture)} {text}"));
         return why;
     }

@@ -15,7 +15,7 @@ internal sealed class DataDirectory : IDisposable
         if (File.Exists(path)) throw new ConfigurationFault($"{path}: this is a file; a node needs a directory");
         try
         {
-            Directory.CreateDirectory(path);
+            DurableFile.CreateDirectory(path);
             if (!OperatingSystem.IsWindows())
                 File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
             _lock = new FileStream(lockFile, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Real;
 
@@ -42,12 +43,11 @@ internal sealed class NodeLife(
             AgentRoot = options.AgentRoot,
             FenceAgentFolder = options.FenceAgentFolder,
             AdoptsOrphans = Environment.ProcessId == 1,
+            Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
         };
         using var node = new RealNode(configuration, self, place, events);
+        LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
-        if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
-        if (node.EndedLeftovers > 0)
-            log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
         var follower = new ConfigurationFollower(options, read, node, files, log, file);
         var commands = new ControlCommands(node, events, () => follower.Running, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
@@ -82,6 +82,16 @@ internal sealed class NodeLife(
 
     private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>
         new(access, fault => log.Error("config", fault));
+
+    private void LogStart(RealNode node, NodeLog log)
+    {
+        foreach (var line in node.Migration.Report) log.Notice("store", line);
+        if (node.TornBytes > 0) log.Notice("store", $"cut {node.TornBytes} bytes of a write that a crash had torn");
+        if (node.EndedLeftovers > 0)
+            log.Notice("start", $"killed {node.EndedLeftovers} agents that the last process of this node left running");
+        if (options.MaxProtocolLevel is < ProtocolLevel.Newest and var level)
+            log.Notice("start", $"--max-protocol-level limits this node to level {level}; omit it for a newer level");
+    }
 
     private void Listen(RealNode node, NodeEvents events, ConfigurationFollower follower, NodeLog log)
     {

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Real;
 
@@ -22,6 +23,9 @@ public sealed record NodeProcessOptions(
 
     /// <summary>Whether the node's threads run before ordinary ones, where the system lets them.</summary>
     public bool Realtime { get; init; } = true;
+
+    /// <summary>The node offers no newer level, so the cluster can still go back to the release of this one.</summary>
+    public int MaxProtocolLevel { get; init; } = ProtocolLevel.Newest;
 
     /// <summary>Writes the cluster as a CIB, for <c>ocf simulate</c>; null if the program cannot.</summary>
     public Func<Resources.Scheduling.SchedulerInput, string>? WriteCib { get; init; }

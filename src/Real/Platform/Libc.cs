@@ -49,6 +49,9 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     public static partial int Sync(int descriptor);
 
+    [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int Rename(string from, string to);
+
     [LibraryImport("libc", EntryPoint = "pipe2", SetLastError = true)]
     public static partial int Pipe(Span<int> ends, int flags);
 
@@ -97,17 +100,6 @@ internal static partial class Libc
         Span<byte> info = stackalloc byte[128];
         info.Clear();
         return WaitId(all, 0, info, exited | keep | WaitNoHang) == 0 ? BitConverter.ToInt32(info[processAt..]) : 0;
-    }
-
-    /// <summary>Makes every entry of a directory that was created or renamed before durable.</summary>
-    public static void SyncDirectory(string path)
-    {
-        var descriptor = Open(path, ReadOnly | CloseOnExec);
-        if (descriptor < 0) throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
-        var failed = Sync(descriptor) != 0;
-        var reason = Marshal.GetLastPInvokeErrorMessage();
-        _ = Close(descriptor);
-        if (failed) throw new IOException($"{path}: fsync: {reason}");
     }
 
     [StructLayout(LayoutKind.Sequential)]

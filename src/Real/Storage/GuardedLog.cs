@@ -19,17 +19,22 @@ internal sealed class GuardedLog(string path) : IDisposable
     {
         if (OperatingSystem.IsLinux()) _file.Lock(0, 0);
         var (lines, length) = (new LineReader(_file, MaxLine), 0L);
+        byte[] last = [];
         while (await lines.ReadAsync(default).ConfigureAwait(false) is { } line)
         {
             if (_guard.Judge(Encoding.UTF8.GetString(line), out _guard) is { } why)
                 throw new IOException($"{path} is damaged or no storage, at byte {length}: {why}");
-            length += line.Length + 1;
+            last = [.. line, (byte)'\n'];
+            length += last.Length;
         }
 
         if (length == 0 && _file.Length > 0) throw new IOException($"{path} has other data; name a new file");
         // A line that a crash has torn was never acknowledged.
         _file.SetLength(length);
-        Libc.SyncDirectory(Path.GetDirectoryName(_file.Name) ?? "/");
+        // The last line may be in the page cache only, if its sync failed or never ran.
+        _file.Position = length - last.Length;
+        DurableFile.Write(_file, last);
+        DurableFile.SyncEntry(path);
     }
 
     /// <returns><c>ok</c> and the state, once the request is durable; or <c>refused:</c> and the reason.</returns>
@@ -43,8 +48,7 @@ internal sealed class GuardedLog(string path) : IDisposable
             if (request == "query") return $"ok {_guard}";
             if (_guard.Judge(request, out var next) is { } why) return $"refused: {why}";
             _isBroken = true;
-            _file.Write([.. line, (byte)'\n']);
-            _file.Flush(flushToDisk: true);
+            DurableFile.Write(_file, [.. line, (byte)'\n']);
             (_guard, _isBroken) = (next, false);
             return $"ok {_guard}";
         }

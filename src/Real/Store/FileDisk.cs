@@ -31,8 +31,13 @@ public sealed class FileDisk : IDisk, IDisposable
     /// <param name="codec">Reads what the components of this node keep.</param>
     /// <param name="durable">Called on the disk's thread with the last number that is safe.</param>
     public FileDisk(string directory, Codec codec, Action<long> durable)
+        : this(directory, codec, durable, null)
     {
-        _files = Open(directory);
+    }
+
+    internal FileDisk(string directory, Codec codec, Action<long> durable, StoreMigration? migration)
+    {
+        _files = Open(directory, migration);
         _durable = durable;
         _thread = new Thread(Loop) { Name = "disk", IsBackground = true };
         Recovered = Decode(directory, codec);
@@ -75,11 +80,11 @@ public sealed class FileDisk : IDisk, IDisposable
         _files.Dispose();
     }
 
-    private static RecordFiles Open(string directory)
+    private static RecordFiles Open(string directory, StoreMigration? migration)
     {
         try
         {
-            return new RecordFiles(directory);
+            return new RecordFiles(directory, migration);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -12,7 +12,7 @@ namespace Ocf.Real;
 /// <remarks>
 /// Header: magic 8, version 4, crc 4. Batch: mark 4, length 4, crc 4 of all that follows, number 8, changes. Change:
 /// tag 4, key 8, length 4, then the record's bytes; or, where records are deleted, length -1, then the last key 8.
-/// Little endian.
+/// Little endian. Format 1 is only read, and differs in its changes: tag 1, key 4, length 4, then the bytes.
 /// </remarks>
 internal static class Journal
 {
@@ -59,10 +59,10 @@ internal static class Journal
     /// <summary>Reads a whole file. What follows the last good batch is torn, unless it proves to be damage.</summary>
     public static JournalContent Read(string path, ReadOnlySpan<byte> file)
     {
-        CheckHeader(path, file);
+        var version = ReadVersion(path, file);
         var batches = new List<JournalBatch>();
         var at = HeaderLength;
-        while (TryReadBatch(file[at..], out var batch))
+        while (TryReadBatch(file[at..], version, out var batch))
         {
             batches.Add(batch);
             at += batch.Length;
@@ -71,27 +71,28 @@ internal static class Journal
         var last = batches.Count == 0 ? 0 : batches[^1].Number;
         for (var later = at + 1; later + BatchHeader <= file.Length; later++)
         {
-            if (!TryReadBatch(file[later..], out var batch) || batch.Number <= last) continue;
+            if (!TryReadBatch(file[later..], version, out var batch) || batch.Number <= last) continue;
             throw new StoreFault(
                 $"{path}: damaged at byte {at}: batch {last + 1} is lost, but batch {batch.Number} at byte {later} " +
                 "is whole. The disk lost what it had confirmed. Move the data directory away to join as a new node.");
         }
 
-        return new JournalContent(batches, at);
+        return new JournalContent(version, batches, at);
     }
 
-    private static void CheckHeader(string path, ReadOnlySpan<byte> file)
+    private static uint ReadVersion(string path, ReadOnlySpan<byte> file)
     {
         if (file.Length < HeaderLength || BinaryPrimitives.ReadUInt64LittleEndian(file) != Magic)
             throw new StoreFault($"{path}: this is not a store of ours");
         var version = BinaryPrimitives.ReadUInt32LittleEndian(file[8..]);
         if (BinaryPrimitives.ReadUInt32LittleEndian(file[12..]) != Crc32.HashToUInt32(file[..12]))
             throw new StoreFault($"{path}: damaged at byte 0: the header's checksum is wrong");
-        if (version != Version)
-            throw new StoreFault($"{path}: format {version}, this program reads {Version}; run a newer one");
+        if (version is 0 or > Version)
+            throw new StoreFault($"{path}: format {version}, this program reads 1 to {Version}; run a newer one");
+        return version;
     }
 
-    private static bool TryReadBatch(ReadOnlySpan<byte> from, out JournalBatch batch)
+    private static bool TryReadBatch(ReadOnlySpan<byte> from, uint version, out JournalBatch batch)
     {
         batch = default;
         if (from.Length < BatchHeader || BinaryPrimitives.ReadUInt32LittleEndian(from) != Mark) return false;
@@ -102,11 +103,25 @@ internal static class Journal
         var changes = new List<StoreChange>();
         for (var rest = body[8..]; rest.Length > 0;)
         {
-            if (!TryReadChange(ref rest, out var change)) return false;
+            var isRead = version == 1 ? TryReadFormat1(ref rest, out var change) : TryReadChange(ref rest, out change);
+            if (!isRead) return false;
             changes.Add(change);
         }
 
         batch = new JournalBatch(BinaryPrimitives.ReadInt64LittleEndian(body), length, changes);
+        return true;
+    }
+
+    private static bool TryReadFormat1(ref ReadOnlySpan<byte> rest, out StoreChange change)
+    {
+        const int header = 9;
+        change = default;
+        if (rest.Length < header) return false;
+        var size = BinaryPrimitives.ReadInt32LittleEndian(rest[5..]);
+        if (size < 0 || size > rest.Length - header) return false;
+        change = StoreChange.Write(
+            rest[0], BinaryPrimitives.ReadUInt32LittleEndian(rest[1..]), rest.Slice(header, size).ToArray());
+        rest = rest[(header + size)..];
         return true;
     }
 
@@ -131,4 +146,4 @@ internal readonly record struct JournalBatch(long Number, int Length, List<Store
 
 /// <param name="Batches">The good batches.</param>
 /// <param name="GoodLength">Where the torn rest of the file begins; its length if nothing is torn.</param>
-internal sealed record JournalContent(List<JournalBatch> Batches, int GoodLength);
+internal sealed record JournalContent(uint Version, List<JournalBatch> Batches, int GoodLength);

@@ -11,23 +11,40 @@ namespace Ocf.Real;
 /// <remarks>
 /// A snapshot replaces the old one by write, fsync, rename, fsync of the directory; only then is the journal emptied
 /// the same way. A crash between the two leaves batches in the journal that the snapshot has: their numbers say so.
+/// A migration is such a fold, so the rename of the snapshot is the one moment at which the format changes.
 /// </remarks>
 internal sealed class RecordFiles : IDisposable
 {
     private readonly string _directory;
-    private readonly StoredRecords _records = new();
     private readonly MemoryStream _buffer = new();
+    private StoredRecords _records = new();
     private FileStream? _journal;
     private long _batch;
     private long _snapshotLength;
 
-    public RecordFiles(string directory)
+    /// <param name="migration">Null refuses a store of format 1.</param>
+    public RecordFiles(string directory, StoreMigration? migration = null)
     {
         _directory = directory;
-        Directory.CreateDirectory(directory);
-        foreach (var leftover in new[] { Snapshot + ".new", Log + ".new" }) File.Delete(leftover);
-        if (Path.Exists(Snapshot)) ReadSnapshot();
-        ReadJournal();
+        DurableFile.CreateDirectory(directory);
+        File.Delete(Snapshot + ".new");
+        uint? snapshotVersion = Path.Exists(Snapshot) ? ReadSnapshot() : null;
+        if (!File.Exists(Log) && _batch > 0)
+            throw new StoreFault($"{Log}: missing, though there is a snapshot beside it");
+        var bytes = File.Exists(Log) ? File.ReadAllBytes(Log) : Journal.Header();
+        var journal = Journal.Read(Log, bytes);
+        var version = snapshotVersion ?? journal.Version;
+        if (journal.Version != version && journal.Batches.Exists(batch => batch.Number > _batch))
+            throw new StoreFault(
+                $"{Log}: format {journal.Version} cannot continue a snapshot of format {version}; restore both files "
+                + "from one backup");
+        foreach (var batch in journal.Batches) TakeNext(batch);
+        TornBytes = bytes.Length - journal.GoodLength;
+        if (version != Journal.Version) Migrate(migration);
+        // A batch whose sync failed or never ran is read from the page cache like any other. Only a copy is known to
+        // be on the disk.
+        if (version == Journal.Version && journal.Version == version) StartJournal(bytes.AsSpan(0, journal.GoodLength));
+        else Fold();
     }
 
     public StoredRecords Records => _records;
@@ -45,8 +62,7 @@ internal sealed class RecordFiles : IDisposable
         var journal = _journal ?? throw new StoreFault($"{Log}: closed");
         _buffer.SetLength(0);
         Journal.WriteBatch(_buffer, ++_batch, changes);
-        journal.Write(_buffer.GetBuffer(), 0, (int)_buffer.Length);
-        journal.Flush(flushToDisk: true);
+        DurableFile.Write(journal, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
         foreach (var change in changes) _records.Apply(change);
         if (_records.IsOutgrownBy(_snapshotLength + journal.Length)) Fold();
     }
@@ -60,13 +76,12 @@ internal sealed class RecordFiles : IDisposable
         _buffer.Write(Journal.Header());
         Journal.WriteBatch(_buffer, _batch, _records.Changes);
         _snapshotLength = _buffer.Length;
-        AtomicFile.Write(Snapshot, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
-        _journal?.Dispose();
-        AtomicFile.Write(Log, Journal.Header());
-        _journal = OpenJournal();
+        DurableFile.Replace(Snapshot, _buffer.GetBuffer().AsSpan(0, (int)_buffer.Length));
+        StartJournal(Journal.Header());
     }
 
-    private void ReadSnapshot()
+    /// <returns>Its format.</returns>
+    private uint ReadSnapshot()
     {
         var bytes = File.ReadAllBytes(Snapshot);
         var content = Journal.Read(Snapshot, bytes);
@@ -76,39 +91,28 @@ internal sealed class RecordFiles : IDisposable
                 "confirmed. Move the data directory away to join as a new node.");
         Take(content.Batches[0]);
         _snapshotLength = bytes.Length;
+        return content.Version;
     }
 
-    private void ReadJournal()
+    private void Migrate(StoreMigration? migration)
     {
-        if (!File.Exists(Log))
+        _records = migration?.Convert(_directory, _records)
+            ?? throw new StoreFault($"{_directory}: a store of format 1; start its node once, which migrates it");
+        foreach (var file in new[] { Snapshot, Log }.Where(File.Exists))
+            DurableFile.Replace(file + ".format-1", File.ReadAllBytes(file));
+    }
+
+    private void StartJournal(ReadOnlySpan<byte> content)
+    {
+        using (var former = _journal)
         {
-            if (_batch > 0) throw new StoreFault($"{Log}: missing, though there is a snapshot beside it");
-            AtomicFile.Write(Log, Journal.Header());
-        }
-        else
-        {
-            var bytes = File.ReadAllBytes(Log);
-            var content = Journal.Read(Log, bytes);
-            foreach (var batch in content.Batches) TakeNext(batch);
-            TornBytes = bytes.Length - content.GoodLength;
-            if (TornBytes > 0) CutTo(content.GoodLength);
+            _journal = null;
+            if (former is not null) DurableFile.Close(former);
         }
 
-        _journal = OpenJournal();
-    }
-
-    private void CutTo(int length)
-    {
-        using var file = OpenJournal();
-        file.SetLength(length);
-        file.Flush(flushToDisk: true);
-    }
-
-    private FileStream OpenJournal()
-    {
-        var file = new FileStream(Log, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
-        file.Seek(0, SeekOrigin.End);
-        return file;
+        DurableFile.Replace(Log, content);
+        _journal = new FileStream(Log, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, bufferSize: 0);
+        _journal.Seek(0, SeekOrigin.End);
     }
 
     private void TakeNext(in JournalBatch batch)

@@ -1,0 +1,151 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Changes of files that must survive a power failure. Each method returns when its change is on the disk, or throws.
+/// </summary>
+/// <remarks>
+/// .NET drops the errors of fsync and close, so these are called directly. A failed fsync is never repeated: Linux
+/// marks the lost pages as clean, and reports success the second time. Those pages stay readable until the next boot,
+/// so a process that recovers a file must write what it has read once more before it relies on that.
+/// </remarks>
+internal static class DurableFile
+{
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>Makes a file that only its owner can read. Replaces none, and leaves none if it fails.</summary>
+    public static void Create(string path, ReadOnlySpan<byte> content)
+    {
+        WriteNew(path, content, OwnerOnly);
+        OrUndo(() => SyncEntry(path), () => File.Delete(path));
+    }
+
+    /// <summary>After a crash or an exception the file has the old or the new content. Permissions stay.</summary>
+    public static void Replace(string path, ReadOnlySpan<byte> content)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        var next = path + ".new";
+        File.Delete(next);
+        WriteNew(next, content, File.Exists(path) ? File.GetUnixFileMode(path) : OwnerOnly);
+        OrUndo(() => Check(Libc.Rename(next, path), path, "rename"), () => File.Delete(next));
+        SyncEntry(path);
+    }
+
+    public static void Delete(string path)
+    {
+        if (!File.Exists(path)) return;
+        File.Delete(path);
+        SyncEntry(path);
+    }
+
+    /// <summary>Makes missing parents too. A synced file is lost with a directory whose own entry is not.</summary>
+    public static void CreateDirectory(string path)
+    {
+        path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
+        if (Directory.Exists(path)) return;
+        CreateDirectory(Path.GetDirectoryName(path) ?? "/");
+        Directory.CreateDirectory(path);
+        OrUndo(() => SyncEntry(path), () => Directory.Delete(path));
+    }
+
+    /// <summary>Writes at the position of the file. After an exception the file must not be written again.</summary>
+    public static void Write(FileStream file, ReadOnlySpan<byte> content)
+    {
+        try
+        {
+            file.Write(content);
+            file.Flush();
+        }
+        catch (ArgumentOutOfRangeException fault)
+        {
+            // This is how .NET reports EFBIG.
+            throw new IOException($"{file.Name}: write: File too large", fault);
+        }
+
+        Sync((int)file.SafeFileHandle.DangerousGetHandle(), file.Name);
+        GC.KeepAlive(file);
+    }
+
+    public static void Close(FileStream file)
+    {
+        using var handle = file.SafeFileHandle;
+        var descriptor = (int)handle.DangerousGetHandle();
+        handle.SetHandleAsInvalid();
+        // Linux releases the descriptor whatever it returns, so there is no second try.
+        Check(Libc.Close(descriptor), file.Name, "close");
+    }
+
+    /// <summary>Makes it durable that this path was created, renamed to or deleted.</summary>
+    public static void SyncEntry(string path)
+    {
+        var directory = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
+        var descriptor = Libc.Open(directory, Libc.ReadOnly | Libc.CloseOnExec);
+        Check(descriptor, directory, "open");
+        OrUndo(() => Sync(descriptor, directory), () => _ = Libc.Close(descriptor));
+        Check(Libc.Close(descriptor), directory, "close");
+    }
+
+    private static void WriteNew(string path, ReadOnlySpan<byte> content, UnixFileMode mode)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        using var file = new FileStream(path, new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.Write,
+            BufferSize = 0,
+            UnixCreateMode = OwnerOnly,
+        });
+        try
+        {
+            if (mode != OwnerOnly) File.SetUnixFileMode(file.SafeFileHandle, mode);
+            Write(file, content);
+            Close(file);
+        }
+        catch
+        {
+            Undo(() => File.Delete(path));
+            throw;
+        }
+    }
+
+    private static void Sync(int descriptor, string path)
+    {
+        int result;
+        do result = Libc.Sync(descriptor);
+        while (result < 0 && Marshal.GetLastPInvokeError() == Libc.Interrupted);
+        Check(result, path, "fsync");
+    }
+
+    private static void Check(int result, string path, string call)
+    {
+        if (result >= 0) return;
+        var reason = Marshal.GetLastPInvokeErrorMessage();
+        throw new IOException($"{path}: {call}: {reason}");
+    }
+
+    private static void OrUndo(Action step, Action undo)
+    {
+        try
+        {
+            step();
+        }
+        catch (IOException)
+        {
+            Undo(undo);
+            throw;
+        }
+    }
+
+    private static void Undo(Action undo)
+    {
+        try
+        {
+            undo();
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            // The caller reports the first error, which is the cause.
+        }
+    }
+}
