@@ -57,11 +57,12 @@ public sealed class CommandLineTests
     }
 
     [Fact]
-    public async Task The_version_is_one_line()
+    public async Task The_version_is_one_line_with_the_commit()
     {
         var run = await ProgramRun.Of("--version");
         Assert.Equal(ExitCode.Success, run.ExitCode);
-        Assert.Matches(@"^ocf \d+\.\d+\.\d+\n$", run.Output);
+        var commit = Path.Exists(Path.Combine(ProgramRun.Root, ".git")) ? "[0-9a-f]{40}" : @"\w+";
+        Assert.Matches($@"^ocf \d+\.\d+\.\d+ \(commit {commit}\)\n$", run.Output);
     }
 
     private static IEnumerable<string[]> Paths(Command command, string[] path)

@@ -39,6 +39,8 @@ internal static class StatusJson
             json.WriteBoolean("blocked", resource.IsBlocked);
             json.WriteBoolean("managed", resource.IsManaged);
             if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
+            // A node reports only what is not as an operator wants it.
+            else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
         });
         WriteTroubles(json, status);
         WriteLocations(json, "bans", status.Bans);

@@ -17,12 +17,15 @@ internal sealed class VersionOption : Option<bool>
 
 internal sealed class VersionAction(Terminal terminal) : SynchronousCommandLineAction
 {
+    /// <summary>The version, and the commit if the program was built in a git repository.</summary>
+    private static readonly string[] Parts = (typeof(VersionAction).Assembly
+        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown").Split('+');
+
+    public static string Version => Parts[0];
+
     public override int Invoke(ParseResult parseResult)
     {
-        terminal.Output.WriteLine($"ocf {Version}");
+        terminal.Output.WriteLine($"ocf {Version} (commit {(Parts is [_, var commit] ? commit : "unknown")})");
         return ExitCode.Success;
     }
-
-    public static string Version { get; } = typeof(VersionAction).Assembly
-        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown";
 }
