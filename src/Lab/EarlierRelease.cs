@@ -1,23 +1,19 @@
 using System.Diagnostics;
+using Ocf.Kernel;
+using Ocf.Scenarios;
 
 namespace Ocf.Lab;
 
 /// <summary>
-/// The release that the nodes of a lab run until a scenario upgrades them: an earlier commit of this repository. Its
-/// own <c>./ocf</c> builds it when it is first needed, in a folder that git ignores.
+/// A release that the nodes of a lab run until a scenario upgrades them: an earlier commit of this repository. It is
+/// built when it is first needed, in a folder that git ignores.
 /// </summary>
-public static class EarlierRelease
+public sealed class EarlierRelease(string commit)
 {
-    /// <summary>
-    /// The last commit before protocol level 3. Once a newer level is released, name the last commit before that level.
-    /// </summary>
-    private const string Commit = "5b75f6fe403d1acacfd2104de464dc53bbd16c50";
-
-    /// <summary>The newest protocol level that this commit speaks.</summary>
-    private const int Level = 2;
-
     private const string Find = """[ -e "$2" ] || git -C "$1" cat-file -e "$3" """;
 
+    // The analyzers would double the time, and have judged this commit long ago. The compiler server outlives the
+    // build, so it must not inherit the lock.
     private const string Build =
         """
         if [ ! -e "$2" ]; then
@@ -27,45 +23,57 @@ public static class EarlierRelease
             # Another run may have been faster.
             mv -T "$new" "$2" 2> /dev/null || [ -e "$2" ] || exit
         fi
-        # Its own script would start a compiler for each project, which takes twice as long as with the server.
-        programs=$2/artifacts/program
-        mkdir -p "$programs"
-        [ -e "$programs/current" ] ||
-            flock -o "$programs/lock" dotnet build "$2/src/Cli" -c Release -nodeReuse:false > /dev/null 2>&1
-        "$2/ocf" --version > /dev/null
+        cd "$2" && exec 9> lock && flock 9 || exit
+        [ -e "$4.built" ] && exit
+        dotnet build "src/$4" -c Release -v q -nodeReuse:false -p:RunAnalyzers=false > "$4.log" 2>&1 9>&- ||
+            { cat "$4.log" >&2; exit 1; }
+        touch "$4.built"
         """;
+
+    /// <summary>For each protocol level from 1 on that is frozen: the last commit before the next level.</summary>
+    private static readonly string[] Commits =
+    [
+        "80cb8d82de1440b73525bcecde4586b2c49db9f0",
+        "5b75f6fe403d1acacfd2104de464dc53bbd16c50",
+    ];
 
     private static readonly string Repository = FindRepository();
 
-    /// <summary>Where its files are, and <c>ocf</c> among them once it is built.</summary>
-    public static string Folder { get; } = Path.Combine(Repository, "artifacts", "releases", Commit);
+    /// <summary>The root of its tree.</summary>
+    public string Folder => Path.Combine(Repository, "artifacts", "releases", commit);
 
-    internal static LabProgram Program { get; } = new(
-        [Path.Combine(Folder, "artifacts", "program", "current", "ocf")], Level, $", release {Commit[..7]}");
+    /// <summary>Its <c>ocf</c>, once that is built.</summary>
+    public string Program => Path.Combine(Folder, "src", "Cli", "bin", "Release", "net10.0", "ocf");
+
+    public string Name => commit[..7];
+
+    /// <summary>The release whose newest protocol level that is.</summary>
+    public static EarlierRelease Of(int level) => new(Commits[level - 1]);
+
+    /// <summary>The release with which the nodes of a scenario begin; null if they begin with this program.</summary>
+    public static EarlierRelease? Of(Scenario scenario) =>
+        Upgrade.LevelsOf(scenario).Oldest is < ProtocolLevel.Newest and var level ? Of(level) : null;
 
     /// <summary>Whether the release is in the history of this tree, or was taken from there before.</summary>
-    public static async Task<bool> IsKnownAsync() => await RunAsync(Find).ConfigureAwait(false) == 0;
+    public async Task<bool> IsKnownAsync() => await RunAsync(Find, "").ConfigureAwait(false) == 0;
 
     /// <summary>Builds the release unless that was done. Details of a failure are on standard error.</summary>
+    /// <param name="project">A folder of <c>src</c>.</param>
     /// <returns>Null, or why the release cannot be had.</returns>
-    public static async Task<string?> BuildAsync()
+    public async Task<string?> BuildAsync(string project = "Cli")
     {
         if (!await IsKnownAsync().ConfigureAwait(false))
-            return $"an upgrade begins with release {Commit[..7]}, which is not in the history of {Repository}: it "
+            return $"an upgrade begins with release {Name}, which is not in the history of {Repository}: it "
                 + "needs git, and a clone that is not shallow (git fetch --unshallow)";
-        return await RunAsync(Build).ConfigureAwait(false) == 0
+        return await RunAsync(Build, project).ConfigureAwait(false) == 0
             ? null
-            : $"an upgrade begins with release {Commit[..7]}, which cannot be built in {Folder}";
+            : $"an upgrade begins with release {Name}, which cannot be built in {Folder}";
     }
 
-    /// <param name="script">For the shell; its arguments are the repository, the folder and the commit.</param>
-    private static async Task<int> RunAsync(string script)
+    /// <param name="script">For the shell; its arguments are the repository, folder, commit and project.</param>
+    private async Task<int> RunAsync(string script, string project)
     {
-        var start = new ProcessStartInfo("/bin/sh", ["-c", script, "sh", Repository, Folder, Commit]);
-        // The analyzers would double the time, and have judged this commit long ago.
-        start.Environment["RunAnalyzers"] = "false";
-        start.Environment["OCF_NATIVE"] = "0";
-        using var shell = Process.Start(start) ?? throw new IOException("/bin/sh does not start");
+        using var shell = Process.Start("/bin/sh", ["-c", script, "sh", Repository, Folder, commit, project]);
         await shell.WaitForExitAsync().ConfigureAwait(false);
         return shell.ExitCode;
     }

@@ -98,7 +98,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void Reconfigure(ClusterChange change) => throw Impossible(Act.Reconfigure);
 
-    public void Upgrade(NodeId node) => lab[node].Installed = LabProgram.Ours;
+    public void Upgrade(NodeId node) => lab[node].Installed = lab.Upgraded;
 
     /// <summary>A scenario that needs it was to be refused before the run (<see cref="LabLimits.Of"/>).</summary>
     private static InvariantViolation Impossible(Act act) => new($"the lab was asked for {act}, which it cannot do");

@@ -29,7 +29,8 @@ internal sealed class LabCluster : IDisposable
         var shell = new LabShell(_children);
         Agents = new LabAgents(this, folder);
         Network = new LabNetwork(shell, Cluster, scenario.Network, OnCablesChanged);
-        var installed = Upgrade.IsIn(scenario) ? EarlierRelease.Program : LabProgram.Ours;
+        var installed = LabProgram.FirstOf(scenario);
+        Upgraded = LabProgram.Ours with { NewestLevel = Upgrade.LevelsOf(scenario).Newest };
         Nodes = [.. Cluster.Nodes.Select((node, i) => new LabNode(
             new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed))];
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
@@ -52,6 +53,9 @@ internal sealed class LabCluster : IDisposable
     public IChoices Choices { get; }
 
     public Dice Dice { get; }
+
+    /// <summary>What the verb <c>upgrade</c> installs.</summary>
+    public LabProgram Upgraded { get; }
 
     public LabAgents Agents { get; }
 

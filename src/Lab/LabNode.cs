@@ -112,7 +112,7 @@ internal sealed class LabNode(
         // The shell has no child before nsenter, or that one would be taken for the daemon.
         shell.Start(
             $"echo $$ > {pidFile}; " +
-            $"exec nsenter -t {Machine} -a -- {Runs.ForShell} {arguments} 2>> {Path.Combine(folder, "log")}",
+            $"exec nsenter -t {Machine} -a -- {Runs.NodeCommand(arguments)} 2>> {Path.Combine(folder, "log")}",
             result => OnDaemonEnded(life, result));
         _enter = 0;
         var began = Stopwatch.GetTimestamp();

@@ -39,6 +39,7 @@ public static class ScenarioReader
         var outcome = values.Word(
             file.Take("outcome"), "'outcome'", Outcome.Pass,
             ("pass", Outcome.Pass), ("fail", Outcome.Fail), ("unknown", Outcome.Unknown));
+        var levels = ReadLevels(values, file.Take("protocol-levels"));
         var clusterNode = file.Require("cluster");
         var networkNode = file.Take("network");
         var agents = AgentModels.Read(values, file.Take("agents"));
@@ -68,6 +69,7 @@ public static class ScenarioReader
             ReadWith = given,
             Workloads = workloads,
             Agents = agents,
+            ProtocolLevels = levels,
             Text = values.Source.Text,
         };
     }
@@ -86,6 +88,16 @@ public static class ScenarioReader
             values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {taken.Message}");
             return testbed;
         }
+    }
+
+    private static LevelRange? ReadLevels(ValueReader values, YamlNode? node)
+    {
+        if (node is null || values.Mapping(node, "'protocol-levels'") is not { } levels) return null;
+        var (oldest, newest) = LevelRange.Ours;
+        var from = values.Number(levels.Require("from"), "'from'", oldest, oldest, newest);
+        var to = values.Number(levels.Take("to"), "'to'", newest, from, newest);
+        levels.Finish();
+        return new LevelRange(from, to);
     }
 
     private static string ReadName(ValueReader values, YamlNode? node)

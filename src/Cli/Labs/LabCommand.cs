@@ -47,8 +47,9 @@ internal static class LabCommand
         string[] refused = [.. scenarios.SelectMany(scenario => LabLimits.Of(scenario.For(SeedOf(scenario))))];
         foreach (var reason in refused) await terminal.Error.WriteLineAsync(reason);
         if (refused.Length > 0) throw new CommandFailure(ExitCode.Unavailable, "this machine cannot do that for real");
-        if (scenarios.Any(Upgrade.IsIn) && await EarlierRelease.BuildAsync() is { } lacking)
-            throw new CommandFailure(ExitCode.Unavailable, lacking);
+        foreach (var scenario in scenarios)
+            if (EarlierRelease.Of(scenario) is { } release && await release.BuildAsync() is { } lacking)
+                throw new CommandFailure(ExitCode.Unavailable, lacking);
         var worst = ExitCode.Success;
         foreach (var scenario in scenarios)
         {

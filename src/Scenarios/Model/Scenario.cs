@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
@@ -42,6 +43,9 @@ public sealed record Scenario(
 
     /// <summary>The file as it was read. A copy of this record that was changed is something else than it.</summary>
     public string Text { get; init; } = "";
+
+    /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
+    internal LevelRange? ProtocolLevels { get; init; }
 
     internal Func<ulong, Scenario>? DrawnBy { get; init; }
 

@@ -1,8 +1,10 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
 /// Installs the newest release of the program. The cluster process goes on with the one before until it is started
-/// again. All nodes of a scenario with this verb begin with the release before.
+/// again. All nodes of a scenario with this verb begin with an earlier release.
 /// </summary>
 public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
 {
@@ -11,8 +13,8 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
         """
         description: >-
           Installs the newest release of the program, which runs from the next start of the node on; for that, let
-          a restart follow. All nodes of a scenario with this verb begin with the release before. In the lab that is
-          an earlier commit, which the first such run builds from the history of the repository.
+          a restart follow. All nodes of a scenario with this verb begin with an earlier release; protocol-levels says
+          with which. In the lab that is a commit, which the first such run builds from the history of the repository.
         $ref: "#/definitions/nodes"
         examples: [n1, all]
         """,
@@ -20,9 +22,16 @@ public sealed record Upgrade(NodeSelector Nodes) : DirectVerb
 
     public override VerbKind Kind => Word;
 
-    /// <summary>Whether the nodes of a scenario begin with the release before.</summary>
+    /// <summary>Whether the nodes of a scenario begin with an earlier release.</summary>
     public static bool IsIn(Scenario scenario) =>
         scenario.Steps.Any(step => step.Verb.Parts(scenario.Cluster).OfType<Upgrade>().Any());
+
+    /// <summary>
+    /// The newest protocol level of a node before its upgrade and after it. The default does not follow the releases,
+    /// because the claims of a file name levels by their numbers.
+    /// </summary>
+    internal static LevelRange LevelsOf(Scenario scenario) =>
+        scenario.ProtocolLevels ?? (IsIn(scenario) ? new(1, 2) : new(ProtocolLevel.Newest, ProtocolLevel.Newest));
 
     internal override IReadOnlyList<Act> Needs => [Act.Upgrade];
 

@@ -13,10 +13,13 @@ public static class ScenarioWriter
             .Add("name", scenario.Name)
             .AddUnless(scenario.Summary == "", "summary", scenario.Summary);
         if (scenario.Tags.Count > 0) text.Add("tags", MappingBuilder.Words(scenario.Tags));
+        var levels = new MappingBuilder();
+        if (scenario.ProtocolLevels is var (from, to)) levels.Add("from", $"{from}").Add("to", $"{to}");
         return text
             .Add("seeds", Seeds(scenario.Seeds))
             .Add("limit", TimeText.Write(scenario.Limit))
             .AddUnless(scenario.Outcome == Outcome.Pass, "outcome", scenario.Outcome.ToString().ToLowerInvariant())
+            .AddUnlessEmpty("protocol-levels", levels)
             .Add("cluster", scenario.Drawn?.Write() ?? new ClusterWriter(scenario).Write())
             .AddUnlessEmpty("network", Network(scenario))
             .Add("agents", AgentModelsWriter.Tree(scenario.Agents))

@@ -177,9 +177,11 @@ internal sealed class ScenarioRun
 
     private static World WorldOf(Scenario scenario, ulong seed, RunOptions options)
     {
+        var (before, after) = Upgrade.LevelsOf(scenario);
         var world = new WorldOptions
         {
-            Speaks = LevelRange.Ours with { Newest = ProtocolLevel.Newest - (Upgrade.IsIn(scenario) ? 1 : 0) },
+            Speaks = LevelRange.Ours with { Newest = before },
+            Upgraded = LevelRange.Ours with { Newest = after },
             Network = scenario.Network,
             Devices = scenario.Devices,
             Clocks = scenario.Clocks,

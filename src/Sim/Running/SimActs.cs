@@ -106,7 +106,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public void Command(NodeId node, Message command) =>
         Machine(node).Schedule(0, NodeInput.Message, node.Index, command);
 
-    public void Upgrade(NodeId node) => Machine(node).Program.Installed = LevelRange.Ours;
+    public void Upgrade(NodeId node) => Machine(node).Program.Installed = world.Options.Upgraded;
 
     public void Reconfigure(ClusterChange change) =>
         (_changes ??= new ConfigurationOperator(world, _orders, script)).Apply(change);

@@ -35,6 +35,9 @@ internal sealed record WorldOptions
     /// </summary>
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
 
+    /// <summary>The protocol levels of the program that an upgrade installs.</summary>
+    internal LevelRange Upgraded { get; init; } = LevelRange.Ours;
+
     /// <summary>
     /// Planted: every disk says "durable" at once and gets there much later, as drives with a write-back cache did.
     /// </summary>

@@ -2,6 +2,7 @@ ocf: 1
 name: upgrade
 summary: Three nodes of an earlier release are upgraded one after the other. Once the first one is, the machine that runs the resources crashes.
 limit: 2m
+protocol-levels: {from: 2, to: 3}
 
 cluster:
   nodes: [n1, n2, n3]
@@ -38,6 +39,6 @@ expect:
   always:
     - {id: no-split-brain, that: "active(store) <= 1 and active(httpd) <= 1"}
   eventually:
-    - {id: new-level, that: "done(others) and level(n1) == 2 and level(n2) == 2 and level(n3) == 2", after: first, within: 110s, hold: 2s}
+    - {id: new-level, that: "done(others) and level(n1) == 3 and level(n2) == 3 and level(n3) == 3", after: first, within: 110s, hold: 2s}
   sometimes:
-    - {id: failover-between-releases, that: "fenced(any) and running(web) and level(n1) == 1", during: first}
+    - {id: failover-between-releases, that: "fenced(any) and running(web) and level(n1) == 2", during: first}

@@ -1,11 +1,11 @@
-using Ocf.Lab;
+using Ocf.Kernel;
 
 namespace Ocf.Tests;
 
 /// <summary>An earlier release starts on the store of today's.</summary>
 public sealed class DowngradeTests : IDisposable
 {
-    private const string Risen = "the cluster is at protocol level 2";
+    private static readonly string Risen = $"the cluster is at protocol level {ProtocolLevel.Newest}";
 
     private readonly TemporaryFolder _folder = new();
 
@@ -14,7 +14,7 @@ public sealed class DowngradeTests : IDisposable
     [Fact]
     public async Task A_store_of_a_newer_level_is_refused_and_left_as_it_is()
     {
-        await PrepareAsync("only");
+        var earlier = await PrepareAsync("only");
         using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, Risen);
@@ -23,24 +23,41 @@ public sealed class DowngradeTests : IDisposable
         }
 
         var before = Contents();
-        using var older = Start(Path.Combine(EarlierRelease.Folder, "ocf"));
+        using var older = Start(earlier);
         Assert.Equal(74, await older.EndAsync(20));
-        Assert.Contains("that this program cannot read; it was written by a newer one, run that", older.Error);
+        Assert.Matches("run the newer release again|it was written by a newer one, run that", older.Error);
         Assert.Equal(before, Contents());
     }
 
     [Fact]
     public async Task An_upgrade_can_be_taken_back_while_another_node_lacks_it()
     {
-        await PrepareAsync("only", "another");
+        var earlier = await PrepareAsync("only", "another");
         using (var newer = Start(OcfProgram.Tested))
         {
             await SaysAsync(newer, "only coordinates");
             Assert.DoesNotContain(Risen, newer.Error);
         }
 
-        using var older = Start(Path.Combine(EarlierRelease.Folder, "ocf"));
+        using var older = Start(earlier);
         await SaysAsync(older, "only coordinates");
+    }
+
+    [Fact]
+    public async Task An_upgrade_of_all_nodes_can_be_taken_back_while_the_level_is_held()
+    {
+        const int Held = ProtocolLevel.Newest - 1;
+        var earlier = await PrepareAsync("only");
+        using (var newer = Start(OcfProgram.Tested, "--max-protocol-level", $"{Held}"))
+        {
+            await SaysAsync(newer, $"the cluster is at protocol level {Held}");
+            await new Client.Cluster(_folder.At("s")).State.SetAsync("written", "by the newer one");
+        }
+
+        using var older = Start(earlier);
+        await SaysAsync(older, "only coordinates");
+        using var read = await OcfProgram.RunAsync(60, "state", "get", "written", "--socket", _folder.At("s"));
+        Assert.Equal("by the newer one\n", read.Output);
     }
 
     private static async Task SaysAsync(OcfProgram node, string words)
@@ -49,9 +66,10 @@ public sealed class DowngradeTests : IDisposable
         Assert.False(node.HasExited, node.ToString());
     }
 
-    private async Task PrepareAsync(params string[] nodes)
+    /// <returns>The program of the earlier release.</returns>
+    private async Task<string> PrepareAsync(params string[] nodes)
     {
-        await Releases.BuildEarlierAsync();
+        var release = await Releases.BuildEarlierAsync();
         var id = Environment.ProcessId;
         var lines = nodes.Select((node, i) =>
             $"  {node}: {{address: 127.{47 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
@@ -59,11 +77,12 @@ public sealed class DowngradeTests : IDisposable
             _folder.At("cluster.yaml"),
             $"name: few\nkey-file: key\nnodes:\n{string.Concat(lines)}properties: {{fencing-enabled: false}}\n");
         using var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"));
+        return release.Program;
     }
 
-    private OcfProgram Start(string program) => new(
+    private OcfProgram Start(string program, params string[] options) => new(
         program, new DirectoryInfo(_folder.Path),
-        "node", "run", "--config", "cluster.yaml", "--node", "only", "--data", "data", "--socket", "control.sock");
+        ["node", "run", "--config", "cluster.yaml", "--node", "only", "--data", "data", "--socket", "s", .. options]);
 
     /// <summary>But for the lock, which names the process that tried last.</summary>
     private string[] Contents() =>
