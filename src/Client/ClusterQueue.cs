@@ -26,7 +26,8 @@ public sealed class ClusterQueue
     {
         TextLimit.Check(text, StateLimits.Value, "the text of a message");
         var result = await _cluster.State.ChangeAsync(
-            (once, rest) => new PutInQueue(_name, text, priority, once, rest), cancellation).ConfigureAwait(false);
+            (session, rest) => new PutInQueue(_name, text, priority, "", rest, session), cancellation)
+            .ConfigureAwait(false);
         return result.Revision;
     }
 

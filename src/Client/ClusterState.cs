@@ -7,15 +7,20 @@ namespace Ocf.Client;
 /// <summary>
 /// The replicated state (paper 4.7): values by key that every node has and that outlive each of them. What a method was
 /// told to be done is on the disks of most nodes. A method that gets no answer asks again until its time is over, and
-/// the cluster does the change once. Entries whose keys begin with <c>local/</c> are on this node only.
+/// the cluster does the change at most once. Entries whose keys begin with <c>local/</c> are on this node only.
 /// </summary>
 public sealed class ClusterState
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly Cluster _cluster;
+    private readonly Dictionary<SessionScope, ChangeSender> _senders;
 
-    internal ClusterState(Cluster cluster) => _cluster = cluster;
+    internal ClusterState(Cluster cluster)
+    {
+        _cluster = cluster;
+        _senders = Enum.GetValues<SessionScope>().ToDictionary(each => each, each => new ChangeSender(cluster, each));
+    }
 
     /// <summary>The time within which a change is done or given up.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
@@ -193,60 +198,36 @@ public sealed class ClusterState
             throw new RequestRefusedException("a write has at most one value, and an addition a key of its own");
         if (command.CountBytes() is > StateLimits.Command and var bytes)
             throw new RequestRefusedException($"the change has {bytes} bytes, and may have {StateLimits.Command}");
-        return ChangeAsync((once, rest) => new ChangeState(conditions, writes, once, rest), cancellation);
+        var isLocal = writes[0].Key.StartsWith(StateLimits.LocalPrefix, StringComparison.Ordinal);
+        return ChangeAsync(
+            (session, rest) => new ChangeState(conditions, writes, "", rest, session), cancellation,
+            isLocal ? SessionScope.Node : SessionScope.Cluster);
     }
 
-    /// <summary>Asks until the change is done. The request is made of its key and of the time that is left.</summary>
+    /// <summary>Returns if the change is done or has met a conflict, and throws otherwise.</summary>
     internal async Task<StateResult> ChangeAsync(
-        Func<string, TimeSpan, ClientRequest> request, CancellationToken cancellation)
+        ChangeRequest request, CancellationToken cancellation, SessionScope scope = SessionScope.Cluster)
     {
-        // With this name the cluster recognises a repetition, and does nothing twice.
-        var once = Guid.NewGuid().ToString("N");
-        var end = DateTime.UtcNow + Patience;
-        var isAsked = false;
-        while (true)
-        {
-            var rest = end - DateTime.UtcNow;
-            var result = default(StateResult?);
-            if (rest > TimeSpan.Zero)
-            {
-                using var connection = await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
-                if (connection is not null)
-                {
-                    await connection.AskAsync(request(once, rest), cancellation).ConfigureAwait(false);
-                    var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-                    if (told?.Answer is ProgramRefused refused) throw new RequestRefusedException(refused.Why);
-                    result = (told?.Answer as StateChanged)?.Result;
-                    isAsked |= result is null or { Outcome: StateOutcome.Unknown };
-                }
-            }
-
-            switch (result?.Outcome)
-            {
-                case StateOutcome.Done or StateOutcome.Conflict:
-                    return result.Value;
-                case StateOutcome.Held:
-                    throw new RequestRefusedException("a program holds that entry; it goes with the program");
-                case StateOutcome.Full:
-                    throw new RequestRefusedException(
-                        "the replicated state is full: it has at most 16 MiB; queues stop at half of that, and at "
-                        + "10,000 messages each; local/ has 40,000 bytes");
-                case StateOutcome.NoSum:
-                    throw new RequestRefusedException("the entry is no integer, or the sum needs more than 64 bits");
-                case StateOutcome.Invalid:
-                    throw new RequestRefusedException(
-                        "a change needs a key of 1 to 255 bytes, and has at most 40,000 bytes in all; " +
-                        "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; " +
-                        "those of local/ cannot be changed together with others");
-            }
-
-            if (rest <= TimeSpan.Zero)
-                throw isAsked
-                    ? new OutcomeUnknownException("the cluster has not said whether it made the change")
-                    : new NodeUnavailableException("no node with quorum answered in time; nothing was changed");
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
-        }
+        var result = await _senders[scope].SendAsync(request, Patience, cancellation).ConfigureAwait(false);
+        return result.Outcome is StateOutcome.Done or StateOutcome.Conflict ? result : throw FaultOf(result.Outcome);
     }
+
+    private static Exception FaultOf(StateOutcome outcome) => outcome switch
+    {
+        StateOutcome.Held => new RequestRefusedException("a program holds that entry; it goes with the program"),
+        StateOutcome.Full => new RequestRefusedException(
+            "the replicated state is full: it has at most 16 MiB; queues stop at half of that, and at "
+            + "10,000 messages each; local/ has 40,000 bytes"),
+        StateOutcome.NoSum =>
+            new RequestRefusedException("the entry is no integer, or the sum needs more than 64 bits"),
+        StateOutcome.Invalid => new RequestRefusedException(
+            "a change needs a key of 1 to 255 bytes, and has at most 40,000 bytes in all; "
+            + "the keys of events/, votes/, barriers/, queues/ and queued/ can only be read; "
+            + "those of local/ cannot be changed together with others"),
+        StateOutcome.Unavailable =>
+            new NodeUnavailableException("no node with quorum answered in time; nothing was changed"),
+        _ => new OutcomeUnknownException("the cluster has not said whether it made the change"),
+    };
 
     private static StateUpdate UpdateOf(List<StateTold> parts) => new(
         parts[^1].Revision,

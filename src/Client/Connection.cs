@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Plugins;
@@ -125,6 +126,15 @@ internal sealed class Connection : IDisposable
         {
             return null;
         }
+    }
+
+    /// <summary>A node of an earlier release would skip the field that marks a retry, and take it for new.</summary>
+    /// <exception cref="OutcomeUnknownException">The node does not answer a request of protocol level 3.</exception>
+    public async Task EnsureSafeRetryAsync(CancellationToken cancellation)
+    {
+        await AskAsync(new OpenClientSession(IsLocal: false), cancellation).ConfigureAwait(false);
+        if (await ReadAnyAsync(cancellation).ConfigureAwait(false) is not { Answer: ClientSessionOpened })
+            throw new OutcomeUnknownException("the node ended before it answered, and might repeat the request");
     }
 
     /// <summary>Ends the connection as the death of the program would.</summary>

@@ -95,7 +95,7 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
         try
         {
             var result = await cluster.State.ChangeAsync(
-                (once, rest) => new ChangeState(change.Conditions, change.Writes, once, rest), cancellation)
+                (session, rest) => new ChangeState(change.Conditions, change.Writes, "", rest, session), cancellation)
                 .ConfigureAwait(false);
             return result.Outcome == StateOutcome.Done;
         }

@@ -40,6 +40,8 @@ public sealed class NodeStore : ITransactionStore
         where T : ClientAnswer
     {
         using var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        if (request is PrepareBranch { IsRetry: true })
+            await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
         await connection.AskAsync(request, cancellation).ConfigureAwait(false);
         var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
         return told?.Answer as T ?? throw new OutcomeUnknownException("the node has ended before it answered");

@@ -15,6 +15,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
     private readonly string _once = Guid.NewGuid().ToString("N");
     private readonly SortedDictionary<string, StoreValue> _reads = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string?> _writes = new(StringComparer.Ordinal);
+    private bool _mayBeCommitted;
 
     internal NodeStoreBranch(NodeStore store, string branch) => (_store, _branch) = (store, branch);
 
@@ -39,7 +40,7 @@ public sealed class NodeStoreBranch : ITransactionBranch
             : BranchVote.Prepared;
 
     /// <inheritdoc/>
-    /// <remarks>It can be called again after an unknown outcome: the store commits the branch once.</remarks>
+    /// <remarks>It can be called again after an unknown outcome: the store commits the branch at most once.</remarks>
     public Task CommitAtOnceAsync(CancellationToken cancellation) => PrepareAsync(isAlone: true, cancellation);
 
     /// <inheritdoc/>
@@ -55,8 +56,10 @@ public sealed class NodeStoreBranch : ITransactionBranch
     {
         StoreRead[] reads = [.. _reads.Select(read => new StoreRead(read.Key, read.Value.Version))];
         StoreWrite[] writes = [.. _writes.Select(write => new StoreWrite(write.Key, write.Value))];
-        var told = await _store.AskAsync<BranchTold>(
-            new PrepareBranch(_branch, reads, writes, isAlone, _once), cancellation).ConfigureAwait(false);
+        var request = new PrepareBranch(_branch, reads, writes, isAlone, _once, IsRetry: _mayBeCommitted);
+        _mayBeCommitted |= isAlone;
+        var told = await _store.AskAsync<BranchTold>(request, cancellation).ConfigureAwait(false);
+        if (told.State == BranchState.Unreachable) throw new OutcomeUnknownException(told.Why);
         return told.State != BranchState.Refused ? told.State : throw new TransactionRolledBackException(told.Why);
     }
 }

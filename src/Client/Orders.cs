@@ -1,11 +1,12 @@
+using System.Diagnostics;
 using Ocf.Resources;
 
 namespace Ocf.Client;
 
 /// <summary>
 /// What an operator can tell the cluster. Each method ends when the cluster has carried the order out. If the node ends
-/// meanwhile, the order is given again to the next one, and the cluster carries it out once. A restart, reload, cleanup
-/// or refresh is carried out again only if the view changes before the cluster has confirmed it.
+/// meanwhile, the order is retried, and the outcome is unknown where the cluster cannot rule out a repetition. The node
+/// itself repeats a restart, reload, cleanup or refresh if the view changes before the cluster has confirmed it.
 /// </summary>
 /// <remarks>
 /// A method with a result gives false if it was so already, as for a standby of a node in standby. It gives true if it
@@ -110,37 +111,52 @@ public sealed class Orders
     private async Task<bool> GiveAsync(
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
-        // With this name the cluster recognises a repetition.
-        var once = Guid.NewGuid().ToString("N");
-        var end = DateTime.UtcNow + Patience;
-        var mayBeDone = false;
-        var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
-        for (var rest = Patience; rest > TimeSpan.Zero; rest = end - DateTime.UtcNow)
+        // With this key the cluster recognises a repetition.
+        var order = new OrderGiven(action, node ?? "", subject, Patience, true, Guid.NewGuid().ToString("N"));
+        var began = Stopwatch.GetTimestamp();
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        timeout.CancelAfter(Patience + ChangeSender.Grace);
+        try
         {
-            using (connection)
-                if (connection is not null)
+            for (var rest = Patience; rest > TimeSpan.Zero; rest = Patience - Stopwatch.GetElapsedTime(began))
+            {
+                var answer = await AttemptAsync(order with { Patience = rest }, timeout.Token).ConfigureAwait(false);
+                if (answer is not null && (answer.Outcome != OperatorOutcome.TakesNoKey || order.IsRetry))
                 {
-                    var order = new OrderGiven(action, node ?? "", subject, rest, IsToBeCarriedOut: true, once);
-                    await connection.AskAsync(order, cancellation).ConfigureAwait(false);
-                    var told = await connection.ReadAsync(cancellation).ConfigureAwait(false);
-                    var takesNoKey = told?.Answer is OrderAnswered { Outcome: OperatorOutcome.TakesNoKey };
-                    if (told?.Answer is OrderAnswered answer && (!takesNoKey || mayBeDone))
-                    {
-                        Judge(answer, mayBeDone);
-                        return mayBeDone || !answer.WasSoAlready;
-                    }
-
-                    // During an upgrade it is given once more, without a key, and never again.
-                    if (takesNoKey) once = "";
-                    else if (once == "") break;
-                    else mayBeDone = true; // A node that has ended may have passed it on.
+                    Judge(answer, order.IsRetry);
+                    return order.IsRetry || !answer.WasSoAlready;
                 }
 
-            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
-            connection = await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
+                // During an upgrade it is given once more, without a key, and never again.
+                if (answer is not null) order = order with { Once = "" };
+                else if (order.Once == "") break;
+                else order = order with { IsRetry = true }; // A node that has ended may have passed it on.
+                await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+            }
+        }
+        catch (RequestRefusedException refused) when (order.IsRetry)
+        {
+            throw new OutcomeUnknownException($"the node ended before it answered, and then: {refused.Message}");
+        }
+        catch (OperationCanceledException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            throw new OutcomeUnknownException("the node has not answered in time");
         }
 
         throw new OutcomeUnknownException("the node ended before it answered");
+    }
+
+    /// <summary>Null if the node has ended.</summary>
+    private async Task<OrderAnswered?> AttemptAsync(OrderGiven order, CancellationToken cancellation)
+    {
+        using var connection = order.IsRetry
+            ? await _cluster.TryConnectAsync(cancellation).ConfigureAwait(false)
+            : await _cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        if (connection is null) return null;
+        if (order.IsRetry) await connection.EnsureSafeRetryAsync(cancellation).ConfigureAwait(false);
+        await connection.AskAsync(order, cancellation).ConfigureAwait(false);
+        return (await connection.ReadAsync(cancellation).ConfigureAwait(false))?.Answer as OrderAnswered;
     }
 
     private static void Judge(OrderAnswered answer, bool mayBeDone)

@@ -55,9 +55,9 @@ public sealed class Topic
             throw new RequestRefusedException($"the event has {length} bytes, and may have {StateLimits.Bytes}");
         Payload? bytes = news.Bytes is { } given ? new Payload(given) : null;
         var result = await _cluster.State.ChangeAsync(
-            (once, rest) => new PublishEvent(
-                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, once, rest, _generation,
-                bytes, news.Reference),
+            (session, rest) => new PublishEvent(
+                _name, news.Text, news.Subject, news.Publisher, news.Priority, news.Retention, "", rest, _generation,
+                bytes, news.Reference, session),
             cancellation).ConfigureAwait(false);
         return result.Outcome == StateOutcome.Done
             ? result.Revision
@@ -180,6 +180,7 @@ public sealed class Topic
             catch (Exception fault) when (fault is NodeUnavailableException or OutcomeUnknownException)
             {
                 // A reader outlives its node, and what it asks for does no harm if it is done twice.
+                await Task.Delay(Pause, cancellation).ConfigureAwait(false);
             }
         }
     }
@@ -187,11 +188,11 @@ public sealed class Topic
     private async Task<ulong> UseAsync(TopicAct act, string cursor, ulong? number, CancellationToken cancellation)
     {
         TextLimit.Check(cursor, Topics.MaxCursor, "the name of a cursor");
-        // The cluster remembers few keys of requests, and only a second removal could do harm.
-        var isKeyed = act is TopicAct.Remove or TopicAct.Unlink;
+        // What a reader asks for is idempotent, and a user who may only read gets no session.
+        var isReading = act is TopicAct.Open or TopicAct.Bind or TopicAct.Acknowledge;
         var (outcome, last, _) = await _cluster.State.ChangeAsync(
-            (once, rest) => new UseTopic(_name, act, cursor, number, isKeyed ? once : "", rest, _generation),
-            cancellation).ConfigureAwait(false);
+            (session, rest) => new UseTopic(_name, act, cursor, number, "", rest, _generation, session),
+            cancellation, isReading ? SessionScope.None : SessionScope.Cluster).ConfigureAwait(false);
         return outcome == StateOutcome.Done
             ? last
             : throw new RequestRefusedException($"'{_name}' has no event {number}; its last one is {last}");

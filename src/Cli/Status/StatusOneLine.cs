@@ -1,3 +1,5 @@
+using Ocf.Groups;
+
 namespace Ocf.Cli;
 
 /// <summary>The status in one line, and the exit code that plug-ins of Nagios end with.</summary>
@@ -41,5 +43,8 @@ internal static class StatusOneLine
                 yield return $"unmanaged: {resource.Id}";
         foreach (var failure in status.Failures)
             yield return $"failed: {failure.Resource} on {failure.Node}";
+        var state = status.Components.FirstOrDefault(section => section.Component == "state");
+        if (state?.NumberOf(StateLimits.PercentUsed) is >= StateLimits.WarningPercent and var percent)
+            yield return $"replicated state {percent}% full";
     }
 }

@@ -17,6 +17,8 @@ public sealed record ClusterProperties(
 {
     public const int MaxRouters = 16;
 
+    public const int MaxClientSessions = 65_536;
+
     /// <summary>The IP addresses that each node pings.</summary>
     public IReadOnlyList<string> Routers { get; init; } = [];
 
@@ -61,6 +63,9 @@ public sealed record ClusterProperties(
 
     /// <summary>The most live migrations from and to one node at a time; zero for no limit.</summary>
     public int MigrationLimit { get; init; }
+
+    /// <summary>The most client sessions that the replicated state keeps, to recognise retried changes.</summary>
+    public int ClientSessions { get; init; } = 16_384;
 
     public static ClusterProperties Default { get; } =
         new(true, NoQuorumPolicy.Stop, TimeSpan.FromSeconds(60), true, TimeSpan.FromSeconds(20), 0);

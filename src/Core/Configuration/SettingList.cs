@@ -140,6 +140,8 @@ public sealed class SettingList
         if (properties.Routers.Count > 0) Lesser("properties.routers", string.Join(' ', properties.Routers));
         if (properties.BatchLimit > 0) Lesser("properties.batch-limit", Text(properties.BatchLimit));
         if (properties.MigrationLimit > 0) Lesser("properties.migration-limit", Text(properties.MigrationLimit));
+        if (properties.ClientSessions != ClusterProperties.Default.ClientSessions)
+            Lesser("properties.client-sessions", Text(properties.ClientSessions));
         if (properties.NodeActionLimit != ClusterProperties.Default.NodeActionLimit)
             Lesser("properties.node-action-limit", Text(properties.NodeActionLimit));
     }

@@ -56,6 +56,9 @@ public sealed record ClusterTopic(
     /// <summary>Under which the replicated state keeps the topic.</summary>
     internal string Key { get; } = IsSecret ? Name : Topics.Prefix + Name;
 
+    /// <summary>Each topic has its own, so that no flood of audit events pushes out the history of fencing.</summary>
+    internal StateReserve Reserve { get; } = new(Name, Name == Topics.Fencing ? 1 << 20 : 256 << 10);
+
     /// <summary>Null if the cluster has no such topic.</summary>
     internal static ClusterTopic? Find(ReadOnlySpan<char> name)
     {

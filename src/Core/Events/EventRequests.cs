@@ -28,8 +28,23 @@ public sealed partial record PublishEvent(
     TimeSpan Patience,
     ulong? Generation = null,
     [Max(StateLimits.Bytes)] Payload? Bytes = null,
-    ulong Reference = 0) : ClientRequest
+    ulong Reference = 0,
+    [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public PublishEvent(
+        string Topic, string Text, string Subject, string Publisher, int Priority, TimeSpan? Retention, string Once,
+        TimeSpan Patience, ulong? Generation, Payload? Bytes, ulong Reference)
+        : this(Topic, Text, Subject, Publisher, Priority, Retention, Once, Patience, Generation, Bytes, Reference, null)
+    {
+    }
+
+    public void Deconstruct(
+        out string Topic, out string Text, out string Subject, out string Publisher, out int Priority,
+        out TimeSpan? Retention, out string Once, out TimeSpan Patience, out ulong? Generation, out Payload? Bytes,
+        out ulong Reference) =>
+        (Topic, Text, Subject, Publisher, Priority, Retention, Once, Patience, Generation, Bytes, Reference, _) = this;
+
     public override ClientAccess Needs => ClientAccess.Use;
 }
 
@@ -47,13 +62,26 @@ public sealed partial record UseTopic(
     ulong? Number,
     [Max(StateCommand.MaxOnce)] string Once,
     TimeSpan Patience,
-    ulong? Generation = null) : ClientRequest
+    ulong? Generation = null,
+    [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public UseTopic(
+        string Topic, TopicAct Act, string Cursor, ulong? Number, string Once, TimeSpan Patience, ulong? Generation)
+        : this(Topic, Act, Cursor, Number, Once, Patience, Generation, null)
+    {
+    }
+
+    public void Deconstruct(
+        out string Topic, out TopicAct Act, out string Cursor, out ulong? Number, out string Once,
+        out TimeSpan Patience, out ulong? Generation) =>
+        (Topic, Act, Cursor, Number, Once, Patience, Generation, _) = this;
+
     public override ClientAccess Needs =>
         Topics.IsSecret(Topic) || Act is TopicAct.Create or TopicAct.Unlink
         || (ClusterEntry.IsMeant(Topic) && Act is TopicAct.Clear or TopicAct.Remove)
             ? ClientAccess.Administer
-            : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" ? ClientAccess.Read
+            : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" && Session is null ? ClientAccess.Read
             : ClientAccess.Use;
 }
 

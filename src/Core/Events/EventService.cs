@@ -182,13 +182,13 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
                     IsBinary: publish.Bytes is not null, Reference: publish.Reference,
                     NeedsTopic: publish.IsRestricted);
                 var text = publish.Bytes is { } binary ? Convert.ToBase64String(binary.Bytes.Span) : publish.Text;
-                var command = header.Publishing(publish.Topic, text, publish.Once);
+                var command = header.Publishing(publish.Topic, text, publish.Once) with { Session = publish.Session };
                 effects.Raise(new ProgramCommand(command, publish.Call, publish.Patience));
                 break;
             case UseTopic use:
                 var call = Calling(
                     Topics.KeyOf(use.Topic), new(use.Act, use.Cursor, use.Number, 0, use.Generation), use.Once);
-                effects.Raise(new ProgramCommand(call, use.Call, use.Patience));
+                effects.Raise(new ProgramCommand(call with { Session = use.Session }, use.Call, use.Patience));
                 break;
             case ReadEvents read:
                 Readers.Read(read, effects);

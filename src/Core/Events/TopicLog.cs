@@ -39,11 +39,13 @@ internal sealed class TopicLog
         if (header.IsLasting && FindBy(header.Publisher) is { } same)
             return new StateResult(StateOutcome.Done, StateTopic.NumberOf(same.Key));
         var bytes = Overhead + Encoding.UTF8.GetByteCount(text);
-        if (bytes > _state.Room && !isChronicle && !header.IsLasting) return new StateResult(StateOutcome.Full, 0);
+        var mayBeRefused = !isChronicle && !header.IsLasting && _state.ReserveLeftFor(_key) is null;
+        if (bytes > _state.Room && mayBeRefused) return new StateResult(StateOutcome.Full, 0);
         // Other topics may have filled the state. This one then stops growing, and does not lose all that it has.
         var room = Math.Min(StateLimits.Total / 2, _state.Room) + bytes - Overhead;
         while (_kept.Sum() is > 0 and var count && (count >= Topics.MaxEvents || _state.Room < room))
         {
+            if (count < Topics.MaxEvents && _state.ReserveLeftFor(_key) >= bytes) break;
             if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
             if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;

@@ -10,6 +10,14 @@ internal sealed class TopicProcedure : StateProcedure
     internal override bool Owns(string key) =>
         key.StartsWith(Topics.Prefix, StringComparison.Ordinal) || Topics.IsSecret(Topics.TopicOf(key));
 
+    internal override StateReserve? ReserveOf(string key)
+    {
+        // Cursors belong to clients.
+        if (key.Contains(Topics.Cursor)) return null;
+        var topic = Topics.TopicOf(key);
+        return ClusterTopic.Find(topic.StartsWith(Topics.Prefix) ? topic[Topics.Prefix.Length..] : topic)?.Reserve;
+    }
+
     internal override void OnChanged(StateEditor state, StateAuthor? author) => StateChronicle.Note(state, author);
 
     internal override StateResult Call(StateEditor state, StateAction call)

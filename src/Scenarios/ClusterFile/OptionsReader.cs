@@ -119,6 +119,7 @@ internal sealed class OptionsReader(ValueReader values)
             BatchLimit = Limit("batch-limit", 0, least: 0),
             NodeActionLimit = Limit("node-action-limit", usual.NodeActionLimit, least: 1),
             MigrationLimit = Limit("migration-limit", 0, least: 0),
+            ClientSessions = Limit("client-sessions", usual.ClientSessions, 1, ClusterProperties.MaxClientSessions),
         };
         properties.NotYet("cluster-recheck-interval", "concurrent-fencing", "fencing-action");
         properties.Finish();
@@ -126,8 +127,8 @@ internal sealed class OptionsReader(ValueReader values)
 
         TimeSpan TimeOrZero(string key) => values.Time(properties.Take(key), $"'{key}'", default, zeroAllowed: true);
 
-        int Limit(string key, int otherwise, int least) =>
-            values.Number(properties.Take(key), $"'{key}'", otherwise, least, 1000);
+        int Limit(string key, int otherwise, int least, int most = 1000) =>
+            values.Number(properties.Take(key), $"'{key}'", otherwise, least, most);
     }
 
     private string[] ReadRouters(YamlNode? node)

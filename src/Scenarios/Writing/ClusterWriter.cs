@@ -120,6 +120,7 @@ internal sealed class ClusterWriter(Scenario scenario)
             .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
             .AddTime("sick-node-handover", given.SickNodeHandover)
             .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
+            .AddUnless(given.ClientSessions == usual.ClientSessions, "client-sessions", $"{given.ClientSessions}")
             .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
             .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
             .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");

@@ -34,7 +34,8 @@ public sealed class GroupQueues : IComponent
             case PutInQueue put:
                 var entry = new QueuedEntry(put.Priority).Pack();
                 var action = new StateAction(StateActionKind.Publish, prefix + put.Queue, put.Text, Data: entry);
-                effects.Raise(new ProgramCommand(new StateCommand([], [action], put.Once), put.Call, put.Patience));
+                var command = new StateCommand([], [action], put.Once, Session: put.Session);
+                effects.Raise(new ProgramCommand(command, put.Call, put.Patience));
                 break;
             case JoinQueue join:
                 effects.Raise(new SessionRequest(join.Call, prefix + join.Queue, null, default));

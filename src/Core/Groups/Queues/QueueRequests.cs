@@ -12,9 +12,20 @@ public sealed partial record PutInQueue(
     [Max(StateLimits.Value)] string Text,
     int Priority,
     [Max(StateCommand.MaxOnce)] string Once,
-    TimeSpan Patience) : ClientRequest
+    TimeSpan Patience,
+    [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
     public const int LowestPriority = 3;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public PutInQueue(string Queue, string Text, int Priority, string Once, TimeSpan Patience)
+        : this(Queue, Text, Priority, Once, Patience, null)
+    {
+    }
+
+    public void Deconstruct(
+        out string Queue, out string Text, out int Priority, out string Once, out TimeSpan Patience) =>
+        (Queue, Text, Priority, Once, Patience, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Use;
 }

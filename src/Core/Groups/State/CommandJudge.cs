@@ -28,7 +28,32 @@ internal static class CommandJudge
             if (canWait && isFull) return StateOutcome.Full;
         }
 
-        var fits = added == 0 || machine.Bytes + added <= StateLimits.Total || command.IsDecision;
+        // Level 2 goes by this estimate alone, and so refuses even to replace a value in a full state.
+        var fits = added == 0 || added <= editor.Room || command.IsDecision
+            || (machine.Level >= StateRoom.Level && machine.Room.Fits(Foresee(machine, command)));
         return fits ? StateOutcome.Done : StateOutcome.Full;
+    }
+
+    /// <summary>Each entry that the command names, and at most how large the command leaves it.</summary>
+    public static List<(StateEntry? Before, StateEntry? After)> Foresee(StateMachine machine, StateCommand command)
+    {
+        var changes = new List<(StateEntry?, StateEntry?)>();
+        foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
+        {
+            var known = machine.Find(action.Key);
+            var written = new StateEntry(action.Key, action.Value, 0, 0, null, false, []);
+            changes.Add((known, action.Kind switch
+            {
+                StateActionKind.Set or StateActionKind.Renew => written,
+                StateActionKind.Add => written with { Value = StateValue.TextOf(StateValue.SumOf(known, action) ?? 0) },
+                StateActionKind.Hold when known is null =>
+                    written with { Holder = default(ProgramCall), IsExclusive = action.IsExclusive },
+                StateActionKind.Hold => known with { Waiting = [.. known.Waiting, new(default, action.Value)] },
+                StateActionKind.Remove when known is { Waiting.Count: 0 } => null,
+                _ => known,
+            }));
+        }
+
+        return changes;
     }
 }

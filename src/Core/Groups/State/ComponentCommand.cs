@@ -55,6 +55,6 @@ internal sealed class ComponentCommands(StateMachine machine, RequestsUnderWay r
     {
         foreach (var (number, asked) in _given.ToArray())
             if (number <= last)
-                OnApplied(number, machine.ResultOf(asked.Command.Once), effects);
+                OnApplied(number, machine.ResultOf(asked.Command), effects);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class LocalState(ComponentContext node)
     // Changes wait while a record is on its way to the disk, so no flood of them fills the queue of the disk.
     private readonly List<ChangeState> _waiting = [];
     private bool _isWriting;
-    private bool _mayWrite;
+    private int _level;
     private ulong _life;
 
     // Null until there is an entry, or a program asks for one.
@@ -29,6 +29,8 @@ internal sealed class LocalState(ComponentContext node)
     private StateReaders? _readers;
 
     public int Watches => _readers?.Watches ?? 0;
+
+    private bool HasSessions => _level >= ClientSessions.Level;
 
     private StateMachine Machine => _machine ??= new StateMachine([]);
 
@@ -42,17 +44,20 @@ internal sealed class LocalState(ComponentContext node)
         switch (happened)
         {
             case Started started:
-                (_life, _mayWrite) = (started.Incarnation, started.Level >= Level);
+                (_life, _level) = (started.Incarnation, started.Level);
                 for (var i = 0; i < started.Records.Count; i++)
                     if (started.Records[i] is LocalRecord(var head, var piece))
                         Machine.Restore(new StateSnapshot(head, [piece]));
                 return false;
             case ViewInstalled installed:
-                _mayWrite |= installed.View.Level >= Level;
+                _level = Math.Max(_level, installed.View.Level);
                 return false;
             case CallEnded ended:
                 _readers?.End(ended.Call);
                 return false;
+            case OpenClientSession { IsLocal: true } open:
+                effects.Answer(open.Call, new ClientSessionOpened(HasSessions ? Machine.At.Position : null));
+                return true;
             case ReadState read when IsMeant(read.Key):
                 Readers.Answer(read, effects);
                 return true;
@@ -77,13 +82,15 @@ internal sealed class LocalState(ComponentContext node)
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
         if (!KeysOf(change).All(IsMeant) || change.ToCommand().Actions.Count == 0) return StateOutcome.Invalid;
-        return !_mayWrite ? StateOutcome.Unavailable : _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
+        if (change.Session is not null && ClientSessions.Objection(change.Once, HasSessions) is { } refused)
+            return refused;
+        return _level < Level ? StateOutcome.Unavailable : _waiting.Count == MaxWaiting ? StateOutcome.Busy : null;
     }
 
     private void Write(Effects effects)
     {
         if (_isWriting || _waiting.Count == 0) return;
-        Invariant.That(_mayWrite); // The earlier release could not read the store any more.
+        Invariant.That(_level >= Level); // The earlier release could not read the store any more.
         // The host holds back only what is said after the write, and the write needs the results.
         var said = new Effects();
         var changes = _waiting.GetRange(0, Math.Min(_waiting.Count, MaxResults / 2));
@@ -91,10 +98,11 @@ internal sealed class LocalState(ComponentContext node)
         foreach (var change in changes) said.Answer(change.Call, new StateChanged(Apply(change.ToCommand(), said)));
         Invariant.That(said.Count >= changes.Count);
         var (head, pieces) = Machine.Snapshot();
-        Invariant.That(head.Bytes <= StateLimits.LocalTotal);
+        Invariant.That(Machine.Bytes <= StateLimits.LocalTotal);
         var whole = new StatePiece(
             [.. pieces.SelectMany(piece => piece.Entries)],
-            [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)]);
+            [.. pieces.SelectMany(piece => piece.Results).TakeLast(MaxResults)],
+            pieces.Select(piece => piece.Sessions).OfType<SessionPiece>().SingleOrDefault());
         effects.Write(new LocalRecord(head with { Pieces = 1 }, whole));
         for (var i = 0; i < said.Count; i++)
         {
@@ -109,9 +117,10 @@ internal sealed class LocalState(ComponentContext node)
 
     private StateResult Apply(StateCommand command, Effects effects)
     {
-        Invariant.That(_life > 0 && _mayWrite);
-        if (Machine.ResultOf(command.Once) is { Outcome: not StateOutcome.Unknown } known) return known;
+        Invariant.That(_life > 0 && _level >= Level);
+        if (Machine.Recall(command) is { } known) return known;
         if (BytesAfter(command) > StateLimits.LocalTotal) return new StateResult(StateOutcome.Full, 0);
+        command = command with { MaxSessions = ClientSessions.InPiece };
         var position = Machine.At.Position + 1;
         var entry = new LogEntry(new LogPoint(0, position), new ProgramCall(node.Self, _life, position), command);
         var result = Machine.Apply(entry, new StateEditor(Machine, node));
@@ -119,20 +128,6 @@ internal sealed class LocalState(ComponentContext node)
         return result;
     }
 
-    private int BytesAfter(StateCommand command)
-    {
-        var bytes = Machine.Bytes;
-        foreach (var action in Enumerable.Reverse(command.Actions).DistinctBy(action => action.Key))
-        {
-            var known = Machine.Find(action.Key);
-            var value = action.Kind == StateActionKind.Add
-                ? StateValue.TextOf(StateValue.SumOf(known, action) ?? 0)
-                : action.Value;
-            if (action.Adds) bytes += new StateEntry(action.Key, value, 0, 0, null, false, []).CountBytes();
-            bytes -= known?.CountBytes() ?? 0;
-        }
-
-        Invariant.That(bytes >= 0);
-        return bytes;
-    }
+    private int BytesAfter(StateCommand command) => Machine.Bytes + CommandJudge.Foresee(Machine, command)
+        .Sum(change => (change.After?.CountBytes() ?? 0) - (change.Before?.CountBytes() ?? 0));
 }

@@ -20,5 +20,19 @@ public readonly partial record struct LogPoint(ulong Term, ulong Position) : ICo
 
 /// <summary>A command in its place.</summary>
 /// <param name="Caller">The request that it is from; null if the leader added it.</param>
+/// <param name="Level">
+/// The protocol level of the view that added it. Every member applies it by the rules of that level, however late.
+/// </param>
 [Wire]
-public sealed partial record LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command);
+public sealed partial record LogEntry(
+    LogPoint At, ProgramCall? Caller, StateCommand Command, [Since(3), Max(int.MaxValue)] int Level = 2)
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public LogEntry(LogPoint At, ProgramCall? Caller, StateCommand Command)
+        : this(At, Caller, Command, 2)
+    {
+    }
+
+    public void Deconstruct(out LogPoint At, out ProgramCall? Caller, out StateCommand Command) =>
+        (At, Caller, Command, _) = this;
+}

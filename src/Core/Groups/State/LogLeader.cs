@@ -154,7 +154,7 @@ internal sealed class LogLeader
     private void Add(ProgramCall? caller, StateCommand command, Effects effects)
     {
         var at = new LogPoint(_view.Id.Packed, _log.Last.Position + 1);
-        _log.Append(new LogEntry(at, caller, command), effects);
+        _log.Append(new LogEntry(at, caller, command, _view.Level), effects);
         Give(_self, effects);
     }
 

@@ -33,6 +33,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     private readonly LocalState _local;
     private readonly CatchUp _catchUp;
     private ViewId _followedIn;
+    // No later view of this node has a lower protocol level.
+    private int _level;
     private bool _mayHoldForLost;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
@@ -61,6 +63,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             LogReport.Wire, LogLed.Wire, EntriesGiven.Wire, EntriesKept.Wire, SnapshotOffered.Wire, PieceWanted.Wire,
             PieceGiven.Wire, CommandGiven.Wire, NewestWanted.Wire, NewestIs.Wire, ChangeState.Wire, StateChanged.Wire,
             ReadState.Wire, StateTold.Wire, HoldEntry.Wire, HoldTold.Wire, ProgramRefused.Wire, LocalStateKept.Wire,
+            OpenClientSession.Wire, ClientSessionOpened.Wire,
         ],
         Records = [LogRecord.Wire, SnapshotRecord.Wire, SnapshotPieceRecord.Wire, BehindRecord.Wire, LocalRecord.Wire],
         Hears =
@@ -75,7 +78,10 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             typeof(DecisionsLogged), typeof(StateCurrent),
         ],
         Tells = [typeof(StateApplied)],
-        Commands = [typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded)],
+        Commands =
+        [
+            typeof(ChangeState), typeof(ReadState), typeof(HoldEntry), typeof(CallEnded), typeof(OpenClientSession),
+        ],
     };
 
     /// <summary>How many programs on this node watch or hold something.</summary>
@@ -86,11 +92,14 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         new("leader", Text: _member.Leader is { } leader ? _node.Configuration.NameOf(leader) : ""),
         new("revision", (long)_machine.At.Position),
         new("entries", _machine.Count),
+        .. new StateUsage(_machine, _level).Status,
     ];
 
-    public IEnumerable<string> Warnings => _member.Warnings;
+    public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings);
 
     public bool IsCongested => _requests.IsCongested;
+
+    private int MaxSessions => _level < ClientSessions.Level ? 0 : _node.Configuration.Properties.ClientSessions;
 
     public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)
         ? !_requests.IsUnderWay(number)
@@ -164,7 +173,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         switch (happened)
         {
             case Started started:
-                _requests.Life = started.Incarnation;
+                (_requests.Life, _level) = (started.Incarnation, started.Level);
                 _member.Restore(started.Records, effects);
                 StateNews.TellAll(_machine, isCurrent: false, effects);
                 break;
@@ -173,6 +182,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 break;
             case QuorumDecided decided:
                 _catchUp.OnQuorumDecided(decided);
+                _level = Math.Max(_level, decided.View.Level);
                 _member.OnQuorumDecided(decided, effects);
                 if (_member.View is null) _sessions.Lose("this node has lost quorum", effects);
                 _mayHoldForLost = true;
@@ -211,11 +221,14 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Invariant.That(_requests.Life > 0);
         switch (happened)
         {
+            case OpenClientSession open:
+                effects.Answer(open.Call, new ClientSessionOpened(MaxSessions > 0 ? _machine.At.Position : null));
+                break;
             case ChangeState change:
-                _requests.Change(new ProgramCommand(change.ToCommand(), change.Call, change.Patience), effects);
+                _requests.Change(new(change.ToCommand(), change.Call, change.Patience), MaxSessions, effects);
                 break;
             case ProgramCommand command:
-                _requests.Change(command, effects);
+                _requests.Change(command, MaxSessions, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
                 _sessions.Take(happened, _member is { View: not null, IsLeaving: false }, effects);
@@ -291,7 +304,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Invariant.That(_machine.At == _log.Snapshot.At);
         if (_machine.LastOf(_self) is var last && last.Life == _requests.Life)
         {
-            _requests.OnReplaced(last.Number, _machine.ResultOf, effects);
+            _requests.OnReplaced(last.Number, effects);
             _components.OnReplaced(last.Number, effects);
         }
 

@@ -46,10 +46,17 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
         AskNewest(effects);
     }
 
-    public void Change(ProgramCommand asked, Effects effects)
+    /// <param name="maxSessions">Zero while the protocol level has no client sessions.</param>
+    public void Change(ProgramCommand asked, int maxSessions, Effects effects)
     {
         var (command, call, patience) = asked;
         var outcome = Objection(command);
+        if (command.Session is not null)
+        {
+            outcome ??= ClientSessions.Objection(command.Once, areKept: maxSessions > 0);
+            command = command with { MaxSessions = maxSessions };
+        }
+
         if (patience < TimeSpan.Zero || patience > ChangeState.MaxPatience) outcome = StateOutcome.Invalid;
         if (call is not null && ClusterEntry.IsMeant(command.Once)) outcome = StateOutcome.Invalid;
         if (outcome is { } refused)
@@ -135,13 +142,12 @@ internal sealed class RequestsUnderWay(NodeId self, StateMachine machine)
     /// <summary>
     /// The state has been replaced by that of another member, which has applied commands of this node up to a number.
     /// </summary>
-    /// <param name="resultOf">Gives the result of a command by its <see cref="StateCommand.Once"/>.</param>
-    public void OnReplaced(ulong last, Func<string, StateResult> resultOf, Effects effects)
+    public void OnReplaced(ulong last, Effects effects)
     {
         Invariant.That(last <= _last);
         foreach (var (number, command) in _commands.ToArray())
             if (number <= last)
-                OnApplied(number, resultOf(command.Content.Once), effects);
+                OnApplied(number, machine.ResultOf(command.Content), effects);
     }
 
     /// <summary>A command has yet to be applied.</summary>

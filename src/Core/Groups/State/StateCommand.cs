@@ -1,4 +1,5 @@
 using System.Text;
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Groups;
@@ -8,18 +9,38 @@ namespace Ocf.Groups;
 /// <param name="Once">
 /// Chosen by the program: a second command with the same text changes nothing and gets the result of the first. Empty
 /// if the command is no repetition and will not be repeated. Texts that begin with <c>cluster/</c> are for components.
+/// A text that the state has forgotten counts as new, so only a <see cref="SessionSequence"/> makes every retry safe.
 /// </param>
 /// <param name="Author">For the audit trail; absent if no program has written the command itself.</param>
 /// <param name="QuorumOf">The key of a group that must have quorum at this place of the log; empty for none.</param>
+/// <param name="MaxSessions">
+/// With a session: <c>client-sessions</c> at the node of the client. Members apply a new configuration at different
+/// places of the log, and must still expire the same sessions.
+/// </param>
 [Wire]
 public sealed partial record StateCommand(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateAction> Actions,
     [Max(StateCommand.MaxOnce)] string Once = "",
     StateAuthor? Author = null,
-    [Max(StateLimits.Key)] string QuorumOf = "")
+    [Max(StateLimits.Key)] string QuorumOf = "",
+    [Since(3)] SessionSequence? Session = null,
+    [Since(3), Max(ClusterProperties.MaxClientSessions)] int MaxSessions = 0)
 {
     public const int MaxOnce = 64;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public StateCommand(
+        IReadOnlyList<StateCondition> Conditions, IReadOnlyList<StateAction> Actions, string Once, StateAuthor? Author,
+        string QuorumOf)
+        : this(Conditions, Actions, Once, Author, QuorumOf, null, 0)
+    {
+    }
+
+    public void Deconstruct(
+        out IReadOnlyList<StateCondition> Conditions, out IReadOnlyList<StateAction> Actions, out string Once,
+        out StateAuthor? Author, out string QuorumOf) =>
+        (Conditions, Actions, Once, Author, QuorumOf, _, _) = this;
 
     /// <summary>Changes nothing.</summary>
     public static StateCommand Nothing { get; } = new([], []);
@@ -146,6 +167,12 @@ public enum StateOutcome
 
     /// <summary>Nothing was done: the group that the command names has no quorum.</summary>
     NoGroupQuorum,
+
+    /// <summary>
+    /// This attempt did nothing: its session has expired, or has gone on to a later change. What an earlier attempt did
+    /// is unknown.
+    /// </summary>
+    SessionExpired,
 }
 
 /// <summary>What became of a command, and when.</summary>

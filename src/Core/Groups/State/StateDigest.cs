@@ -15,6 +15,13 @@ internal static class StateDigest
         return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
     }
 
+    public static ulong Of(SessionResult session)
+    {
+        var ((id, opened, sequence), revision, result) = session;
+        var hash = Add(Add(Add(id, opened), sequence), revision);
+        return Add(Add(Add(hash, (ulong)result.Outcome), result.Revision), unchecked((ulong)result.Sum));
+    }
+
     private static ulong Add(ulong hash, ProgramCall caller) =>
         Add(Add(Add(hash, caller.Node.Packed), caller.Life), caller.Number);
 

@@ -12,8 +12,8 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     /// <summary>The position of the command in the log.</summary>
     public ulong Revision => machine.At.Position;
 
-    /// <summary>How many more bytes the state can hold.</summary>
-    public int Room => StateLimits.Total - machine.Bytes;
+    /// <summary>How many more bytes the state can hold outside its reserves.</summary>
+    public int Room => StateLimits.Total - machine.Room.SharedAt(machine.Level);
 
     /// <summary>What the command has changed so far, in order.</summary>
     public IReadOnlyList<StateChange> Changes => machine.Changes;
@@ -26,6 +26,12 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
 
     /// <summary>For answers only: while the configuration changes, members can know different names.</summary>
     public string NameOf(NodeId node) => context.Knows(node) ? context.Configuration.NameOf(node) : "";
+
+    /// <summary>How many more bytes the reserve for an entry of a procedure holds; null without a reserve.</summary>
+    public int? ReserveLeftFor(string key) =>
+        machine.Level >= StateRoom.Level && machine.OwnerOf(key)?.ReserveOf(key) is { } reserve
+            ? machine.Room.LeftIn(reserve)
+            : null;
 
     public StateEntry? Find(string key) => machine.Find(key);
 

@@ -64,10 +64,10 @@ public static class StateLimits
     public const int Data = 1024;
 
     /// <summary>
-    /// So many bytes beyond <see cref="Total"/> are for sessions, one MiB of them for the decisions of operators, and
-    /// half of one for the last fencings: a vote or barrier must end also in a full state, and a node must be emptied.
+    /// No state has more bytes. Beyond <see cref="Total"/> come the reserves of <see cref="StateRoom"/>, and votes and
+    /// barriers, which are bounded by their number because they must end also in a full state.
     /// </summary>
-    internal const int Reserve = (13 << 20) + (512 << 10);
+    internal const int Ceiling = 56 << 20;
 
     /// <summary>The most conditions, and the most writes, of one change.</summary>
     public const int Parts = 64;
@@ -75,8 +75,14 @@ public static class StateLimits
     /// <summary>Everything that one change says, in bytes: it must fit a message.</summary>
     public const int Command = 40_000;
 
-    /// <summary>All entries together, in bytes.</summary>
+    /// <summary>All entries together, in bytes, without those in the reserves of the cluster.</summary>
     public const int Total = 16 << 20;
+
+    /// <summary>The name under which the status gives the use of <see cref="Total"/>.</summary>
+    public const string PercentUsed = "percent used";
+
+    /// <summary>From this use on the status warns.</summary>
+    public const int WarningPercent = 80;
 
     /// <summary>The most requests that wait for one entry.</summary>
     public const int Waiting = 500;

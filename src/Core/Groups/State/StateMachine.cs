@@ -8,11 +8,15 @@ namespace Ocf.Groups;
 /// </summary>
 internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 {
-    /// <summary>
-    /// The results that are kept for programs that repeat a command: those of some minutes under a heavy load.
-    /// </summary>
-    private const int MaxResults = 1000;
+    /// <summary>The results that are kept by <see cref="StateCommand.Once"/>, for clients without sessions.</summary>
+    private const int MaxResults = 10_000;
 
+    private const int MaxResultsAtLevel2 = 1000;
+
+    /// <summary>The other pieces of a snapshot are for results and sessions.</summary>
+    private const int MaxEntryPieces = SnapshotHead.MaxPieces - 1024;
+
+    private readonly ClientSessions _sessions = new();
     private readonly StateEntries _entries = new();
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
     private readonly Queue<KeptResult> _resultsInOrder = new();
@@ -23,19 +27,27 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
     private int _held;
+    private ulong _digest;
 
     /// <summary>The last entry of the log that it has applied.</summary>
     public LogPoint At { get; private set; }
 
+    /// <summary>The protocol level whose rules hold for the entry that is being applied.</summary>
+    public int Level { get; private set; }
+
     public int Count => _entries.Count;
 
+    public int Sessions => _sessions.Count;
+
+    public StateRoom Room => field ??= new StateRoom(OwnerOf);
+
     /// <summary>About how many bytes all entries take.</summary>
-    public int Bytes { get; private set; }
+    public int Bytes => Room.Bytes;
 
     /// <summary>
-    /// A number for all entries together, so that two members can be compared: an exclusive or of the hash of each.
+    /// A number for all entries and client sessions, to compare two members: an exclusive or of the hash of each.
     /// </summary>
-    public ulong Digest { get; private set; }
+    public ulong Digest => _digest ^ _sessions.Digest;
 
     /// <summary>What the last command changed, in order.</summary>
     public IReadOnlyList<StateChange> Changes => _changes;
@@ -84,18 +96,25 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     }
 
     /// <summary>What became of a command that has been applied; unknown if its result is not kept.</summary>
-    public StateResult ResultOf(string once) =>
-        _results.TryGetValue(once, out var known) ? known : new StateResult(StateOutcome.Unknown, 0);
+    public StateResult ResultOf(StateCommand command) =>
+        Recall(command) is { Outcome: not StateOutcome.SessionExpired } known ? known : new(StateOutcome.Unknown, 0);
+
+    /// <summary>The answer to a command that is, or may be, a repetition; null if it is to be carried out.</summary>
+    public StateResult? Recall(StateCommand command)
+    {
+        if (command.Session is { } session) return _sessions.Recall(session, At.Position);
+        return command.Once != "" && _results.TryGetValue(command.Once, out var known) ? known : null;
+    }
 
     public StateResult Apply(LogEntry entry, StateEditor editor)
     {
         Invariant.That(entry.At.Position == At.Position + 1 && entry.At.Term >= At.Term);
-        At = entry.At;
+        var (command, recalled) = (entry.Command, Recall(entry.Command));
+        (At, Level) = (entry.At, entry.Level);
         _changes.Clear();
         Invariant.That(entry.Caller is not { } next || next.CompareTo(LastOf(next.Node)) != 0);
         if (entry.Caller is { } caller) NoteCaller(caller);
-        var (command, once) = (entry.Command, entry.Command.Once);
-        if (once != "" && _results.TryGetValue(once, out var known)) return known;
+        if (recalled is { } known) return known;
         var result = new StateResult(CommandJudge.Judge(this, command, editor), At.Position);
         if (result.Outcome == StateOutcome.Done && command.Actions is [{ IsCall: true } call])
             result = editor.Call(call, entry.Caller ?? default);
@@ -106,8 +125,8 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
         if (_changes.Count > 0) editor.TellChanged(procedures, entry);
-        if (once != "") Keep(new KeptResult(once, result));
-        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Total + StateLimits.Reserve);
+        Remember(command, result);
+        Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling);
         Invariant.That(_held <= Count);
         return result;
     }
@@ -116,12 +135,12 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         var pieces = new List<StatePiece>();
         var entries = new List<StateEntry>();
-        var bytes = 0;
+        var (bytes, length) = (0, Math.Max(StatePiece.Length, Bytes / MaxEntryPieces));
         foreach (var entry in _entries.All)
         {
             entries.Add(entry);
             bytes += entry.CountBytes();
-            if (bytes < StatePiece.Length && entries.Count < StatePiece.MaxParts) continue;
+            if (bytes < length && entries.Count < StatePiece.MaxParts) continue;
             pieces.Add(new StatePiece([.. entries], []));
             entries.Clear();
             bytes = 0;
@@ -130,10 +149,13 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (entries.Count > 0) pieces.Add(new StatePiece([.. entries], []));
         foreach (var results in _resultsInOrder.Chunk(StatePiece.Length / StateLimits.Overhead / 2))
             pieces.Add(new StatePiece([], results));
+        foreach (var sessions in _sessions.Snapshot()) pieces.Add(new StatePiece([], [], sessions));
         Invariant.That(pieces.Count <= SnapshotHead.MaxPieces);
         Invariant.That(pieces.Sum(piece => piece.Entries.Count) == Count);
         ProgramCall[] callers = [.. _callers.Where(each => each.Life > 0)];
-        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, Bytes, callers), pieces);
+        // The size decides when the next snapshot is due. Many results must not be written for a few small commands.
+        var size = Bytes + StateLimits.Overhead * (Sessions + Math.Max(0, _results.Count - MaxResultsAtLevel2));
+        return new StateSnapshot(new SnapshotHead(At, Digest, pieces.Count, size, callers), pieces);
     }
 
     /// <summary>Takes the place of whatever it held.</summary>
@@ -145,7 +167,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         _resultsInOrder.Clear();
         _changes.Clear();
         Array.Clear(_callers);
-        (Bytes, Digest, At, _held) = (0, 0, snapshot.At, 0);
+        Room.Clear();
+        _sessions.Restore(snapshot.Pieces.Select(piece => piece.Sessions).OfType<SessionPiece>());
+        (_digest, At, _held) = (0, snapshot.At, 0);
         foreach (var caller in snapshot.Head.Callers) NoteCaller(caller);
         foreach (var piece in snapshot.Pieces)
         {
@@ -268,15 +292,23 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     {
         if (entry.Holder is not null) _held += sign;
         Invariant.That(_held >= 0);
-        Bytes += sign * entry.CountBytes();
-        Digest ^= StateDigest.Of(entry);
+        Room.Count(entry, sign);
+        _digest ^= StateDigest.Of(entry);
+    }
+
+    private void Remember(StateCommand command, StateResult result)
+    {
+        if (command.Session is { } session)
+            _sessions.Keep(new SessionResult(session, At.Position, result), command.MaxSessions);
+        else if (command.Once != "") Keep(new KeptResult(command.Once, result));
+        if (_resultsInOrder.Count > (Level < ClientSessions.Level ? MaxResultsAtLevel2 : MaxResults))
+            _results.Remove(_resultsInOrder.Dequeue().Once);
     }
 
     private void Keep(KeptResult kept)
     {
         _results.Add(kept.Once, kept.Result);
         _resultsInOrder.Enqueue(kept);
-        if (_resultsInOrder.Count > MaxResults) _results.Remove(_resultsInOrder.Dequeue().Once);
         Invariant.That(_results.Count == _resultsInOrder.Count);
     }
 }

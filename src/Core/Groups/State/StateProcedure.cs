@@ -21,6 +21,9 @@ public abstract class StateProcedure
 
     internal abstract StateResult Call(StateEditor state, StateAction call);
 
+    /// <summary>The reserve for one of its entries; null if the entry takes shared room.</summary>
+    internal virtual StateReserve? ReserveOf(string key) => null;
+
     /// <summary>See <see cref="StateCommand.QuorumOf"/>. The question changes nothing.</summary>
     internal virtual bool HasQuorum(StateEditor state, string key) => false;
 

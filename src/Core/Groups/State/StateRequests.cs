@@ -11,9 +11,22 @@ public sealed partial record ChangeState(
     [Max(StateLimits.Parts)] IReadOnlyList<StateCondition> Conditions,
     [Max(StateLimits.Parts)] IReadOnlyList<StateWrite> Writes,
     [Max(StateCommand.MaxOnce)] string Once,
-    TimeSpan Patience) : ClientRequest
+    TimeSpan Patience,
+    [Since(3)] SessionSequence? Session = null) : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public ChangeState(
+        IReadOnlyList<StateCondition> Conditions, IReadOnlyList<StateWrite> Writes, string Once, TimeSpan Patience)
+        : this(Conditions, Writes, Once, Patience, null)
+    {
+    }
+
+    public void Deconstruct(
+        out IReadOnlyList<StateCondition> Conditions, out IReadOnlyList<StateWrite> Writes, out string Once,
+        out TimeSpan Patience) =>
+        (Conditions, Writes, Once, Patience, _) = this;
 
     /// <summary>It does not travel, so no program can choose it: the local socket fills it in.</summary>
     public StateAuthor? Author { get; init; }
@@ -27,7 +40,7 @@ public sealed partial record ChangeState(
         StateAction[] actions = [.. Writes.Select(StateValue.ActionOf).OfType<StateAction>()];
         var isSound = actions.Length == Writes.Count
             && Writes.All(write => !write.IsAdded || Writes.Count(other => other.Key == write.Key) == 1);
-        return new StateCommand(Conditions, isSound ? actions : [], Once, Author);
+        return new StateCommand(Conditions, isSound ? actions : [], Once, Author, Session: Session);
     }
 }
 

@@ -29,12 +29,22 @@ public sealed partial record SnapshotHead(
 [Wire]
 public sealed partial record StatePiece(
     [Max(StatePiece.MaxParts)] IReadOnlyList<StateEntry> Entries,
-    [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results)
+    [Max(StatePiece.MaxParts)] IReadOnlyList<KeptResult> Results,
+    [Since(3)] SessionPiece? Sessions = null)
 {
     /// <summary>A piece that has reached so many bytes is full.</summary>
     public const int Length = 4 << 10;
 
     public const int MaxParts = 1024;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public StatePiece(IReadOnlyList<StateEntry> Entries, IReadOnlyList<KeptResult> Results)
+        : this(Entries, Results, null)
+    {
+    }
+
+    public void Deconstruct(out IReadOnlyList<StateEntry> Entries, out IReadOnlyList<KeptResult> Results) =>
+        (Entries, Results, _) = this;
 }
 
 /// <summary>The result of a command that its program may repeat.</summary>

@@ -9,6 +9,8 @@ internal sealed class CommitKeys
     private readonly Queue<string> _inOrder = new();
     private ulong _last;
 
+    public bool HasForgotten => _last > StoreLimits.Keys;
+
     public bool Contains(string once) => _keys.Contains(once);
 
     public void Restore(IEnumerable<CommitKeyRecord> records)

@@ -32,14 +32,31 @@ public readonly partial record struct StoreValue([Max(StoreLimits.Value)] string
 /// Chosen by the program for a branch that is alone: a second one with the same text changes nothing, and is answered
 /// as done. Empty for none.
 /// </param>
+/// <param name="IsRetry">
+/// The branch is alone and was sent before. A store that may have forgotten its key does nothing, and answers
+/// <see cref="BranchState.Unreachable"/>.
+/// </param>
 [Wire(20, 18), Since(2)]
 public sealed partial record PrepareBranch(
     [Max(TransactionLimits.Branch)] string Branch,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreRead> Reads,
     [Max(StoreLimits.Parts)] IReadOnlyList<StoreWrite> Writes,
     bool IsAlone,
-    [Max(StateCommand.MaxOnce)] string Once = "") : ClientRequest
+    [Max(StateCommand.MaxOnce)] string Once = "",
+    [Since(3)] bool IsRetry = false) : ClientRequest
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public PrepareBranch(
+        string Branch, IReadOnlyList<StoreRead> Reads, IReadOnlyList<StoreWrite> Writes, bool IsAlone, string Once)
+        : this(Branch, Reads, Writes, IsAlone, Once, false)
+    {
+    }
+
+    public void Deconstruct(
+        out string Branch, out IReadOnlyList<StoreRead> Reads, out IReadOnlyList<StoreWrite> Writes, out bool IsAlone,
+        out string Once) =>
+        (Branch, Reads, Writes, IsAlone, Once, _) = this;
+
     public override ClientAccess Needs => ClientAccess.Use;
 }
 

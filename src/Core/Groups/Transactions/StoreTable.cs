@@ -52,6 +52,8 @@ internal sealed class StoreTable
         if (_prepared.ContainsKey(asked.Branch)) return new BranchTold(BranchState.Prepared, "");
         var once = asked.IsAlone ? asked.Once : "";
         if (_keys.Contains(once)) return new BranchTold(BranchState.Done, "");
+        if (asked.IsRetry && _keys.HasForgotten)
+            return new BranchTold(BranchState.Unreachable, "the store cannot tell whether it has committed the branch");
         if (Objection(asked) is { } why) return new BranchTold(BranchState.Refused, why);
         if (asked.Reads.Count + asked.Writes.Count == 0) return new BranchTold(BranchState.ReadOnly, "");
         var version = asked.IsAlone ? ++_lastVersion : 0;

@@ -36,6 +36,11 @@ public sealed partial record MemberReportWanted(ViewId View) : Message
 /// <param name="Until">When a move or ban ends by itself, in seconds since 1970; zero for never.</param>
 /// <param name="MayBeVetoed">Of an order to leave. At level 1 it is absent, because no veto could be told.</param>
 /// <param name="Seconds">Of an order to leave: the time within which it is answered; zero for the usual time.</param>
+/// <param name="IsRetry">See <see cref="OrderGiven"/>.</param>
+/// <param name="KeyBefore">
+/// Of a command that was sent in an earlier view: the newest key that the sender knew then. Keys are forgotten in their
+/// order, so a coordinator that has this one has not forgotten that of the command.
+/// </param>
 [Wire(7, 2)]
 public sealed partial record OperatorRequest(
     ViewId View,
@@ -47,9 +52,26 @@ public sealed partial record OperatorRequest(
     [Since(2), Max(OperatorState.MaxOnce)] string Once = "",
     [Since(2), Max(Lifetime.LastDate)] long Until = 0,
     [Since(2)] bool MayBeVetoed = false,
-    [Since(2), Max(OperatorRequest.MaxSeconds)] long Seconds = 0) : Message
+    [Since(2), Max(OperatorRequest.MaxSeconds)] long Seconds = 0,
+    [Since(OperatorRequest.RetryLevel)] bool IsRetry = false,
+    [Since(OperatorRequest.RetryLevel), Max(OperatorState.MaxOnce)] string? KeyBefore = null) : Message
 {
     public const long MaxSeconds = 3600;
+
+    internal const int RetryLevel = 3;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public OperatorRequest(
+        ViewId View, long Id, OperatorAction Action, NodeId Node, string Subject, long After, string Once, long Until,
+        bool MayBeVetoed, long Seconds)
+        : this(View, Id, Action, Node, Subject, After, Once, Until, MayBeVetoed, Seconds, false, null)
+    {
+    }
+
+    public void Deconstruct(
+        out ViewId View, out long Id, out OperatorAction Action, out NodeId Node, out string Subject, out long After,
+        out string Once, out long Until, out bool MayBeVetoed, out long Seconds) =>
+        (View, Id, Action, Node, Subject, After, Once, Until, MayBeVetoed, Seconds, _, _) = this;
 
     public override Channel Channel => Channel.Repeated;
 }
@@ -58,7 +80,7 @@ public sealed partial record OperatorRequest(
 /// What the command of that id changed is agreed on in the replicated state, or the node that is to leave has taken
 /// it up: its sender need not repeat it.
 /// </summary>
-/// <param name="Veto">Unless it is empty: the node that was to leave stays, for this reason.</param>
+/// <param name="Veto">Unless it is empty: why the node stays, or why another command is not repeated.</param>
 /// <param name="WasSoAlready">The coordinator took the command in this view, and found nothing to change.</param>
 [Wire(7, 3)]
 public sealed partial record OperatorRequestDone(

@@ -81,6 +81,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             : subject < 0 ? $"there is no {what} '{order.Subject}'"
             : !kind.TakesKey && (order.Once != "" || order.Life == 0)
                 ? $"'{kind.Word}' takes no key, but the life of the node: its incarnation as a member"
+            : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
             : order.Patience <= TimeSpan.Zero || order.Patience > OrderGiven.MaxPatience ? "no answer can take so long"
             : "";
         var command = new OperatorCommand(order.Action, node ?? view.Self, subject)
@@ -88,6 +89,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             Patience = order.Patience,
             IsToBeCarriedOut = order.IsToBeCarriedOut,
             Once = order.Once,
+            IsRetry = order.IsRetry,
             Life = order.Life,
             Call = order.Call,
         };
@@ -126,7 +128,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         kept.IsKept = true;
         // What the coordinator has found may be the work of this command in an earlier view.
         kept.WasSoAlready = done.WasSoAlready && kept.FirstSentIn == done.View;
-        if (done.Veto != "") End(kept, OperatorOutcome.Refused, done.Veto, effects);
+        if (done.Veto != "")
+            End(kept, kept.IsLeave ? OperatorOutcome.Refused : OperatorOutcome.Unknown, done.Veto, effects);
         else if (!kept.Command.IsToBeCarriedOut) End(kept, OperatorOutcome.Done, "", effects);
         else if (!kept.IsLeave)
             effects.Send(view.Coordinator, new ClusterSettledWanted(view.Id));
@@ -203,6 +206,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         else if (waiting.IsKept || !view.IsQuorate) return;
         else if (view.Current?.Level < waiting.Command.Level)
             GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
+        else if (waiting.Command.IsRetry && view.Current?.Level < OperatorRequest.RetryLevel)
+            End(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
         else if (waiting.Command.Once == "" || view.Current is { Level: >= OperatorState.KeysLevel })
             Send(view.Coordinator, waiting, effects);
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
@@ -246,13 +251,15 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Invariant.That(!waiting.IsKept);
         var (command, subject) = (waiting.Command, waiting.Subject);
         waiting.FirstSentIn ??= view.Id;
+        if (command.Once != "") waiting.KeyBefore ??= decisions.State.Taken is [.., var newest] ? newest : "";
         // No coordinator would answer it otherwise.
         Invariant.That(subject != "" || OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node);
         var after = _waiting.FindLast(each => each.Id < waiting.Id && !each.IsKept && !each.IsLeave)?.Id ?? 0;
         var seconds = Math.Clamp(command.Patience.Ticks / TimeSpan.TicksPerSecond, 1, OperatorRequest.MaxSeconds);
         effects.Send(to, new OperatorRequest(
             view.Id, waiting.Id, command.Action, command.Node, subject, after, command.Once, command.Until,
-            waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0));
+            waiting.IsLeave && !command.IsForced, waiting.IsLeave ? seconds : 0, command.IsRetry,
+            waiting.FirstSentIn == view.Id ? null : waiting.KeyBefore));
     }
 
     /// <summary>What was passed on may have been done; what was not certainly was not.</summary>
@@ -288,6 +295,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         public bool IsSent => FirstSentIn is not null;
 
         public ViewId? FirstSentIn { get; set; }
+
+        /// <summary>See <see cref="OperatorRequest"/>.</summary>
+        public string? KeyBefore { get; set; }
 
         public bool WasSoAlready { get; set; }
 

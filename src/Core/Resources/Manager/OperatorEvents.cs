@@ -33,6 +33,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>See <see cref="OrderGiven"/>.</summary>
     public string Once { get; init; } = "";
 
+    /// <summary>See <see cref="OrderGiven"/>.</summary>
+    internal bool IsRetry { get; init; }
+
     /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
     public ulong Life { get; init; }
 

@@ -21,6 +21,8 @@ internal sealed class OperatorRequests(
     /// <summary>The protocol level since which orders have numbers.</summary>
     private const int Level = 2;
 
+    private const string Forgotten = "the cluster cannot tell whether it has carried out an earlier attempt";
+
     private readonly List<Unconfirmed> _unconfirmed = [];
     private long[] _takenUpTo = new long[view.Configuration.Nodes.Count];
     private NodeSet _awaitingCalm;
@@ -49,7 +51,15 @@ internal sealed class OperatorRequests(
         var isKept = OperatorActionKind.Of(request.Action).Change is not null;
         var isNew = request.Id > _takenUpTo[from.Index];
         var first = request.Once == "" ? null : _unconfirmed.Find(each => each.Once == request.Once);
-        var isToBeDone = isNew && first is null && !decisions.HasTaken(request.Once);
+        var isKnown = first is not null || decisions.HasTaken(request.Once);
+        if (!isKnown && decisions.State.MayHaveForgotten(request))
+        {
+            if (isNew) _takenUpTo[from.Index] = request.Id;
+            effects.Send(from, new OperatorRequestDone(view.Id, request.Id, Forgotten));
+            return true;
+        }
+
+        var isToBeDone = isNew && !isKnown;
         // The sender found room for it, but other orders came first.
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;

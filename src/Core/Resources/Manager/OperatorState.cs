@@ -97,6 +97,15 @@ public sealed partial record OperatorState(
             && Lifetimes.Count == before.Lifetimes.Count && Lifetimes.All(before.Lifetimes.Contains);
     }
 
+    /// <summary>Whether an earlier attempt may have been carried out, although the state lacks its key.</summary>
+    internal bool MayHaveForgotten(OperatorRequest request)
+    {
+        var isFull = Taken.Count == MaxTaken;
+        // The key of a restart and its like is kept only after the members have begun with it.
+        if (request.IsRetry) return isFull || OperatorActionKind.Of(request.Action).Change is null;
+        return isFull && request.KeyBefore is { } before && !Taken.Contains(before);
+    }
+
     /// <summary>False if the order would make the state too long to be sent.</summary>
     internal bool HasRoomFor(OperatorAction action, NodeId node, string group, long until)
     {

@@ -16,6 +16,10 @@ namespace Ocf.Resources;
 /// <param name="Life">
 /// Of an order to leave, which needs it: the incarnation of the member that is meant. No other life of the node leaves.
 /// </param>
+/// <param name="IsRetry">
+/// An earlier attempt with this key got no answer. Unless the cluster has the key, or is certain that it never carried
+/// the order out, it does nothing and answers that the outcome is unknown.
+/// </param>
 [Wire(7, 11), Since(2)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
@@ -24,9 +28,23 @@ public sealed partial record OrderGiven(
     TimeSpan Patience,
     bool IsToBeCarriedOut,
     [Max(OperatorState.MaxOnce)] string Once = "",
-    ulong Life = 0) : ClientRequest
+    ulong Life = 0,
+    [Since(3)] bool IsRetry = false) : ClientRequest
 {
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public OrderGiven(
+        OperatorAction Action, string Node, string Subject, TimeSpan Patience, bool IsToBeCarriedOut, string Once,
+        ulong Life)
+        : this(Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, false)
+    {
+    }
+
+    public void Deconstruct(
+        out OperatorAction Action, out string Node, out string Subject, out TimeSpan Patience,
+        out bool IsToBeCarriedOut, out string Once, out ulong Life) =>
+        (Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Administer;
 }

@@ -93,16 +93,19 @@ public sealed class FenceHistoryTests
         AssertEntered(Formed(cluster), Fenced);
     }
 
-    [Fact]
-    public void A_full_state_still_takes_the_last_entries()
+    [Theory]
+    [InlineData(2, FenceHistory.Shown, FenceHistory.Shown)]
+    [InlineData(3, FenceHistory.Shown + 1, 1000)]
+    public void A_full_state_still_takes_the_last_entries(int level, int least, int most)
     {
-        var cluster = Formed(new MiniCluster(3));
-        cluster.Fill();
+        var cluster = new MiniCluster(3);
+        foreach (var node in cluster.Nodes) node.Speaks = new LevelRange(1, level);
+        Formed(cluster).Fill();
         foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.Failed;
         Fence(cluster, 2);
         cluster.RunSeconds(2400);
         Assert.Empty(cluster.Nodes[0].Stack?.Fencer.Backlog ?? []);
-        Assert.Equal(FenceHistory.Shown, cluster.Nodes[1].Read("cluster/fencing#").Split("target=").Length - 1);
+        Assert.InRange(cluster.Nodes[1].Read("cluster/fencing#").Split("target=").Length - 1, least, most);
     }
 
     [Fact]

@@ -1,0 +1,60 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The rules by which a client retries one change of the state. The client library and the clients of the simulator
+/// both follow them. The caller owns the connection and the clock: it opens a session while <see cref="NeedsSession"/>,
+/// sends the change with <see cref="Session"/>, and reports each attempt until it is given a result.
+/// </summary>
+/// <param name="idle">The <see cref="Idle"/> session of an earlier change; null if the client has none.</param>
+public sealed class ChangeRetry(SessionSequence? idle)
+{
+    private static readonly StateResult Unknown = new(StateOutcome.Unknown, 0);
+
+    /// <summary>The client sends <see cref="OpenClientSession"/> before its next attempt.</summary>
+    public bool NeedsSession => Session is null;
+
+    /// <summary>What the next attempt carries; null where the cluster has no sessions.</summary>
+    public SessionSequence? Session { get; private set; } =
+        idle is null ? null : idle with { Sequence = idle.Sequence + 1 };
+
+    /// <summary>The session, once it is free for another change.</summary>
+    public SessionSequence? Idle { get; private set; }
+
+    /// <summary>An attempt without a result may have taken effect, or may yet.</summary>
+    public bool IsInDoubt { get; private set; }
+
+    /// <summary>The result if the client stops now.</summary>
+    public StateResult AtTimeout => IsInDoubt ? Unknown : new StateResult(StateOutcome.Unavailable, 0);
+
+    /// <param name="id">A random number.</param>
+    public void OnOpened(ClientSessionOpened opened, ulong id)
+    {
+        Invariant.That(NeedsSession && !IsInDoubt); // A new session would not recognise the earlier attempt.
+        if (opened.Revision is { } revision) Session = new SessionSequence(id, revision, 1);
+    }
+
+    /// <param name="answer">Null if the change was sent, and no answer came.</param>
+    /// <returns>The result of the change; null if the client is to try again.</returns>
+    public StateResult? OnAttempt(StateResult? answer)
+    {
+        switch (answer?.Outcome)
+        {
+            case null or StateOutcome.Unknown:
+                IsInDoubt = true;
+                return Session is null ? Unknown : null;
+            // These say nothing about the earlier attempt.
+            case StateOutcome.SessionExpired or StateOutcome.Invalid when IsInDoubt:
+                return Unknown;
+            case StateOutcome.SessionExpired or StateOutcome.Unavailable when !IsInDoubt:
+                Session = null;
+                return null;
+            case StateOutcome.Unavailable or StateOutcome.Busy:
+                return null;
+            default:
+                Idle = Session;
+                return answer;
+        }
+    }
+}

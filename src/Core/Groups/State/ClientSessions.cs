@@ -1,0 +1,91 @@
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The last change of each client session, with its result (Raft thesis 6.3). A full table expires the session that has
+/// been idle longest, so no client is locked out and no clock decides.
+/// </summary>
+/// <remarks>
+/// The thesis registers a session by a command of its own, to tell a new session from an expired one. Here a session
+/// names a revision from before its first change. Every expired session was thus opened before the horizon, and an
+/// absent session that was opened later is new. This saves each short-lived client an agreement.
+/// </remarks>
+internal sealed class ClientSessions
+{
+    /// <summary>The first protocol level with sessions.</summary>
+    public const int Level = 3;
+
+    public const int InPiece = 128;
+
+    private static readonly StateResult Expired = new(StateOutcome.SessionExpired, 0);
+
+    private readonly SortedDictionary<(ulong Opened, ulong Id), SessionResult> _byId = [];
+    private readonly SortedDictionary<ulong, SessionResult> _byRevision = [];
+    private ulong _horizon;
+    private ulong _digest;
+
+    public int Count => _byId.Count;
+
+    /// <summary>Zero until the first session, so a state of level 2 has the digest that it always had.</summary>
+    public ulong Digest => _digest ^ _horizon;
+
+    /// <summary>Why a node does not take a change with a session; null if it does.</summary>
+    /// <param name="areKept">Below <see cref="Level"/> the session would be lost in a message or on the disk.</param>
+    public static StateOutcome? Objection(string once, bool areKept) =>
+        once != "" ? StateOutcome.Invalid : areKept ? null : StateOutcome.Unavailable;
+
+    /// <summary>The answer to a change that must not be applied; null if the change is new.</summary>
+    /// <param name="revision">That of the state. No session of this log was opened at a later one.</param>
+    public StateResult? Recall(SessionSequence change, ulong revision)
+    {
+        if (!_byId.TryGetValue(IdOf(change), out var last))
+            return change.Opened < _horizon || change.Opened > revision ? Expired : null;
+        if (change.Sequence > last.Change.Sequence) return null;
+        return change.Sequence == last.Change.Sequence ? last.Result : Expired;
+    }
+
+    public void Keep(SessionResult result, int limit)
+    {
+        Invariant.That(limit > 0 && result.Change.Opened < result.Revision);
+        if (_byId.TryGetValue(IdOf(result.Change), out var last)) Remove(last);
+        Add(result);
+        while (Count > limit)
+        {
+            var idle = _byRevision.Values.First();
+            Remove(idle);
+            _horizon = idle.Revision;
+        }
+    }
+
+    public IEnumerable<SessionPiece> Snapshot() =>
+        _byRevision.Values.Chunk(InPiece).Select(results => new SessionPiece(_horizon, results));
+
+    public void Restore(IEnumerable<SessionPiece> pieces)
+    {
+        _byId.Clear();
+        _byRevision.Clear();
+        (_horizon, _digest) = (0, 0);
+        foreach (var (horizon, results) in pieces)
+        {
+            _horizon = horizon;
+            foreach (var result in results) Add(result);
+        }
+    }
+
+    private static (ulong, ulong) IdOf(SessionSequence change) => (change.Opened, change.Id);
+
+    private void Add(SessionResult result)
+    {
+        _byId.Add(IdOf(result.Change), result);
+        _byRevision.Add(result.Revision, result);
+        _digest ^= StateDigest.Of(result);
+    }
+
+    private void Remove(SessionResult result)
+    {
+        _byId.Remove(IdOf(result.Change));
+        _byRevision.Remove(result.Revision);
+        _digest ^= StateDigest.Of(result);
+    }
+}

@@ -1,0 +1,101 @@
+using System.Text;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>Room in the replicated state that only one kind of entry can take.</summary>
+internal sealed record StateReserve(string Name, int Bytes);
+
+/// <summary>
+/// Accounts for the bytes of the replicated state. Each kind of entry that the cluster needs has a reserve. All other
+/// entries, and what exceeds a reserve, share <see cref="StateLimits.Total"/>. So no kind can take the room of another.
+/// </summary>
+/// <remarks>The sizes are rules of the state machine: to change one needs a new protocol level.</remarks>
+internal sealed class StateRoom(Func<string, StateProcedure?> ownerOf)
+{
+    /// <summary>The first protocol level with reserves. Before it, all entries share the total.</summary>
+    public const int Level = 3;
+
+    /// <summary>A candidate with a longer text stores data, and takes shared room as other data does.</summary>
+    private const int MaxCandidateText = 1024;
+
+    private static readonly StateReserve Elections = new("elections/", 2 << 20);
+    private static readonly StateReserve Leases = new("leases/", 1 << 20);
+
+    /// <summary>Each name is a prefix of keys, and the first that matches counts.</summary>
+    private static readonly StateReserve[] OfCluster =
+    [
+        new(ClusterEntry.Prefix + "attributes/", 4 << 20),
+        new(ClusterEntry.Prefix + "relayed/", 64 << 10),
+        new(ClusterEntry.Prefix + "configuration/", 2 << 20),
+        new(ClusterEntry.Prefix + "transactions/", 1 << 20),
+        new(ClusterEntry.Decisions, 1 << 20),
+        new(ClusterEntry.Prefix, 1 << 20),
+    ];
+
+    private readonly SortedDictionary<string, int> _used = new(StringComparer.Ordinal);
+    private int _reserved;
+
+    /// <summary>About how many bytes all entries take.</summary>
+    public int Bytes { get; private set; }
+
+    /// <summary>The bytes that count against <see cref="StateLimits.Total"/> at a protocol level.</summary>
+    public int SharedAt(int level) => level < Level ? Bytes : Bytes - _reserved;
+
+    public int LeftIn(StateReserve reserve) => Math.Max(0, reserve.Bytes - _used.GetValueOrDefault(reserve.Name));
+
+    /// <param name="sign">1 for an entry that comes, -1 for one that goes.</param>
+    public void Count(StateEntry entry, int sign)
+    {
+        var bytes = entry.CountBytes();
+        Bytes += sign * bytes;
+        if (ReserveOf(entry) is not { } reserve) return;
+        if (ReferenceEquals(reserve, Elections))
+            bytes = CountCandidate(entry.Key, entry.Value) + entry.Waiting.Sum(each => CountCandidate("", each.Value));
+        var before = _used.GetValueOrDefault(reserve.Name);
+        var after = _used[reserve.Name] = before + sign * bytes;
+        _reserved += Math.Min(after, reserve.Bytes) - Math.Min(before, reserve.Bytes);
+        Invariant.That(after >= 0 && _reserved <= Bytes);
+    }
+
+    /// <summary>Changes that need no further shared room fit also a state that is beyond its limit.</summary>
+    public bool Fits(IReadOnlyList<(StateEntry? Before, StateEntry? After)> changes)
+    {
+        var limit = Math.Max(StateLimits.Total, SharedAt(Level));
+        foreach (var (before, after) in changes) Replace(before, after);
+        var fits = SharedAt(Level) <= limit;
+        foreach (var (before, after) in changes) Replace(after, before);
+        return fits;
+    }
+
+    public void Clear()
+    {
+        _used.Clear();
+        (Bytes, _reserved) = (0, 0);
+    }
+
+    private static int CountCandidate(string key, string text) =>
+        Encoding.UTF8.GetByteCount(text) is <= MaxCandidateText and var bytes
+            ? StateLimits.Overhead + Encoding.UTF8.GetByteCount(key) + bytes
+            : 0;
+
+    private void Replace(StateEntry? before, StateEntry? after)
+    {
+        if (before is not null) Count(before, -1);
+        if (after is not null) Count(after, 1);
+    }
+
+    private StateReserve? ReserveOf(StateEntry entry)
+    {
+        if (ownerOf(entry.Key) is { } owner) return owner.ReserveOf(entry.Key);
+        // Every client may write under these two prefixes, so only entries of the right form count.
+        if (entry.IsExclusive && IsUnder(Elections)) return Elections;
+        if (entry is { Value: "", Holder: null } && IsUnder(Leases)) return Leases;
+        foreach (var reserve in OfCluster)
+            if (IsUnder(reserve))
+                return reserve;
+        return null;
+
+        bool IsUnder(StateReserve reserve) => entry.Key.StartsWith(reserve.Name, StringComparison.Ordinal);
+    }
+}
