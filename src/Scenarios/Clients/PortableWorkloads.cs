@@ -14,6 +14,7 @@ internal static class PortableWorkloads
         [VotingTestbed.Leases] = (stage, workload, _) => new LeaseWorkload(stage, workload),
         [BarriersTestbed.Parties] = (stage, workload, _) => new BarrierWorkload(stage, workload),
         [QueuesTestbed.Users] = (stage, workload, _) => new QueueWorkload(stage, workload),
+        [RetriesTestbed.Changes] = (stage, workload, _) => new RetryWorkload(stage, workload),
         [EventsTestbed.Users] = (stage, workload, _) => new EventWorkload(stage, workload),
         [EventsTestbed.ClusterReaders] = (stage, workload, _) => new ClusterTopicWorkload(stage, workload),
     };

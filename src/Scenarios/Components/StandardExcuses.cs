@@ -49,5 +49,5 @@ internal static class StandardExcuses
         promise == StateTestbed.StateAgreement || promise == LocksTestbed.Exclusion
         || promise == TransactionsTestbed.Atomic || promise == EventsTestbed.Order
         || promise == VotingTestbed.Agreement || promise == BarriersTestbed.Agreement
-        || promise == QueuesTestbed.Delivery;
+        || promise == QueuesTestbed.Delivery || promise == RetriesTestbed.AtMostOnce;
 }

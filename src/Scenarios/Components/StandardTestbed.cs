@@ -22,6 +22,7 @@ public static class StandardTestbed
         VotingTestbed.Slice,
         BarriersTestbed.Slice,
         QueuesTestbed.Slice,
+        RetriesTestbed.Slice,
         FencingTestbed.Slice,
         ResourcesTestbed.Slice,
         OperatorsTestbed.Slice,

@@ -25,6 +25,9 @@ internal static class MuseumSwarm
     /// <summary>Programs use the replicated state.</summary>
     public static Scenario State { get; } = Read("state", "the-replicated-state-survives-random-faults.yaml");
 
+    /// <summary>Clients retry changes, and their sessions expire.</summary>
+    public static Scenario Retries { get; } = Read("state", "a-retried-change-takes-effect-at-most-once.yaml");
+
     /// <summary>Programs speak in groups.</summary>
     public static Scenario Messaging { get; } =
         Read("messaging", "members-of-groups-survive-random-faults.yaml");

@@ -23,10 +23,37 @@ internal static class StateBugs
             Planting.Hears<ReadState>("state", read => read with { IsNewest = false })),
         Bug("a-lost-node-holds-nothing", "An exclusive entry is passed on when the view changes.",
             Planting.In("state", site => new Hasty(site))),
+        new("an-expired-session-counts-as-new", "state", "A retry whose result is forgotten is applied again.",
+            Planting.In("state", site => new Forgetful(site.Sound)), MuseumSwarm.Retries),
+        new("events-and-queues-have-no-session", "state", "The command of a request is made without its session.",
+            Planting.Hears<ProgramCommand>(
+                "state", asked => asked with { Command = asked.Command with { Session = null } }),
+            MuseumSwarm.Retries),
     ];
 
     private static PlantedBug Bug(string id, string story, RunOptions options) =>
         new(id, "state", story, options, MuseumSwarm.State);
+
+    /// <summary>Applies a change without its session once that has expired.</summary>
+    private sealed class Forgetful(IComponent sound) : IComponent
+    {
+        private readonly Dictionary<ClientCall, ChangeState> _asked = [];
+
+        public void Step(in Input input, Effects effects)
+        {
+            if (input.Event is ChangeState change) _asked[change.Call] = change;
+            var expired = new List<ChangeState>();
+            Planting.Lame<Answered>(sound, answered =>
+            {
+                if (!_asked.Remove(answered.Call, out var asked)) return answered;
+                if (answered.Answer is not StateChanged { Result.Outcome: StateOutcome.SessionExpired })
+                    return answered;
+                expired.Add(asked with { Session = null });
+                return null;
+            }).Step(input, effects);
+            foreach (var again in expired) sound.Step(input with { Event = again }, effects);
+        }
+    }
 
     /// <summary>Takes every node outside the view for fenced, whatever fencing says.</summary>
     private sealed class Hasty(Site site) : IComponent

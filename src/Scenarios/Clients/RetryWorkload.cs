@@ -1,0 +1,125 @@
+using System.Globalization;
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Clients that make a change by the rules of <see cref="ChangeRetry"/>, and then read what it did. MODEL: each request
+/// has a connection of its own to any running node, and one answer in eight is lost with its connection.
+/// </summary>
+internal sealed class RetryWorkload(IProgramStage stage, Workload workload) : ProgramWorkload(stage, workload)
+{
+    /// <summary>A client gives a change up after so many timeouts of the workload.</summary>
+    private const int Timeouts = 10;
+
+    private readonly TimeSpan _timeout = workload.Timeout;
+    private readonly Stack<SessionSequence> _idle = new();
+    private long _last;
+    private ulong _sessions;
+
+    protected override void BeginOn(NodeId node, Dice dice)
+    {
+        // The last digit is left out of the read, which so sees up to ten changes in one answer.
+        var name = string.Create(CultureInfo.InvariantCulture, $"{Id}/{++_last:D9}");
+        (string Key, Func<SessionSequence?, ClientRequest> Request) change = dice.Below(4) switch
+        {
+            0 => (name, session => new ChangeState([], [new(name, null, null, 1, true)], "", _timeout, session)),
+            1 => (name, session => new ChangeState([new(name, 0)], [new(name, "1")], "", _timeout, session)),
+            2 => ($"queues/{name}", session => new PutInQueue(name, "1", 0, "", _timeout, session)),
+            _ => ($"events/{name}",
+                session => new PublishEvent(name, "1", "", "", 0, null, "", _timeout, Session: session)),
+        };
+        var retry = new ChangeRetry(_idle.TryPop(out var idle) ? idle : null);
+        new Client(this, dice, retry, change.Key, change.Request).GoOn();
+    }
+
+    /// <summary>Not drawn, because a shrunk run draws the same number again and again.</summary>
+    private ulong NextSession() => unchecked(++_sessions + (Id.Aggregate(0UL, (sum, each) => sum * 131 + each) << 24));
+
+    private sealed class Client(
+        RetryWorkload workload, Dice dice, ChangeRetry retry, string key, Func<SessionSequence?, ClientRequest> request)
+        : IWorker
+    {
+        private readonly long _end = workload.Stage.Now + Timeouts * workload._timeout.Ticks;
+        private StateResult? _result;
+
+        public void GoOn()
+        {
+            if (!workload.HasMore) return;
+            if (workload.Stage.Now >= _end) _result ??= retry.AtTimeout;
+            if (workload.Stage.DrawRunning(dice) is not { } node) workload.Stage.Wake(workload._timeout.Ticks, this);
+            else if (_result is { } result) Read(node, new ConcludedChange(key, result.Outcome));
+            else if (retry.NeedsSession) Open(node);
+            else Attempt(node);
+        }
+
+        private void Open(NodeId node) => Ask(node, new OpenClientSession(IsLocal: false), answer =>
+        {
+            if (answer is not ClientSessionOpened opened)
+            {
+                workload.Work(this, dice);
+                return;
+            }
+
+            retry.OnOpened(opened, workload.NextSession());
+            Attempt(node);
+        });
+
+        private void Attempt(NodeId node) => Ask(node, request(retry.Session), answer =>
+        {
+            var told = dice.Below(8) == 7 ? null : answer as StateChanged;
+            if (told is not null) workload.Stage.Note(node, new ProgramTalked(retry, told));
+            _result = retry.OnAttempt(told?.Result);
+            if (retry.Idle is { } idle) workload._idle.Push(idle);
+            workload.Work(this, dice);
+        });
+
+        private void Read(NodeId node, ConcludedChange change) =>
+            Ask(node, new ReadState(key[..^1], IsPrefix: true, IsNewest: true, IsWatch: false, 0), answer =>
+            {
+                if (answer is null)
+                {
+                    workload.Work(this, dice);
+                    return;
+                }
+
+                workload.Stage.Note(node, new ProgramTalked(change, answer));
+                workload.BeginAnother(dice);
+            });
+
+        private void Ask(NodeId node, ClientRequest asked, Action<ClientAnswer?> then)
+        {
+            var call = new Call(then);
+            call.Link = workload.Stage.Connect(node, call);
+            call.Link.Ask(1, asked);
+            // A frozen node cannot answer in time by itself.
+            workload.Stage.Wake(workload._timeout.Ticks * 3 / 2, call);
+        }
+    }
+
+    /// <summary>One request, which ends with its answer or with null.</summary>
+    private sealed class Call(Action<ClientAnswer?> then) : IWorkingProgram
+    {
+        public IProgramLink? Link { get; set; }
+
+        public void Told(ClientAnswer answer, bool isLast) => End(answer);
+
+        public void Ended() => End(null);
+
+        public void GoOn()
+        {
+            Link?.End(1);
+            End(null);
+        }
+
+        private void End(ClientAnswer? answer)
+        {
+            if (Link is not { } link) return;
+            Link = null;
+            link.Close();
+            then(answer);
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A change whose client has stopped retrying. It is the program of the read that follows.</summary>
+/// <param name="Key">Of an entry that only this change writes, and that counts how often it took effect.</param>
+/// <param name="Outcome">What the client has concluded.</param>
+internal sealed record ConcludedChange(string Key, StateOutcome Outcome);
+
+/// <summary>
+/// S13: each change counts once if its client was told so, not at all if it was refused, and at most once if its
+/// outcome is unknown. A read also shows the entries of earlier changes, which a late attempt may have reached since.
+/// </summary>
+internal sealed class AtMostOnce(IProgramTruth truth) : IChecker
+{
+    private readonly Dictionary<string, StateOutcome> _refused = [];
+
+    public Aspect Judges => Aspect.Raised;
+
+    public string? Look()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+            if (truth.NewlyRaised[i] is (_, ProgramTalked(ConcludedChange change, StateTold read))
+                && Judge(change, read.Entries) is { } offence)
+                return offence;
+        return null;
+    }
+
+    private string? Judge(ConcludedChange change, IReadOnlyList<EntryTold> entries)
+    {
+        if (change.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) _refused[change.Key] = change.Outcome;
+        foreach (var entry in entries)
+        {
+            if (entry.Value != "1") return $"the change of '{entry.Key}' has taken effect {entry.Value} times";
+            if (_refused.TryGetValue(entry.Key, out var outcome))
+                return $"the change of '{entry.Key}' has taken effect, and its client was told '{outcome}'";
+        }
+
+        return change.Outcome == StateOutcome.Done && entries.All(entry => entry.Key != change.Key)
+            ? $"the change of '{change.Key}' has not taken effect, and its client was told that it has"
+            : null;
+    }
+}

@@ -1,0 +1,37 @@
+using Ocf.Groups;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Changes that clients retry by the rules of the client library.</summary>
+internal static class RetriesTestbed
+{
+    public static WorkloadKind Changes { get; } = new("retried-changes");
+
+    public static Promise AtMostOnce { get; } = new(
+        "S13",
+        "at-most-once",
+        FailureKind.Safety,
+        "a retried request takes effect at most once",
+        "A change was applied twice, or its client got an answer that is not true. Look at the attempts that got no "
+        + "answer, and at the sessions that expired before the retry.",
+        static truth => truth is IProgramTruth played ? new AtMostOnce(played) : null)
+    {
+        WhyUnknown = "this world plays no programs",
+    };
+
+    public static TestbedSlice Slice { get; } = new("retries")
+    {
+        Promises = [AtMostOnce],
+        Observes = [typeof(ProgramTalked)],
+        Workloads = [Changes],
+        Probes =
+        [
+            Retry("retries: a retry is answered as done", StateOutcome.Done),
+            Retry("retries: a retry finds its session expired", StateOutcome.SessionExpired),
+        ],
+    };
+
+    private static Probe Retry(string name, StateOutcome outcome) => Probe.Of<ProgramTalked>(
+        name,
+        talked => talked is (ChangeRetry { IsInDoubt: true }, StateChanged told) && told.Result.Outcome == outcome);
+}
