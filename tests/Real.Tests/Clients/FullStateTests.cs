@@ -13,7 +13,8 @@ public sealed class FullStateTests : ChangingCluster
         var cluster = new Cluster(Socket);
         for (var (length, i) = (StateLimits.Value, 0); length > 0; i++)
         {
-            var fault = await Record.ExceptionAsync(() => cluster.State.SetAsync($"f{i}", new string('x', length)));
+            var fault = await Xunit.Record.ExceptionAsync(
+                () => cluster.State.SetAsync($"f{i}", new string('x', length)));
             if (fault is null) continue;
             Assert.IsType<RequestRefusedException>(fault);
             length /= 2;
