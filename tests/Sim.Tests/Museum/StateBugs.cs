@@ -43,7 +43,7 @@ internal static class StateBugs
         {
             if (input.Event is ChangeState change) _asked[change.Call] = change;
             var expired = new List<ChangeState>();
-            Planting.Lame<Answered>(sound, answered =>
+            Planting.Lame<Kernel.Answered>(sound, answered =>
             {
                 if (!_asked.Remove(answered.Call, out var asked)) return answered;
                 if (answered.Answer is not StateChanged { Result.Outcome: StateOutcome.SessionExpired })
