@@ -34,6 +34,7 @@ expect:
     - vote-agreement
     - barrier-agreement
     - queue-delivery
+    - at-most-once
     - converges
     - no-needless-fencing
     - operators-answered

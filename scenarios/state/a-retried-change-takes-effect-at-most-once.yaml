@@ -12,6 +12,8 @@ cluster:
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 500ms..3s}
     - {id: boards, agent: "sim:power-switch", targets: all, off-takes: 200ms..1s}
+  resources:
+    - {id: app, agent: "ocf:heartbeat:Dummy", monitor: 5s}
 
 network:
   default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
@@ -23,6 +25,8 @@ steps:
   - {at: 10s, id: swarm, for: 60s, chaos: {mean-gap: 4s, then: heal-core}}
 
 expect:
+  always:
+    - {id: app-once, that: "active(app) <= 1"}
   eventually:
     - {id: goes-on, that: "done(swarm) and quorate(majority)", after: swarm, within: 5m, hold: 3s}
   sometimes:
