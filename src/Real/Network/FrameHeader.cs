@@ -10,8 +10,11 @@ internal enum FrameKind : byte
     /// <summary>Answers a challenge.</summary>
     Answer = 2,
 
-    /// <summary>A message, or a piece of one.</summary>
+    /// <summary>A message, or a piece of one, with the counter alone as its nonce. For releases before 0.2.</summary>
     Data = 3,
+
+    /// <summary>The same with a digest of the packet in its nonce. The digest replaces the end of "bound".</summary>
+    DigestData = 4,
 }
 
 /// <summary>
@@ -28,6 +31,7 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
     public const int SessionAt = 16;
     public const int BoundAt = 40;
     public const int Length = 56;
+    public const int DigestAt = Length - PacketCipher.DigestLength;
 
     /// <summary>A packet of this size crosses every IPv6 link whole (1280 bytes less the IP and UDP headers).</summary>
     public const int MaxFrame = 1232;
@@ -35,6 +39,13 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
     public static ReadOnlySpan<byte> Session(ReadOnlySpan<byte> frame) => frame.Slice(SessionAt, SessionLength);
 
     public static ReadOnlySpan<byte> Bound(ReadOnlySpan<byte> frame) => frame.Slice(BoundAt, SessionLength);
+
+    /// <summary>Empty unless the packet has one.</summary>
+    public ReadOnlySpan<byte> Digest(ReadOnlySpan<byte> frame) =>
+        Kind == FrameKind.DigestData ? frame[DigestAt..Length] : [];
+
+    public bool IsBoundTo(ReadOnlySpan<byte> frame, ReadOnlySpan<byte> session) =>
+        session.StartsWith(Bound(frame)[..^Digest(frame).Length]);
 
     public void Write(
         Span<byte> frame, ReadOnlySpan<byte> cluster, ReadOnlySpan<byte> session, ReadOnlySpan<byte> bound)
@@ -57,7 +68,7 @@ internal readonly record struct FrameHeader(FrameKind Kind, byte Sender, byte Re
         if (frame.Length < Length || BinaryPrimitives.ReadUInt32LittleEndian(frame) != Magic) return FrameFault.NotOurs;
         if (frame[4] != Version) return FrameFault.Version;
         if (!frame.Slice(8, ClusterIdLength).SequenceEqual(cluster)) return FrameFault.OtherCluster;
-        if (frame[5] is < (byte)FrameKind.Hello or > (byte)FrameKind.Data) return FrameFault.Version;
+        if (frame[5] is < (byte)FrameKind.Hello or > (byte)FrameKind.DigestData) return FrameFault.Version;
         var counter = BinaryPrimitives.ReadUInt64LittleEndian(frame[32..]);
         header = new FrameHeader((FrameKind)frame[5], frame[6], frame[7], counter);
         return FrameFault.None;

@@ -10,6 +10,13 @@ namespace Ocf.Real;
 internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own)
 {
     public const int FrameLength = FrameHeader.Length + MacLength;
+
+    /// <summary>
+    /// A flag in the counter of a greeting, which earlier releases leave at zero and ignore: the sender opens
+    /// <see cref="FrameKind.DigestData"/>.
+    /// </summary>
+    public const ulong OpensDigests = 1;
+
     private const int MacLength = 32;
 
     private readonly byte[][] _macKeys = [.. key.Known.Select(each => each.Derive("hello", [], MacLength))];
@@ -54,7 +61,7 @@ internal sealed class Handshake(ClusterKey key, byte self, byte peer, byte[] own
 
     private void Write(Span<byte> frame, FrameKind kind, ReadOnlySpan<byte> bound, int known)
     {
-        new FrameHeader(kind, self, peer, 0).Write(frame, key.Id, own, bound);
+        new FrameHeader(kind, self, peer, OpensDigests).Write(frame, key.Id, own, bound);
         HMACSHA256.HashData(_macKeys[known], frame[..FrameHeader.Length], frame.Slice(FrameHeader.Length, MacLength));
     }
 }

@@ -13,6 +13,10 @@ namespace Ocf.Real;
 internal sealed partial class PacketCipher : IDisposable
 {
     public const int TagLength = 16;
+    public const int DigestLength = 6;
+
+    /// <summary>The counter has half of a nonce, which lasts for eight years at a million packets a second.</summary>
+    public const ulong MaxCounter = (1UL << 48) - 1;
 
     private const string OpenSsl = "libcrypto.so.3";
     private const int NonceLength = 12;
@@ -41,9 +45,12 @@ internal sealed partial class PacketCipher : IDisposable
     /// <param name="counter">Makes the nonce, so it must never repeat under this key.</param>
     /// <param name="header">Authenticated, and not encrypted.</param>
     /// <param name="sealedBytes">Gets the encrypted bytes, and the tag behind them.</param>
-    public void Seal(ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes)
+    /// <param name="digest">The other half of the nonce; empty for zeros.</param>
+    public void Seal(
+        ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> plain, Span<byte> sealedBytes,
+        ReadOnlySpan<byte> digest = default)
     {
-        var nonce = NonceOf(counter, stackalloc byte[NonceLength]);
+        var nonce = NonceOf(counter, digest, stackalloc byte[NonceLength]);
         var cipher = sealedBytes[..plain.Length];
         var tag = sealedBytes.Slice(plain.Length, TagLength);
         if (_portable is not null)
@@ -57,9 +64,11 @@ internal sealed partial class PacketCipher : IDisposable
     }
 
     /// <returns>False if the bytes were not sealed with this key, counter and header.</returns>
-    public bool TryOpen(ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> sealedBytes, Span<byte> plain)
+    public bool TryOpen(
+        ulong counter, ReadOnlySpan<byte> header, ReadOnlySpan<byte> sealedBytes, Span<byte> plain,
+        ReadOnlySpan<byte> digest = default)
     {
-        var nonce = NonceOf(counter, stackalloc byte[NonceLength]);
+        var nonce = NonceOf(counter, digest, stackalloc byte[NonceLength]);
         Span<byte> tag = stackalloc byte[TagLength];
         sealedBytes[^TagLength..].CopyTo(tag);
         var cipher = sealedBytes[..^TagLength];
@@ -90,10 +99,13 @@ internal sealed partial class PacketCipher : IDisposable
         _context = 0;
     }
 
-    private static Span<byte> NonceOf(ulong counter, Span<byte> nonce)
+    private static Span<byte> NonceOf(ulong counter, ReadOnlySpan<byte> digest, Span<byte> nonce)
     {
         nonce.Clear();
         BinaryPrimitives.WriteUInt64LittleEndian(nonce[4..], counter);
+        if (digest.IsEmpty) return nonce;
+        digest[..4].CopyTo(nonce);
+        digest[4..].CopyTo(nonce[^2..]);
         return nonce;
     }
 

@@ -1,4 +1,6 @@
+using System.Buffers.Binary;
 using System.Diagnostics;
+using System.Security.Cryptography;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -6,24 +8,31 @@ namespace Ocf.Real;
 /// <summary>One other node, as the network knows it: which of its lives we talk to.</summary>
 internal sealed class Peer : IDisposable
 {
+    /// <summary>So many session ids of the peer are remembered.</summary>
+    public const int MaxPaired = 16;
+
     private static readonly TimeSpan GreetingGap = TimeSpan.FromMilliseconds(20);
 
     private readonly byte _self;
-    private readonly byte[] _own;
+
+    // The ids of the peer that have had a session with Own.
+    private readonly List<UInt128> _paired = [];
     private ClusterKey _key;
     private long _greeted;
     private long _answered;
 
-    public Peer(ClusterKey key, NodeId self, NodeId node, byte[] own)
+    public Peer(ClusterKey key, NodeId self, NodeId node)
     {
         _key = key;
         _self = self.Index;
-        _own = own;
         Node = node;
-        Handshake = new Handshake(key, self.Index, node.Index, own);
+        Handshake = new Handshake(key, self.Index, node.Index, Own);
     }
 
     public NodeId Node { get; }
+
+    /// <summary>The session id of this node towards this peer.</summary>
+    public byte[] Own { get; private set; } = NewId();
 
     public Handshake Handshake { get; private set; }
 
@@ -43,21 +52,40 @@ internal sealed class Peer : IDisposable
 
     public bool Knows(ReadOnlySpan<byte> session) => Session is { } known && session.SequenceEqual(known.Theirs);
 
+    /// <summary>
+    /// The keys of a session follow from the ids of both sides, and no pair of ids is used twice: a second session with
+    /// the same keys would repeat the nonces of the first, and accept its packets again. So this side takes a new id
+    /// when a former one of the peer returns. To do so for each new id would have both sides change theirs for ever.
+    /// </summary>
     /// <param name="known">The key that the peer has shown to know.</param>
-    public void Establish(ReadOnlySpan<byte> theirs, int known)
+    /// <param name="kind">The kind of packet that the peer opens.</param>
+    /// <returns>True if this side has a new id, which the peer has yet to learn.</returns>
+    public bool Establish(ReadOnlySpan<byte> theirs, int known, FrameKind kind)
     {
-        if (Knows(theirs)) return;
+        var id = BinaryPrimitives.ReadUInt128LittleEndian(theirs);
+        var isRenewed = _paired.Count == MaxPaired || _paired.Contains(id);
+        if (isRenewed)
+        {
+            Own = NewId();
+            (Handshake, _greeted) = (new Handshake(_key, _self, Node.Index, Own), 0);
+            _paired.Clear();
+        }
+
+        _paired.Add(id);
         Session?.Dispose();
-        Session = new PeerSession(_key, known, _self, Node.Index, _own, theirs);
+        Session = new PeerSession(_key, known, _self, Node.Index, Own, theirs, kind);
+        return isRenewed;
     }
 
     public void Replace(ClusterKey key)
     {
-        (_key, Handshake) = (key, new Handshake(key, _self, Node.Index, _own));
+        (_key, Handshake) = (key, new Handshake(key, _self, Node.Index, Own));
         Session?.Replace(key);
     }
 
     public void Dispose() => Session?.Dispose();
+
+    private static byte[] NewId() => RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
 
     private static bool May(ref long last)
     {

@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using Ocf.Kernel;
+
 namespace Ocf.Real;
 
 /// <summary>
@@ -9,23 +12,30 @@ internal sealed class PeerSession : IDisposable
     public const int TagLength = PacketCipher.TagLength;
     private const int KeyLength = 32;
 
+    private readonly byte[] _own;
     private readonly byte[] _outward;
     private readonly byte[] _inward;
     private readonly ReplayWindow _window = new();
+
+    // Only the sender computes digests, so their key is its own.
+    private readonly IncrementalHash _digests =
+        IncrementalHash.CreateHMAC(HashAlgorithmName.SHA256, RandomNumberGenerator.GetBytes(KeyLength));
+
     private ClusterKey _key;
     private ClusterKey _sendingKey;
     private PacketCipher _sending;
 
     // The peer may have been shown another key than it has shown to this node.
     private PacketCipher[] _receiving;
-    private ulong _counter;
+    private FrameHeader _last;
 
     /// <param name="key">That of the cluster, with the former one if this node knows it.</param>
     /// <param name="known">Which of them the peer knows for certain.</param>
+    /// <param name="kind">The kind of packet that the peer opens.</param>
     public PeerSession(
-        ClusterKey key, int known, byte self, byte peer, ReadOnlySpan<byte> own, ReadOnlySpan<byte> theirs)
+        ClusterKey key, int known, byte self, byte peer, byte[] own, ReadOnlySpan<byte> theirs, FrameKind kind)
     {
-        Theirs = theirs.ToArray();
+        (_own, Theirs, _last) = (own, theirs.ToArray(), new FrameHeader(kind, self, peer, 0));
         _outward = [self, peer, .. own, .. theirs];
         _inward = [peer, self, .. theirs, .. own];
         (_key, _sendingKey) = (key, key.Known[known]);
@@ -41,20 +51,26 @@ internal sealed class PeerSession : IDisposable
 
     public Reassembly Reassembly { get; } = new(SecureChannel.MaxPiece);
 
-    /// <summary>The counter of the next packet; it is also its nonce, so it never repeats under one key.</summary>
-    public ulong NextCounter() => ++_counter;
-
-    /// <summary>Encrypts in place behind the header that is already in the frame.</summary>
-    public void Seal(Span<byte> frame, ulong counter, ReadOnlySpan<byte> plain) =>
-        _sending.Seal(counter, frame[..FrameHeader.Length], plain, frame[FrameHeader.Length..]);
+    /// <summary>Writes the next packet. Its counter is part of its nonce.</summary>
+    public void Seal(Span<byte> frame, ReadOnlySpan<byte> plain)
+    {
+        Invariant.That(_last.Counter < PacketCipher.MaxCounter);
+        _last = _last with { Counter = _last.Counter + 1 };
+        _last.Write(frame, _key.Id, _own, Theirs);
+        var header = frame[..FrameHeader.Length];
+        if (_last.Kind == FrameKind.DigestData) WriteDigest(header, plain);
+        _sending.Seal(_last.Counter, header, plain, frame[FrameHeader.Length..], _last.Digest(header));
+    }
 
     /// <summary>Decrypts into <paramref name="plain"/>; says what is wrong with the packet, if anything is.</summary>
-    public FrameFault TryOpen(ReadOnlySpan<byte> frame, ulong counter, Span<byte> plain)
+    public FrameFault TryOpen(ReadOnlySpan<byte> frame, in FrameHeader header, Span<byte> plain)
     {
+        var counter = header.Counter;
+        var digest = header.Digest(frame);
         // With several networks every packet comes more than once.
         if (_window.HasSeen(counter)) return FrameFault.Replayed;
         foreach (var key in _receiving)
-            if (key.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain))
+            if (key.TryOpen(counter, frame[..FrameHeader.Length], frame[FrameHeader.Length..], plain, digest))
                 return _window.TryAccept(counter) ? FrameFault.None : FrameFault.Replayed;
         return FrameFault.Forged;
     }
@@ -78,8 +94,22 @@ internal sealed class PeerSession : IDisposable
 
     public void Dispose()
     {
+        _digests.Dispose();
         _sending.Dispose();
         foreach (var key in _receiving) key.Dispose();
+    }
+
+    /// <summary>
+    /// A machine that is restored from a snapshot of its memory repeats its counters, and may repeat its random
+    /// numbers. A nonce that depends on the contents still differs whenever the packet does.
+    /// </summary>
+    private void WriteDigest(Span<byte> header, ReadOnlySpan<byte> plain)
+    {
+        Span<byte> digest = stackalloc byte[HMACSHA256.HashSizeInBytes];
+        _digests.AppendData(header);
+        _digests.AppendData(plain);
+        _digests.GetHashAndReset(digest);
+        digest[..PacketCipher.DigestLength].CopyTo(header[FrameHeader.DigestAt..]);
     }
 
     private static PacketCipher CipherOf(ClusterKey key, byte[] direction) =>

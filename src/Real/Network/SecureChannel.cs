@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 using Ocf.Kernel;
 
 namespace Ocf.Real;
@@ -22,9 +21,8 @@ internal sealed class SecureChannel : IDisposable
     private readonly Transmit _transmit;
     private readonly Peer?[] _peers = new Peer?[NodeSet.Capacity];
 
-    // Also the removed ones. A second session with the same life of a peer would repeat the nonces of the first.
+    // Also the removed ones, whose sessions go on if they are added again.
     private readonly Peer?[] _made = new Peer?[NodeSet.Capacity];
-    private readonly byte[] _own = RandomNumberGenerator.GetBytes(FrameHeader.SessionLength);
     private readonly byte[] _frames = new byte[FrameHeader.MaxFrame * Reassembly.MaxPieces];
     private readonly byte[] _piece = new byte[FrameHeader.MaxFrame];
     private readonly byte[] _opened = new byte[FrameHeader.MaxFrame];
@@ -91,7 +89,7 @@ internal sealed class SecureChannel : IDisposable
     {
         Array.Clear(_peers);
         foreach (var node in nodes - _self)
-            _peers[node.Index] = _made[node.Index] ??= new Peer(_key, _self, node, _own);
+            _peers[node.Index] = _made[node.Index] ??= new Peer(_key, _self, node);
     }
 
     /// <param name="network">The only one to take; null for all.</param>
@@ -144,12 +142,12 @@ internal sealed class SecureChannel : IDisposable
         if (header.Recipient != _self.Index || header.Sender >= _peers.Length) return FrameFault.UnknownNode;
         if (_peers[header.Sender] is not { } peer) return FrameFault.UnknownNode;
         sender = peer.Node;
-        return header.Kind == FrameKind.Data
+        return header.Kind is FrameKind.Data or FrameKind.DigestData
             ? OpenData(peer, header, frame, out message)
-            : OpenGreeting(peer, header.Kind, frame);
+            : OpenGreeting(peer, header, frame);
     }
 
-    private FrameFault OpenGreeting(Peer peer, FrameKind kind, ReadOnlySpan<byte> frame)
+    private FrameFault OpenGreeting(Peer peer, in FrameHeader header, ReadOnlySpan<byte> frame)
     {
         var known = peer.Handshake.FindKey(frame);
         if (known < 0)
@@ -165,11 +163,13 @@ internal sealed class SecureChannel : IDisposable
             session.SendWith(_key.Known[known]);
         }
 
-        if (kind == FrameKind.Answer)
+        if (header.Kind == FrameKind.Answer)
         {
             if (!peer.Handshake.Settles(frame)) return FrameFault.Replayed;
-            if (!peer.Knows(FrameHeader.Session(frame))) Counters.Sessions++;
-            peer.Establish(FrameHeader.Session(frame), known);
+            if (peer.Knows(FrameHeader.Session(frame))) return FrameFault.None;
+            Counters.Sessions++;
+            var kind = (header.Counter & Handshake.OpensDigests) != 0 ? FrameKind.DigestData : FrameKind.Data;
+            if (peer.Establish(FrameHeader.Session(frame), known, kind)) Greet(peer);
             return FrameFault.None;
         }
 
@@ -189,7 +189,7 @@ internal sealed class SecureChannel : IDisposable
     {
         message = null;
         var session = peer.Session;
-        if (session is null || !peer.Knows(FrameHeader.Session(frame)) || !FrameHeader.Bound(frame).SequenceEqual(_own))
+        if (session is null || !peer.Knows(FrameHeader.Session(frame)) || !header.IsBoundTo(frame, peer.Own))
         {
             // One of us started again and the other has not heard: tell it, so that the next message is understood.
             Greet(peer);
@@ -199,7 +199,7 @@ internal sealed class SecureChannel : IDisposable
         var length = frame.Length - FrameHeader.Length - PeerSession.TagLength;
         if (length < PieceHeader) return FrameFault.Forged;
         var plain = _opened.AsSpan();
-        var fault = session.TryOpen(frame, header.Counter, plain);
+        var fault = session.TryOpen(frame, header, plain);
         // A peer that has missed the end of the former key learns from a greeting which key this node has.
         if (fault == FrameFault.Forged) Greet(peer);
         if (fault != FrameFault.None) return fault;
@@ -228,20 +228,11 @@ internal sealed class SecureChannel : IDisposable
             _piece[1] = (byte)pieces;
             BinaryPrimitives.WriteUInt32LittleEndian(_piece.AsSpan(2), number);
             part.CopyTo(_piece.AsSpan(PieceHeader));
-            length += Seal(peer, session, _piece.AsSpan(0, PieceHeader + part.Length), _frames.AsSpan(length));
+            session.Seal(_frames.AsSpan(length), _piece.AsSpan(0, PieceHeader + part.Length));
+            length += FrameHeader.Length + PieceHeader + part.Length + PeerSession.TagLength;
         }
 
         _transmit(peer.Node, network, _frames.AsSpan(0, length));
-    }
-
-    /// <returns>The length of the packet.</returns>
-    private int Seal(Peer peer, PeerSession session, ReadOnlySpan<byte> plain, Span<byte> frame)
-    {
-        var counter = session.NextCounter();
-        new FrameHeader(FrameKind.Data, _self.Index, peer.Node.Index, counter)
-            .Write(frame, _key.Id, _own, session.Theirs);
-        session.Seal(frame, counter, plain);
-        return FrameHeader.Length + plain.Length + PeerSession.TagLength;
     }
 
     private void Greet(Peer peer)
