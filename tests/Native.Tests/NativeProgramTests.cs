@@ -25,6 +25,17 @@ public sealed class NativeProgramTests : IDisposable
         Assert.Equal(Run(isNative: false, arguments), hashes);
     }
 
+    /// <summary>The kernel loads only an ELF file of the type ET_DYN at a random address.</summary>
+    [Fact]
+    public void It_is_position_independent()
+    {
+        const int typeAt = 16, dynamicType = 3;
+        Run(isNative: true, "--version");
+        using var file = new BinaryReader(File.OpenRead(Path.Combine(Root, "artifacts/native/current/ocf")));
+        Assert.Equal("\u007fELF"u8.ToArray(), file.ReadBytes(typeAt)[..4]);
+        Assert.Equal(dynamicType, file.ReadUInt16());
+    }
+
     [Fact]
     public void It_runs_a_node_and_asks_it()
     {
