@@ -204,6 +204,8 @@ public sealed class ClusterTransaction : IAsyncDisposable
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
             // A lost answer and a refusal look alike here. What was prepared nevertheless is rolled back later.
+            if (order.Action == BranchAction.Prepare)
+                _refusal = $"'{order.Participant}' could not prepare: {fault.Message}";
             return new BranchReport(order.Participant, order.Branch, BranchState.Unreachable);
         }
     }

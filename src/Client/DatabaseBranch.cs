@@ -61,12 +61,12 @@ public sealed class DatabaseBranch : ITransactionBranch
     }
 
     /// <summary>
-    /// Whether the database itself has said no. Where it is lost (class 08), stops (57) or does not know, the work may
-    /// be committed.
+    /// Whether the SQLSTATE of a failed commit proves a rollback: a violated constraint (class 23), a transaction that
+    /// had failed before, or a rollback by its name (class 40 and XA_RB*). Any other error may have come after the
+    /// commit record was written, as PostgreSQL's PANIC 58030 for a failed fsync does.
     /// </summary>
     private static bool IsRefusal(string? state) =>
-        state is { Length: 5 } and not ("HY000" or "40003")
-        && !state.StartsWith("08", StringComparison.Ordinal) && !state.StartsWith("57", StringComparison.Ordinal);
+        state is (['2', '3', _, _, _] or "25P02" or ['4', '0', _, _, _] or ['X', 'A', '1', _, _]) and not "40003";
 
     private async Task<bool> EndAsync(bool isCommit, CancellationToken cancellation)
     {

@@ -36,7 +36,7 @@ public sealed class MariaDbStore(string name, DbDataSource source) : DatabaseSto
     protected internal override async Task CommitAtOnceAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        await connection.RunAsync($"XA END {Quote(branch)}", cancellation).ConfigureAwait(false);
+        await connection.AskBeforeCommitAsync($"XA END {Quote(branch)}", cancellation).ConfigureAwait(false);
         await connection.RunAsync($"XA COMMIT {Quote(branch)} ONE PHASE", cancellation).ConfigureAwait(false);
     }
 

@@ -13,6 +13,12 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     /// <summary>PostgreSQL has no prepared transaction of that name.</summary>
     private const string Missing = "42704";
 
+    /// <summary>How the transaction has used foreign tables, by its locks: none, read or write.</summary>
+    private const string ForeignUse =
+        "(SELECT coalesce(max(CASE mode WHEN 'AccessShareLock' THEN 'read' ELSE 'write' END), 'none') "
+        + "FROM pg_foreign_table JOIN pg_locks ON relation = ftrelid AND pid = pg_backend_pid() "
+        + "WHERE EXISTS (SELECT FROM pg_foreign_table))";
+
     /// <summary>By which PostgreSQL remembers how the branches of this program have ended.</summary>
     private readonly ConcurrentDictionary<string, string> _numbers = new();
 
@@ -25,24 +31,39 @@ public sealed class PostgreSqlStore(string name, DbDataSource source) : Database
     protected internal override async Task<BranchVote> PrepareAsync(
         DbConnection connection, string branch, CancellationToken cancellation)
     {
-        const string sql = "SELECT pg_current_xact_id_if_assigned()::text";
-        var number = (await connection.AskAsync(sql, cancellation).ConfigureAwait(false))[0][0];
-        if (number == "")
+        // A branch without a transaction id may still have effects, by NOTIFY or in a foreign table. Only PREPARE finds
+        // them all, and refuses. It also refuses a standby and a reader of foreign tables, which need no commit.
+        const string sql = "SELECT pg_current_xact_id_if_assigned()::text, (pg_is_in_recovery() OR "
+            + $"current_setting('transaction_read_only')::bool AND {ForeignUse} = 'read')::text";
+        var row = (await connection.AskAsync(sql, cancellation).ConfigureAwait(false))[0];
+        if (row is ["", "true"])
         {
-            await connection.RunAsync("COMMIT", cancellation).ConfigureAwait(false);
+            await connection.RunAsync("ROLLBACK", cancellation).ConfigureAwait(false);
             return BranchVote.ReadOnly;
         }
 
         await connection.RunAsync($"PREPARE TRANSACTION {Quote(branch)}", cancellation).ConfigureAwait(false);
-        _numbers[branch] = number;
+        if (row[0] != "") _numbers[branch] = row[0];
         return BranchVote.Prepared;
     }
 
     /// <inheritdoc/>
-    protected internal override Task CommitAtOnceAsync(
-        DbConnection connection, string branch, CancellationToken cancellation) =>
-        // After a statement that failed, COMMIT alone would roll back without a word.
-        connection.RunAsync("SELECT 1; COMMIT", cancellation);
+    protected internal override async Task CommitAtOnceAsync(
+        DbConnection connection, string branch, CancellationToken cancellation)
+    {
+        // Deferred triggers can raise any SQLSTATE, so they run before COMMIT. This also fails after a statement that
+        // failed, where COMMIT would roll back without an error.
+        const string sql = $"SET CONSTRAINTS ALL IMMEDIATE; SELECT {ForeignUse}";
+        var foreignUse = (await connection.AskBeforeCommitAsync(sql, cancellation).ConfigureAwait(false))[0][0];
+        try
+        {
+            await connection.RunAsync("COMMIT", cancellation).ConfigureAwait(false);
+        }
+        catch (DbException fault) when (foreignUse == "write")
+        {
+            throw new OutcomeUnknownException($"a foreign server may have committed before: {fault.Message}");
+        }
+    }
 
     /// <inheritdoc/>
     protected internal override async Task<bool> EndAsync(

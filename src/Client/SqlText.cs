@@ -36,6 +36,21 @@ internal static class SqlText
         }
     }
 
+    /// <summary>The last statement before a commit. If it fails in any way, no commit is sent.</summary>
+    /// <exception cref="TransactionRolledBackException">It has failed.</exception>
+    public static async Task<IReadOnlyList<string[]>> AskBeforeCommitAsync(
+        this DbConnection connection, string sql, CancellationToken cancellation)
+    {
+        try
+        {
+            return await connection.AskAsync(sql, cancellation).ConfigureAwait(false);
+        }
+        catch (DbException fault)
+        {
+            throw new TransactionRolledBackException(fault.Message);
+        }
+    }
+
     private static string TextOf(object value) => value is byte[] bytes
         ? Encoding.UTF8.GetString(bytes)
         : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";

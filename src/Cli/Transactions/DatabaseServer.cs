@@ -18,7 +18,8 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
     private readonly ShellSource _source = new(shell);
 
     /// <summary>The server refuses to run as root, so its own user must be able to reach the folder then.</summary>
-    public static DatabaseServer PostgreSql(string folder)
+    /// <param name="launcher">A command that runs the server, such as <c>env</c>.</param>
+    public static DatabaseServer PostgreSql(string folder, params string[] launcher)
     {
         if (!Directory.Exists(PostgreSqlHome))
             throw new CommandFailure(ExitCode.Unavailable, $"there is no {PostgreSqlHome}; {Cure}");
@@ -32,14 +33,14 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
                 [.. user, $"{programs}/initdb", folder, "-A", "trust", "-U", "postgres", "--no-locale", "--no-sync"],
             ],
             [
-                .. user, $"{programs}/postgres", "-D", folder, "-h", "", "-k", folder, "-p", "5432",
+                .. launcher, .. user, $"{programs}/postgres", "-D", folder, "-h", "", "-k", folder, "-p", "5432",
                 "-c", "max_prepared_transactions=20", "-c", "shared_buffers=16MB",
                 "-c", "dynamic_shared_memory_type=mmap",
             ],
             SqlShell.PostgreSql(folder));
     }
 
-    public static DatabaseServer MariaDb(string folder)
+    public static DatabaseServer MariaDb(string folder, params string[] launcher)
     {
         // Servers that share a folder for temporary tables remove each other's when they start.
         string[] common =
@@ -51,7 +52,7 @@ internal sealed class DatabaseServer(string folder, string[][] setup, string[] c
                 ["mariadb-install-db", .. common, "--auth-root-authentication-method=normal", "--skip-test-db"],
             ],
             [
-                "/usr/sbin/mariadbd", .. common, "--skip-networking", $"--socket={folder}/socket",
+                .. launcher, "/usr/sbin/mariadbd", .. common, "--skip-networking", $"--socket={folder}/socket",
                 "--innodb-buffer-pool-size=16M",
             ],
             SqlShell.MariaDb(folder));

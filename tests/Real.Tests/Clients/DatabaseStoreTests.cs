@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Diagnostics;
 using MySqlConnector;
 using Npgsql;
 using Ocf.Cli;
@@ -22,12 +23,78 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     [Theory]
     [InlineData("INSERT INTO t VALUES (-1); INSERT INTO t VALUES (-1)")]
     [InlineData("CREATE TABLE u (n INT UNIQUE DEFERRABLE INITIALLY DEFERRED); INSERT INTO u VALUES (1), (1)")]
+    [InlineData("""
+        CREATE FUNCTION veto() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END';
+        CREATE CONSTRAINT TRIGGER veto AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION veto();
+        INSERT INTO t VALUES (-1)
+        """)]
     public async Task What_the_only_database_refuses_is_rolled_back(string sql)
     {
         await using var transaction = await Transactions.BeginAsync();
         var connection = await transaction.OpenAsync(_orders);
         await Xunit.Record.ExceptionAsync(() => RunAsync(connection, sql));
         await Assert.ThrowsAsync<TransactionRolledBackException>(() => transaction.CommitAsync());
+    }
+
+    /// <summary>The commit record is written, its fsync fails, and recovery finds the record.</summary>
+    [Theory, InlineData("orders"), InlineData("stock")]
+    public async Task A_commit_whose_fsync_fails_is_not_called_a_rollback(string name)
+    {
+        await using var own = new Servers();
+        var server = await own.StartWithFailingSyncAsync(name);
+        var source = name == "orders" ? own.PostgreSql : own.MariaDb;
+        await using var transaction = await Transactions.BeginAsync();
+        var connection = await transaction.OpenAsync(
+            name == "orders" ? new PostgreSqlStore(name, source) : new MariaDbStore(name, source));
+        await RunAsync(connection, "INSERT INTO t VALUES (1)");
+        await Assert.ThrowsAsync<OutcomeUnknownException>(() => transaction.CommitAsync());
+        server.Kill();
+        await server.StartAsync(default);
+        Assert.Equal(1, await CountAsync("SELECT COUNT(*) FROM t", source));
+    }
+
+    [Theory]
+    [InlineData("NOTIFY news", "NOTIFY")]
+    [InlineData("SET TRANSACTION READ ONLY; NOTIFY news", "NOTIFY")]
+    [InlineData("INSERT INTO far VALUES (3)", "postgres_fdw")]
+    [InlineData("INSERT INTO far VALUES (3); SET TRANSACTION READ ONLY", "postgres_fdw")]
+    public async Task Effects_without_a_transaction_id_are_not_committed_in_phase_one(string sql, string reason)
+    {
+        await using var transaction = await Transactions.BeginAsync();
+        await RunAsync(await transaction.OpenAsync(_orders), sql);
+        await RunAsync(await transaction.OpenAsync(_stock), "INSERT INTO t VALUES (3)");
+        var refusal = await Assert.ThrowsAsync<TransactionRolledBackException>(() => transaction.CommitAsync());
+        Assert.Contains(reason, refusal.Message);
+        foreach (var source in new[] { servers.PostgreSql, servers.MariaDb })
+            Assert.Equal(0, await CountAsync("SELECT COUNT(*) FROM t WHERE number = 3", source));
+    }
+
+    [Theory]
+    [InlineData("SELECT * FROM t", 4)]
+    [InlineData("SET TRANSACTION READ ONLY; SELECT * FROM far", 5)]
+    public async Task A_branch_that_only_reads_lets_the_others_commit(string sql, int number)
+    {
+        await using var transaction = await Transactions.BeginAsync();
+        await RunAsync(await transaction.OpenAsync(_orders), sql);
+        await RunAsync(await transaction.OpenAsync(_stock), $"INSERT INTO t VALUES ({number})");
+        await transaction.CommitAsync();
+        Assert.Equal(1, await CountAsync($"SELECT COUNT(*) FROM t WHERE number = {number}"));
+        Assert.Empty(await _orders.ListPreparedAsync(default));
+    }
+
+    /// <summary>PostgreSQL commits on foreign servers before it checks its own transaction.</summary>
+    [Theory, InlineData("t", 6, 0), InlineData("far", 7, 1)]
+    public async Task A_serialisation_failure_is_a_rollback_only_without_foreign_writes(
+        string table, int number, int kept)
+    {
+        const string skew = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; INSERT INTO sums SELECT COUNT(*) FROM sums";
+        await using var transaction = await Transactions.BeginAsync();
+        await RunAsync(await transaction.OpenAsync(_orders), $"{skew}; INSERT INTO {table} VALUES ({number})");
+        await using var other = await servers.PostgreSql.OpenConnectionAsync();
+        await RunAsync(other, $"BEGIN; {skew}; COMMIT");
+        var expected = kept == 0 ? typeof(TransactionRolledBackException) : typeof(OutcomeUnknownException);
+        await Assert.ThrowsAsync(expected, () => transaction.CommitAsync());
+        Assert.Equal(kept, await CountAsync($"SELECT COUNT(*) FROM t WHERE number = {number}", servers.PostgreSql));
     }
 
     /// <summary>TX6, TX13: a person rolls back in one database what is committed in the other one.</summary>
@@ -99,9 +166,9 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         await command.ExecuteNonQueryAsync();
     }
 
-    private async Task<int> CountAsync(string sql)
+    private async Task<int> CountAsync(string sql, DbDataSource? source = null)
     {
-        await using var count = servers.MariaDb.CreateCommand(sql);
+        await using var count = (source ?? servers.MariaDb).CreateCommand(sql);
         return Convert.ToInt32(await count.ExecuteScalarAsync(), null);
     }
 
@@ -123,8 +190,33 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         public DbDataSource MariaDb => field ??= new MySqlDataSource(
             $"Server={_folder.At("stock")}/socket;Protocol=Unix;User ID=root;Database=mysql");
 
-        public async ValueTask InitializeAsync() =>
+        public async ValueTask InitializeAsync()
+        {
             await Task.WhenAll(_servers.Select(server => server.CreateAsync(default)));
+            await using var connection = await PostgreSql.OpenConnectionAsync();
+            await RunAsync(connection, $"""
+                CREATE TABLE sums (number INT);
+                CREATE EXTENSION postgres_fdw;
+                CREATE SERVER itself FOREIGN DATA WRAPPER postgres_fdw OPTIONS (host '{_folder.At("orders")}');
+                CREATE USER MAPPING FOR postgres SERVER itself;
+                CREATE FOREIGN TABLE far (number INT) SERVER itself OPTIONS (table_name 't')
+                """);
+        }
+
+        /// <summary>Starts one server alone. Its sync fails when it commits in one phase.</summary>
+        internal async Task<DatabaseServer> StartWithFailingSyncAsync(string name)
+        {
+            var library = _folder.At("failing-commit.so");
+            using var gcc = Process.Start("gcc", ["-shared", "-fPIC", "-o", library, Beside.Me("failing-commit.c")]);
+            await gcc.WaitForExitAsync();
+            Assert.Equal(0, gcc.ExitCode);
+            string[] launcher = ["prlimit", "--core=0", "env", $"LD_PRELOAD={library}"];
+            var server = name == "orders"
+                ? _servers[0] = DatabaseServer.PostgreSql(_folder.At(name), launcher)
+                : _servers[1] = DatabaseServer.MariaDb(_folder.At(name), launcher);
+            await server.CreateAsync(default);
+            return server;
+        }
 
         public ValueTask DisposeAsync()
         {
