@@ -73,6 +73,9 @@ public sealed class LabRun
         foreach (var workload in _programs) workload.Begin();
         loop.Run(IsOver, _lab.Truth.Look, Judge);
         var values = _meters.Finish();
+        // A trigger that never fires is left to other seeds in the simulator. Here this run is the only one.
+        if (loop.Now >= _scenario.Limit && (_steps.Blocked ?? _steps.NotBegun) is { } step)
+            _promises.NoteUnfinished(step);
         var isCutShort = loop.Now >= _scenario.Limit && !_steps.AreUnderWay && AreClientsDone;
         return new LabResult(
             _seed, _judge.Finish(loop.Now), LimitJudge.Judge(_scenario, _seed, values),

@@ -16,6 +16,7 @@ public sealed class PromiseJudge
     private readonly List<(Promise Promise, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
     private readonly HashSet<Promise> _excused = [];
+    private string? _unfinished;
 
     /// <param name="tell">Is told of every offence, in a sentence.</param>
     public PromiseJudge(ITruth truth, Testbed testbed, Expectations expect, Action<string> tell)
@@ -67,6 +68,10 @@ public sealed class PromiseJudge
     /// <summary>A step of the scenario waited in vain.</summary>
     public void Fail(string why) => Record(StepsTestbed.Wait, why);
 
+    /// <summary>The run has reached its limit before the end of this step, so it cannot pass.</summary>
+    internal void NoteUnfinished(Step step) =>
+        _unfinished = $"the run reached its 'limit' before '{step.Verb.Kind}' in line {step.Line} was done";
+
     /// <summary>Of each promise that the scenario expects, and of a wait that was in vain.</summary>
     public IReadOnlyList<PromiseResult> Results() => Results(isCutShort: false);
 
@@ -88,6 +93,8 @@ public sealed class PromiseJudge
 
         if (_violations.TryGetValue(StepsTestbed.Wait.Id, out var vain))
             results.Add(new PromiseResult(StepsTestbed.Wait, vain));
+        else if (_unfinished is not null)
+            results.Add(new PromiseResult(StepsTestbed.Wait, null) { Pending = _unfinished });
         return results;
     }
 

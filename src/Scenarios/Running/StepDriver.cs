@@ -35,6 +35,12 @@ internal sealed class StepDriver
     public bool AreUnderWay =>
         _steps.Any(step => step is { Open: > 0 } or { Runs: > 0, IsDone: false, Step.Repeat.Every: not null });
 
+    /// <summary>The first step that still waits, and so holds up the rest of the scenario.</summary>
+    public Step? Blocked => Array.Find(_steps, step => step is { Open: > 0, Step.Verb.Kind.HoldsUp: true })?.Step;
+
+    /// <summary>The first step whose trigger has not fired.</summary>
+    public Step? NotBegun => Array.Find(_steps, step => step is { Runs: 0, IsDone: false })?.Step;
+
     public bool IsDone(int step) => _steps[step].IsDone;
 
     public void Begin()

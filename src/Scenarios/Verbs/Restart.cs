@@ -14,12 +14,15 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
     /// <summary>A service manager kills what has not ended so long after it was asked to (TimeoutStopSec).</summary>
     private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(90);
 
+    /// <summary>A fencing counts only if the device still finds the node off when it is asked afterwards.</summary>
+    private static readonly TimeSpan OffAfterFencing = TimeSpan.FromSeconds(5);
+
     internal static VerbKind Word { get; } = new(
         "restart", VerbFamily.Machines,
         """
         description: >-
           A clean stop and a start, as for an update: the resources move away, the node leaves and starts
-          again. A node that is down is only started.
+          again. A node that is down is only started. One that is fenced before it has joined is powered on again.
         $ref: "#/definitions/target"
         examples:
           - {node: n1, down-for: 20s}
@@ -88,8 +91,17 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         stage.After(downFor, () =>
         {
             SwitchOn(stage, node);
-            stage.When(() => IsMember(stage, node), done);
+            // The cluster must fence a node that it does not know to be off, also one that is just booting
+            // (a-restart-powers-on-a-node-that-is-fenced-while-it-boots).
+            stage.When(() => IsMember(stage, node) || IsFencedOff(stage, node), () =>
+            {
+                if (IsFencedOff(stage, node)) StartAgain(stage, node, OffAfterFencing, done);
+                else done();
+            });
         });
+
+    private static bool IsFencedOff(IStage stage, NodeId node) =>
+        stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);
 
     private static bool IsMember(IStage stage, NodeId node)
     {

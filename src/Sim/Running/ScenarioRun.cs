@@ -81,6 +81,7 @@ internal sealed class ScenarioRun
         }
 
         var now = new TimeSpan(_world.Simulation.Now);
+        if (now >= _scenario.Limit && _steps.Blocked is { } step) _promises.NoteUnfinished(step);
         var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         return new RunResult(
             seed, _judge.Finish(now), _promises.Results(isCutShort), now, _world.Simulation.Events, _world.Steps,

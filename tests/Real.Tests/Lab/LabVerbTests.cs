@@ -45,4 +45,19 @@ public sealed class LabVerbTests(ITestOutputHelper output)
         Assert.Contains("n2  has an empty disk in the place of the old one", run.Output);
         Assert.Contains("the scenario ends", run.Output);
     }
+
+    [Theory]
+    [InlineData("real", "at: 0s, wait: {until: fenced(n1)}", "wait")]
+    [InlineData("real", "when: fenced(n1), standby: n2", "standby")]
+    [InlineData("sim", "at: 0s, rolling: {each: [{wait: {until: fenced(n1)}}]}", "rolling")]
+    public async Task A_run_whose_steps_are_not_done_at_its_limit_is_undecided(string world, string step, string verb)
+    {
+        using var folder = new TemporaryFolder();
+        var scenario = VerbExamples.Scenario([step]).Replace("limit: 4m", "limit: 3s");
+        await File.WriteAllTextAsync(folder.At("stuck.yaml"), scenario);
+        using var run = await OcfProgram.RunAsync(120, world, "run", folder.At("stuck.yaml"));
+        output.WriteLine(run.ToString());
+        Assert.Equal(2, await run.EndAsync(0));
+        Assert.Contains($"before '{verb}' in line 10 was done", run.Output);
+    }
 }
