@@ -88,8 +88,8 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("notify_all_uname", string.Join(' ', told.Instances.Select(each => each.Node)));
         foreach (var (name, which) in Parts(told))
         {
-            yield return ($"notify_{name}_resource", string.Join(' ', which.Select(each => each.Resource)));
-            yield return ($"notify_{name}_uname", string.Join(' ', which.Select(each => each.Node)));
+            yield return ($"notify_{name}_resource", ListOf(which.Select(each => each.Resource)));
+            yield return ($"notify_{name}_uname", ListOf(which.Select(each => each.Node)));
         }
     }
 
@@ -118,6 +118,11 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
         yield return ("unpromoted", unpromoted);
         yield return ("slave", unpromoted);
     }
+
+    /// <summary>
+    /// An empty list is one space. Only then does <c>pgsql</c> remove its lock file when the last instance stops.
+    /// </summary>
+    private static string ListOf(IEnumerable<string> names) => string.Join(' ', names.DefaultIfEmpty(" "));
 
     private static string Milliseconds(TimeSpan span) => Number((long)span.TotalMilliseconds);
 

@@ -212,9 +212,17 @@ internal sealed class AgentVoice : IClientSession, IHostObserver, IDisposable
             }
 
             _files.Write(values);
-            if (online != _online) File.WriteAllText(Path.Combine(_home, "online"), _online = online);
+            if (online != _online) WriteOnline(online);
             foreach (var (note, answer) in answers) SaidAttribute.Answer(note, answer);
         }
+    }
+
+    /// <summary>With a half-written list <c>pgsql</c> would leave an outdated replica its promotion score.</summary>
+    private void WriteOnline(string online)
+    {
+        var path = Path.Combine(_home, "online");
+        File.WriteAllText(path + ".new", _online = online);
+        File.Move(path + ".new", path, overwrite: true);
     }
 
     /// <summary>What was said of a node for as long as it is a member is not so while it is none.</summary>

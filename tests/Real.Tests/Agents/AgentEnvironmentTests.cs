@@ -67,7 +67,7 @@ public sealed class AgentEnvironmentTests
         notify_unpromoted_uname=n2
         notify_slave_resource=db
         notify_slave_uname=n2
-        """,
+        """.Replace("=\n", "= \n"),
         Added(Monitor with
         {
             Action = "notify",
