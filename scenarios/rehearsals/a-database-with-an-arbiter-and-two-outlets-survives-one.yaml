@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-database-with-an-arbiter-and-two-outlets-survives-one
-summary: A power outlet fails and takes the database with it. A second outlet confirms that its node is off.
+summary: One of two PDUs fails, and the database runs on. When its node hangs, the management board fences it.
 seeds: 1..50
 limit: 5m
 
@@ -10,6 +10,13 @@ cluster:
   fencing:
     - {id: pdu, agent: fence_apc_snmp, targets: all, timeout: 10s}
     - {id: pdu-b, agent: fence_apc_snmp, targets: all}
+    - {id: ipmi-left, agent: fence_ipmilan, targets: [left]}
+    - {id: ipmi-right, agent: fence_ipmilan, targets: [right]}
+    - {id: ipmi-arbiter, agent: fence_ipmilan, targets: [arbiter]}
+  fencing-topology:
+    left: [[pdu, pdu-b], ipmi-left]
+    right: [[pdu, pdu-b], ipmi-right]
+    arbiter: [[pdu, pdu-b], ipmi-arbiter]
   resources:
     - id: mariadb
       group:
@@ -21,7 +28,7 @@ cluster:
 
 steps:
   - {at: 29s, fail-device: {device: pdu, how: hang}}
-  - {at: 30s..40s, id: fault, power-off: left}
+  - {at: 30s..40s, id: fault, suspend: {node: left, for: 60s}}
 
 expect:
   always:

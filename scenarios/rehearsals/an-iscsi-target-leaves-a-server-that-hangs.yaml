@@ -10,6 +10,13 @@ cluster:
   fencing:
     - {id: pdu-a, agent: fence_apc_snmp, targets: all, timeout: 20s}
     - {id: pdu-b, agent: fence_apc_snmp, targets: all, timeout: 20s}
+    - {id: ipmi-san1, agent: fence_ipmilan, targets: [san1]}
+    - {id: ipmi-san2, agent: fence_ipmilan, targets: [san2]}
+    - {id: ipmi-arbiter, agent: fence_ipmilan, targets: [arbiter]}
+  fencing-topology:
+    san1: [[pdu-a, pdu-b], ipmi-san1]
+    san2: [[pdu-a, pdu-b], ipmi-san2]
+    arbiter: [[pdu-a, pdu-b], ipmi-arbiter]
   resources:
     - id: disk
       agent: ocf:linbit:drbd

@@ -25,7 +25,8 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         "Give each node a second fence device that works without the first one and without the node's own power.";
 
     private const string WithoutDevice =
-        "One device carries both the power and the fencing. Feed each node from two, or add 'fence_poison_pill'.";
+        "One device carries both the power and the fencing. Feed each node from two, in one level of "
+        + "'fencing-topology' with another level behind it, or add 'fence_poison_pill'.";
 
     private const string LongTimeout =
         "The first fence device of the node does not answer then, and costs its whole 'timeout'. Shorten that, or put "
@@ -93,10 +94,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, Split] : Usual.Take(6));
         faults.Add(Blackout);
         foreach (var device in cluster.Fencing.Where(device => !IsBoard(device)).Take(MostDevices))
-            faults.Add(new RehearsedFault(
-                $"power-with-{device.Id}", $"{device.Id} fails, and its node loses power with it",
-                $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  {Usual[0].Steps}", LostNode,
-                WithoutDevice));
+            faults.Add(FailureOf(device, cluster));
         return faults;
     }
 
@@ -105,6 +103,29 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
         from device in cluster.Fencing
         where IsBoard(device)
         select $"  - {{at: 1s, fail-device: {{device: {device.Id}, how: board-dead}}}}\n");
+
+    /// <summary>A machine with two power supplies survives the loss of one, but is harder to fence then.</summary>
+    private static RehearsedFault FailureOf(FencingDevice device, ClusterConfiguration cluster)
+    {
+        var fails = $"- {{at: 59s, fail-device: {{device: {device.Id}, how: hang}}}}\n  ";
+        return IsRedundantSupply(device, cluster)
+            ? new($"hang-with-{device.Id}", $"{device.Id} fails, and then its node hangs",
+                fails + "- {at: WHEN, id: fault, suspend: {node: HOME, for: 24h}}", LostNode, AnotherDevice)
+            : new($"power-with-{device.Id}", $"{device.Id} fails, and its node loses power with it",
+                fails + Usual[0].Steps, LostNode, WithoutDevice);
+    }
+
+    private static bool IsRedundantSupply(FencingDevice device, ClusterConfiguration cluster)
+    {
+        foreach (var node in device.Targets)
+        foreach (var level in cluster.LevelsOf(node))
+            if (level.Devices.Contains(device) && level.Devices.Count(IsSupply) < 2)
+                return false;
+        return IsSupply(device);
+    }
+
+    private static bool IsSupply(FencingDevice device) =>
+        device is { LeavesPower: false, IsWatchdog: false } && !IsBoard(device);
 
     private static bool IsBoard(FencingDevice device) =>
         Boards.Any(board => device.Agent.StartsWith(board, StringComparison.Ordinal));

@@ -1,5 +1,5 @@
 #!/bin/sh
-# board.sh FOLDER PORT CHASSIS: a management board on the loopback, by the simulator of OpenIPMI. The command CHASSIS is
+# board.sh FOLDER PORT CHASSIS [ADDRESS]: a management board, by the simulator of OpenIPMI. The command CHASSIS is
 # called with "get power" and "set power 0|1".
 set -eu
 mkdir -p "$1/state"
@@ -7,7 +7,7 @@ cat > "$1/lan.conf" << END
 name "board"
 set_working_mc 0x20
   startlan 1
-    addr 127.0.0.1 $2
+    addr ${4:-127.0.0.1} $2
     priv_limit admin
     allowed_auths_callback none md2 md5 straight
     allowed_auths_user none md2 md5 straight

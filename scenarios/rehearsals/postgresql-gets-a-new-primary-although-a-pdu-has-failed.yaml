@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
-name: postgresql-gets-a-new-primary-through-the-second-outlet
-summary: A power outlet fails and takes the primary with it. A replica is promoted, and gets the address.
+name: postgresql-gets-a-new-primary-although-a-pdu-has-failed
+summary: One of two PDUs fails, and the primary hangs. Its management board fences it, and a replica is promoted.
 seeds: 1..50
 limit: 5m
 
@@ -10,6 +10,13 @@ cluster:
   fencing:
     - {id: pdu-a, agent: fence_apc_snmp, targets: all, timeout: 10s}
     - {id: pdu-b, agent: fence_apc_snmp, targets: all, timeout: 10s}
+    - {id: ipmi-db1, agent: fence_ipmilan, targets: [db1]}
+    - {id: ipmi-db2, agent: fence_ipmilan, targets: [db2]}
+    - {id: ipmi-db3, agent: fence_ipmilan, targets: [db3]}
+  fencing-topology:
+    db1: [[pdu-a, pdu-b], ipmi-db1]
+    db2: [[pdu-a, pdu-b], ipmi-db2]
+    db3: [[pdu-a, pdu-b], ipmi-db3]
   resources:
     - id: db
       agent: ocf:heartbeat:pgsql
@@ -23,7 +30,7 @@ cluster:
 
 steps:
   - {at: 29s, fail-device: {device: pdu-a, how: hang}}
-  - {at: 30s..40s, id: fault, power-off: primary(db)}
+  - {at: 30s..40s, id: fault, suspend: {node: primary(db), for: 60s}}
 
 expect:
   always:
