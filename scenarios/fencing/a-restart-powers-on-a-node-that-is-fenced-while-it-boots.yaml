@@ -2,7 +2,7 @@
 ocf: 1
 name: a-restart-powers-on-a-node-that-is-fenced-while-it-boots
 summary: No member knows that n2 is off, so it is fenced after dc-deadtime, just as a rolling restart powers it on.
-seeds: 1..20
+seeds: 1..50
 limit: 4m
 
 cluster:
@@ -18,6 +18,8 @@ steps:
   - {when: quorate(n1), after: 19s, id: update, rolling: {order: [n2, n3], each: [{restart: $node}]}}
 
 expect:
+  never:
+    - {id: only-the-absent-node, that: fenced(n1) or fenced(n3)}
   eventually:
     - {id: back, that: "done(update) and members == all", after: update, within: 2m}
   sometimes:
