@@ -3,7 +3,7 @@ ocf: 1
 name: nodes-with-a-poison-pill-survive-random-faults
 summary: The seed chooses the faults of one minute. The nodes have no power switch, but a disk on which they tell each other to end.
 tags: [chaos, fencing, watchdog]
-seeds: 1..100
+seeds: [1..100, 192]
 limit: 15m
 
 cluster:

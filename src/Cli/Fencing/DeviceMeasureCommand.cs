@@ -56,10 +56,10 @@ internal static class DeviceMeasureCommand
     private static DeviceModel Tell(PowerCycle cycle, Terminal terminal)
     {
         var (off, status) = (cycle.Off, cycle.Status);
-        ActionTimes.WriteTable([off, status], terminal.Output, withReasons: false);
+        ActionTimes.WriteTable(status.Count == 0 ? [off] : [off, status], terminal.Output, withReasons: false);
         return new DeviceModel(off.Distribution)
         {
-            StatusTakes = status.Distribution,
+            StatusTakes = status.Count == 0 ? null : status.Distribution,
             Fails = ActionTimes.FailureRate([off, status]),
         };
     }

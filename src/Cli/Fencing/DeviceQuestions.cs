@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -30,14 +31,19 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
             if (name == status?.Node) continue;
             var run = await site.Bench.AskAsync(device, target, PowerAction.Status);
             var isMember = status?.View?.Has(name) == true;
+            var agent = new FenceAgent(device, run.Abilities);
+            var step = agent.OffStep(site.Bench.SharesLevel(device, target));
             var (isRight, finding) = run.Outcome switch
             {
+                _ when step.Refusal is { } refusal => (false, refusal),
+                PowerOutcome.On when run.IsStateless => (true, "the agent answers, but cannot show the state"),
                 PowerOutcome.On => (true, "the plug is on"),
                 PowerOutcome.Off when !isMember || device.LeavesPower => (true, "the plug is off"),
                 PowerOutcome.Off => (false, $"the plug is off, but {name} is a member: correct 'pcmk_host_map'"),
                 _ => (false, run.Reason),
             };
-            output.WriteLine($"{device.Id}: {device.Agent} would get {FenceBench.OrderFor(device, name)}; {finding}");
+            var order = FenceBench.OrderFor(agent, step.Action, name);
+            output.WriteLine($"{device.Id}: {device.Agent} would get {order}; {finding}");
             isWell &= isRight;
         }
 

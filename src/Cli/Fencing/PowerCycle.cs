@@ -2,6 +2,7 @@ using Ocf.Client;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -18,6 +19,9 @@ internal sealed class PowerCycle
     private readonly FencingLevel _level;
     private readonly string _node;
     private readonly TextWriter _output;
+
+    // By the id of the device: its answer to the last cut.
+    private readonly Dictionary<string, FenceRun> _cuts = [];
 
     private PowerCycle(DeviceSite site, FencingDevice device, FencingLevel level, TextWriter output)
     {
@@ -98,7 +102,12 @@ internal sealed class PowerCycle
         foreach (var device in _level.Devices)
         {
             if (action == PowerAction.On && device.Cuts == FencingScope.Storage) continue;
+            // The agent has no state to show, and perhaps no 'on', or it has rebooted the node itself.
+            if (step != PowerAction.Off && _cuts.GetValueOrDefault(device.Id) is { IsStateless: true } cut
+                && (step == PowerAction.Status || (cut.ForbidsOn && !new FenceAgent(device, cut.Abilities).IsFabric)))
+                continue;
             var run = await _site.Bench.AskAsync(device, _level.Target, step);
+            if (step == PowerAction.Off) _cuts[device.Id] = run;
             var failure = run.Outcome == wanted ? null
                 : run.Reason == "" ? $"it says that {_node} is {Word(run.Outcome)}"
                 : run.Reason;

@@ -93,7 +93,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     {
         var faults = new List<RehearsedFault>(cluster.AllNodes.Count > 1 ? [.. Usual, Split] : Usual.Take(6));
         faults.Add(Blackout);
-        foreach (var device in cluster.Fencing.Where(device => !IsBoard(device)).Take(MostDevices))
+        foreach (var device in cluster.Fencing.Where(device => !IsBoard(device) && !device.IsKdump).Take(MostDevices))
             faults.Add(FailureOf(device, cluster));
         return faults;
     }

@@ -163,6 +163,17 @@ public sealed record ClusterConfiguration(
         return levels;
     }
 
+    /// <summary>Why the wait for the watchdogs of a level would prove nothing; null if it would, or has none.</summary>
+    public string? WhyNoReset(FencingLevel level) =>
+        level.Devices.Any(device => device.IsWatchdog) && WatchdogOf(level.Target) is { } own
+        && level.Devices.All(device => device.Id != own.Id)
+            ? $"{NameOf(level.Target)} resets itself only by '{own.Id}'; give each node one watchdog or poison pill"
+            : null;
+
+    /// <summary>The watchdog or poison pill by which the node resets itself: the first one in its levels.</summary>
+    internal FencingDevice? WatchdogOf(NodeId node) =>
+        LevelsOf(node).SelectMany(level => level.Devices).FirstOrDefault(device => device.IsWatchdog);
+
     private static NodeSet NumbersOf(IReadOnlyList<NodeConfiguration> nodes, bool onlyRemote = false)
     {
         var numbers = NodeSet.Empty;

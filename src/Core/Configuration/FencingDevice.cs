@@ -30,6 +30,12 @@ public sealed record FencingDevice(
     /// </summary>
     public bool IsPoisonPill => Agent == PoisonPillAgent;
 
+    /// <summary>It switches nothing, and only waits for a message from the crash kernel of the node.</summary>
+    public bool IsKdump => Agent == "fence_kdump";
+
+    /// <summary>Its success only says that the other devices of its level may count.</summary>
+    internal bool IsHeuristic => Agent.StartsWith("fence_heuristics_", StringComparison.Ordinal);
+
     /// <summary>It can be asked whether it works.</summary>
     public bool IsShared => !IsWatchdog || IsPoisonPill;
 

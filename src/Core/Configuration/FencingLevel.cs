@@ -25,6 +25,9 @@ public sealed record FencingLevel(NodeId Target, IReadOnlyList<FencingDevice> De
     public IReadOnlyList<FencingDevice> PathsOf(Resource resource) =>
         [.. Devices.Where(device => device.LeavesPower && device.Covers(resource))];
 
+    /// <summary>Whether another of its devices fences the node too.</summary>
+    public bool IsSharedBy(FencingDevice device) => Devices.Any(other => other.Id != device.Id && !other.IsHeuristic);
+
     /// <summary>How long a node waits before it cuts off the target, so that one side wins a race.</summary>
     public TimeSpan DelayOf(NodeId node) => Devices.Max(device => device.Delays[node.Index]);
 }

@@ -52,9 +52,12 @@ public sealed record PowerCall(long Id, FencingDevice Device, NodeId Target, Pow
 {
     /// <summary>
     /// To <see cref="PowerAction.Condemn"/>: the last life that is to end, zero if it is not known. To
-    /// <see cref="PowerAction.ReadSentence"/>: the present life, zero if another node asks.
+    /// <see cref="PowerAction.ReadSentence"/>: the life that registers as the reader of the disk, zero for none.
     /// </summary>
     public ulong Life { get; init; }
+
+    /// <summary>To <see cref="PowerAction.Off"/>: another device must have the node off at the same time.</summary>
+    public bool SharesLevel { get; init; }
 }
 
 public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : Reply(Id)
@@ -66,6 +69,18 @@ public sealed record PowerReply(long Id, PowerOutcome Outcome, string Reason) : 
     /// To <see cref="PowerAction.ReadSentence"/>: the last life that is to end; zero if there is none.
     /// </summary>
     public ulong Life { get; init; }
+
+    /// <summary>Of a poison pill: the last incarnation of the target that has registered on this disk.</summary>
+    public ulong Reader { get; init; }
+
+    /// <summary>
+    /// The device cannot show the state of the node: its agent has no <c>status</c>, or has rebooted the node. So
+    /// <see cref="PowerOutcome.Off"/> is the confirmation, and <see cref="PowerOutcome.On"/> only says that it works.
+    /// </summary>
+    public bool IsStateless { get; init; }
+
+    /// <summary>To <see cref="PowerAction.Off"/>: a following <see cref="PowerAction.On"/> makes no reboot.</summary>
+    public bool ForbidsOn { get; init; }
 }
 
 /// <summary>Actions of an OCF resource agent (RA API 1.1).</summary>

@@ -49,16 +49,18 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         foreach (var order in _input.Orders) constraints.Add(order);
         foreach (var ticket in _input.TicketConstraints) constraints.Add(ticket);
         var twoNode = corosync?.Section("quorum")?["two_node"] == "1" && nodes.Count(node => !node.IsRemote) == 2;
+        string[] formerNames = [.. _input.Nodes.Select(node => node.Name), .. Connections.Select(each => each.Id)];
+        var devices = resources.Devices.Select(device => DeviceImport.WithPlugs(device, nodes, formerNames)).ToList();
         return new ClusterConfiguration(
             PlainName.Of(name), nodes, new QuorumOptions(twoNode, WaitsForAll(twoNode)), Timing(), properties,
-            resources.Devices, constraints.Groups)
+            devices, constraints.Groups)
         {
             Networks = rings > 1 ? [.. Enumerable.Range(0, rings).Select(ring => $"ring{ring}")] : [],
             Locations = constraints.Locations,
             Tickets = constraints.Tickets,
             Colocations = constraints.Colocations,
             Orders = constraints.Orders,
-            Topology = Topology(nodes, resources.Devices),
+            Topology = Topology(nodes, devices),
         };
     }
 

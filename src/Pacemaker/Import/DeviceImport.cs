@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -14,9 +15,13 @@ internal static class DeviceImport
         var parameters = new Attributes(definition.Id, definition.Parameters, remarks);
         var list = parameters.Take("pcmk_host_list");
         // The map goes to the agent too, which needs the outlets.
-        var map = parameters.Rest.FirstOrDefault(each => each.Key == "pcmk_host_map").Value;
-        var names = (list ?? map ?? "").Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)
-            .Select(each => PlainName.Of(each.Split(':')[0])).ToList();
+        var map = parameters.Rest.FirstOrDefault(each => each.Key == HostMap.Parameter).Value;
+        var names = (list?.Split([' ', ',', ';', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries)
+            ?? HostMap.Read(map ?? "").Select(entry => entry.Node)).Select(PlainName.Of).ToList();
+        // A device whose only plug has the name of a node fences no other one.
+        if (names.Count == 0)
+            names.AddRange(parameters.Rest.Where(each => each.Key is "plug" or "port")
+                .Select(each => PlainName.Of(each.Value)).Intersect(nodes.Select(node => node.Name)));
         var targets = NodeSet.Empty;
         for (var i = 0; i < nodes.Count; i++)
             if (names.Count == 0 || names.Contains(nodes[i].Name))
@@ -39,5 +44,23 @@ internal static class DeviceImport
         }
 
         return new FencingDevice(index, PlainName.Of(definition.Id), agent, targets, parameters.Rest, timeout, delays);
+    }
+
+    /// <summary>The import renames nodes, but the device still knows them by their former names.</summary>
+    /// <param name="formerNames">The names of the nodes in Pacemaker.</param>
+    public static FencingDevice WithPlugs(
+        FencingDevice device, IReadOnlyList<NodeConfiguration> nodes, IReadOnlyList<string> formerNames)
+    {
+        var map = HostMap.Read(device.Parameters.FirstOrDefault(each => each.Key == HostMap.Parameter).Value ?? "");
+        var entries = map.Select(entry => (Node: PlainName.Of(entry.Node), entry.Plug)).ToList();
+        var unmapped = nodes.Where((_, i) => device.Targets.Contains(new NodeId((byte)i))).Select(node => node.Name)
+            .Except(entries.Select(entry => entry.Node))
+            .Select(node => (Node: node, Plug: formerNames.FirstOrDefault(name => PlainName.Of(name) == node, node)))
+            .ToList();
+        if (new FenceParameters(device).FixedPlug is null && unmapped.Exists(entry => entry.Node != entry.Plug))
+            entries.AddRange(unmapped);
+        if (entries.SequenceEqual(map)) return device;
+        var others = device.Parameters.Where(each => each.Key != HostMap.Parameter);
+        return device with { Parameters = [.. others, new(HostMap.Parameter, HostMap.Write(entries))] };
     }
 }

@@ -2,11 +2,22 @@ using System.Diagnostics;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
 /// <summary>What a fence device answered, and how long that took.</summary>
-public sealed record FenceRun(PowerOutcome Outcome, string Reason, TimeSpan Took);
+public sealed record FenceRun(PowerOutcome Outcome, string Reason, TimeSpan Took)
+{
+    /// <summary>See <see cref="PowerReply.IsStateless"/>.</summary>
+    public bool IsStateless { get; init; }
+
+    /// <summary>See <see cref="PowerReply.ForbidsOn"/>.</summary>
+    public bool ForbidsOn { get; init; }
+
+    /// <summary>What the meta-data of the agent declare.</summary>
+    public FenceAbilities Abilities { get; init; } = FenceAbilities.Unknown;
+}
 
 /// <summary>Runs fence agents without a node, by the code of a node: with the same input and environment.</summary>
 /// <param name="folder">Where fence agents are installed; null for the usual place.</param>
@@ -14,12 +25,22 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
 {
     private readonly ChildRunner _children = new();
 
+    private FenceMetaData MetaData => field ??= new FenceMetaData(_children);
+
     /// <summary>Ends every agent that still runs.</summary>
     public void Dispose() => _children.Dispose();
 
     /// <summary>How the agent is told to cut the node off. Other parameters are left out: some are passwords.</summary>
     public static string OrderFor(FencingDevice device, string node) =>
-        FenceInput.For(FenceInput.WithoutAgentParameters(device), node, "off").ReplaceLineEndings(" ").TrimEnd();
+        OrderFor(new FenceAgent(device, FenceAbilities.Unknown), "off", node);
+
+    /// <summary>The same for an agent whose abilities are known.</summary>
+    public static string OrderFor(FenceAgent agent, string action, string node) =>
+        $"action={action}{string.Concat(agent.TargetOf(node).Select(each => $" {each.Key}={each.Value}"))}";
+
+    /// <summary>Whether the first level of the node with that device has another device that fences.</summary>
+    public bool SharesLevel(FencingDevice device, NodeId target) => cluster.LevelsOf(target)
+        .FirstOrDefault(level => level.Devices.Any(each => each.Id == device.Id))?.IsSharedBy(device) == true;
 
     /// <summary>Why this machine cannot use the device, in a sentence; null if nothing is missing.</summary>
     public string? WhyNotUsable(FencingDevice device)
@@ -30,24 +51,40 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
 
     /// <summary>Asks the device whether it is there (<c>monitor</c>), which needs no plug.</summary>
     public Task<FenceRun> ReachAsync(FencingDevice device) =>
-        RunAsync(device, device.Targets.Lowest, PowerAction.Check, "monitor");
+        RunAsync(device, device.Targets.Lowest, PowerAction.Check, (agent, _) => agent.Monitor);
 
     public Task<FenceRun> AskAsync(FencingDevice device, NodeId target, PowerAction action) =>
-        RunAsync(device, target, action, FenceRunner.WordFor(action));
+        RunAsync(device, target, action, (agent, call) => agent.StepFor(call));
 
-    private async Task<FenceRun> RunAsync(FencingDevice device, NodeId target, PowerAction action, string word)
+    private async Task<FenceRun> RunAsync(
+        FencingDevice device, NodeId target, PowerAction action, Func<FenceAgent, PowerCall, FenceStep> choose)
     {
         Invariant.That(!device.IsWatchdog && device.Targets.Contains(target));
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = Runner((_, reply) => answered.SetResult(reply));
-        var began = Stopwatch.GetTimestamp();
-        runner.RunAgent(0, new PowerCall(1, device, target, action, device.Timeout), word);
+        var (began, abilities) = (Stopwatch.GetTimestamp(), FenceAbilities.Unknown);
+        var call = new PowerCall(1, device, target, action, device.Timeout)
+        {
+            SharesLevel = SharesLevel(device, target),
+        };
+        runner.RunAgent(0, call, agent =>
+        {
+            // A node has the meta-data before it fences, so their time does not count.
+            (began, abilities) = (Stopwatch.GetTimestamp(), agent.Abilities);
+            return choose(agent, call);
+        });
         var reply = await answered.Task.ConfigureAwait(false);
-        return new FenceRun(reply.Outcome, reply.Reason, Stopwatch.GetElapsedTime(began));
+        return new FenceRun(reply.Outcome, reply.Reason, Stopwatch.GetElapsedTime(began))
+        {
+            IsStateless = reply.IsStateless,
+            ForbidsOn = reply.ForbidsOn,
+            Abilities = abilities,
+        };
     }
 
     private FenceRunner Runner(FenceRunner.Answer answer) => new(default, cluster, _children, answer)
     {
         Folder = folder is null ? FenceRunner.DefaultFolder : Path.GetFullPath(folder),
+        MetaData = MetaData,
     };
 }

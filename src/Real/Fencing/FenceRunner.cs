@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -29,7 +30,7 @@ internal sealed class FenceRunner(
 
     public const string DefaultFolder = "/usr/sbin";
 
-    private readonly HardwareWatchdog _watchdog = new();
+    private readonly HardwareWatchdog _watchdog = new(Libc.Control, HardwareWatchdog.UsualAttributes);
 
     // By the id of the device. No poison pill comes, goes or changes within a life of the node.
     private readonly Dictionary<string, PoisonPill> _pills = configuration.Fencing.Where(device => device.IsPoisonPill)
@@ -45,6 +46,8 @@ internal sealed class FenceRunner(
     /// <summary>Where fence agents are installed.</summary>
     public string Folder { get; init; } = DefaultFolder;
 
+    public FenceMetaData MetaData { get; init; } = new(children);
+
     /// <summary>A watchdog goes on, and waits for the next life of the node.</summary>
     public void Dispose() => _watchdog.Dispose();
 
@@ -58,13 +61,6 @@ internal sealed class FenceRunner(
             why = $"'{SharedDisk}' must name a disk or file that all nodes share";
         return why is null ? null : $"fence agent {device.Agent}, of device {device.Id}: {why}";
     }
-
-    public static string WordFor(PowerAction action) => action switch
-    {
-        PowerAction.Off => "off",
-        PowerAction.On => "on",
-        _ => "status",
-    };
 
     public void Ask(int component, PowerCall call)
     {
@@ -83,11 +79,11 @@ internal sealed class FenceRunner(
             return;
         }
 
-        RunAgent(component, call, WordFor(call.Action));
+        RunAgent(component, call, agent => agent.StepFor(call));
     }
 
-    /// <param name="action">As the agent knows it.</param>
-    public void RunAgent(int component, PowerCall call, string action)
+    /// <param name="choose">Chooses the action, once the abilities of the agent are known.</param>
+    public void RunAgent(int component, PowerCall call, Func<FenceAgent, FenceStep> choose)
     {
         var device = call.Device;
         if (PathOf(device.Agent) is not { } path)
@@ -97,21 +93,34 @@ internal sealed class FenceRunner(
             return;
         }
 
-        var input = FenceInput.For(device, configuration.NameOf(call.Target), action);
-        var isUrgent = call.Action != PowerAction.Check;
-        var spec = new ChildSpec(path, [], Environment, input, call.Timeout, isUrgent);
-        children.Run(spec, result => answer(component, Reply(call, result) with
+        var node = configuration.NameOf(call.Target);
+        var spec = new ChildSpec(path, [], Environment, "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
+        MetaData.Get(spec, abilities =>
         {
-            At = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
-        }));
+            var agent = new FenceAgent(device, abilities);
+            var step = choose(agent);
+            if (step.Refusal is { } refusal)
+            {
+                answer(component, new PowerReply(call.Id, PowerOutcome.Failed, refusal));
+                return;
+            }
+
+            var input = agent.InputFor(step.Action, node);
+            children.Run(spec with { Input = input }, result => answer(component, Reply(call, step, result) with
+            {
+                At = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
+                IsStateless = step.IsStateless,
+                ForbidsOn = step.ForbidsOn,
+            }));
+        });
     }
 
-    private static PowerReply Reply(PowerCall call, ChildResult result) => (call.Action, result.End, result.Code) switch
+    private static PowerReply Reply(
+        PowerCall call, FenceStep step, ChildResult result) => (call.Action, result.End, result.Code) switch
     {
         (PowerAction.Off, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.Off, ""),
-        (PowerAction.On, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.On, ""),
-        (PowerAction.Status or PowerAction.Check, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.On, ""),
-        (PowerAction.Status or PowerAction.Check, ChildEnd.Exited, StatusOff) =>
+        (_, ChildEnd.Exited, 0) => new PowerReply(call.Id, PowerOutcome.On, ""),
+        (PowerAction.Status or PowerAction.Check, ChildEnd.Exited, StatusOff) when !step.IsStateless =>
             new PowerReply(call.Id, PowerOutcome.Off, ""),
         (_, ChildEnd.TimedOut, _) =>
             new PowerReply(call.Id, PowerOutcome.Unknown, "the device did not answer in time"),

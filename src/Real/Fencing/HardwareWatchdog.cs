@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Ocf.Hosting;
 
 namespace Ocf.Real;
@@ -7,22 +8,32 @@ namespace Ocf.Real;
 /// The watchdog of this machine (<c>/dev/watchdog</c>, paper 4.4.3). It resets the machine if this process does not
 /// write to it in time, whatever became of the process.
 /// </summary>
-internal sealed class HardwareWatchdog : IDisposable
+/// <param name="control">The <c>ioctl</c> of the system.</param>
+/// <param name="attributes">The folder in which the kernel describes its watchdogs.</param>
+internal sealed class HardwareWatchdog(HardwareWatchdog.Control control, string attributes) : IDisposable
 {
     public const string UsualPath = "/dev/watchdog";
+    public const string UsualAttributes = "/sys/class/watchdog";
 
     private const uint SetTimeout = 0xC0045706;
+    private const uint GetSupport = 0x80285700;
+    private const int MagicClose = 0x100;
 
     /// <summary>Ends the watch when the file is closed; without it a close changes nothing.</summary>
     private const byte Disarm = (byte)'V';
 
     private FileStream? _file;
+    private bool _isResetting;
+
+    public delegate int Control(int descriptor, nuint request, ref int value);
 
     public static string? WhyNotUsable(string path) =>
         File.Exists(path) ? null : $"this machine has no {path}; load the driver of its watchdog, such as softdog";
 
     public PowerReply Do(PowerCall call, string path)
     {
+        // A lease that comes late must not keep the machine from its reset.
+        if (_isResetting) return new PowerReply(call.Id, PowerOutcome.Off, "the machine is being reset");
         try
         {
             switch (call.Action)
@@ -37,38 +48,60 @@ internal sealed class HardwareWatchdog : IDisposable
                     _file = null;
                     return new PowerReply(call.Id, PowerOutcome.On, "");
                 default:
-                    // The shortest time that there is, and no word any more.
-                    _file ??= Open(path, TimeSpan.FromSeconds(1));
+                    // A driver that cannot count one second keeps its time. A close would feed it once more.
+                    _file ??= Open(path, call.Timeout);
+                    _isResetting = true;
                     TrySet(_file, 1);
-                    _file.Dispose();
                     return new PowerReply(call.Id, PowerOutcome.Off, "");
             }
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ObjectDisposedException)
         {
-            // A file that is closed stays so: a lease that comes late must not keep the machine from its reset.
             return new PowerReply(call.Id, PowerOutcome.Failed, $"{path}: {fault.Message}");
         }
     }
 
     public void Dispose() => _file?.Dispose();
 
-    private static FileStream Open(string path, TimeSpan timeout)
+    private FileStream Open(string path, TimeSpan timeout)
     {
         var file = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
         // Whole seconds only: a longer time would be waited for by no other node.
         var seconds = Math.Max(1, (int)timeout.TotalSeconds);
-        if (TrySet(file, seconds)) return file;
-        var fault = Marshal.GetLastPInvokeErrorMessage();
-        file.WriteByte(Disarm);
-        file.Dispose();
-        throw new IOException($"it cannot be set to {seconds} s: {fault}");
+        var fault = TrySet(file, seconds)
+            ? WhyStoppedByClose(file)
+            : $"it cannot be set to {seconds} s: {Marshal.GetLastPInvokeErrorMessage()}";
+        if (fault is null) return file;
+        using (file) file.WriteByte(Disarm);
+        throw new IOException(fault);
+    }
+
+    /// <summary>
+    /// The kernel closes the file of a process that dies, and that stops a driver without <c>WDIOF_MAGICCLOSE</c>. The
+    /// resources of the node would run on while the others take it for reset.
+    /// </summary>
+    private string? WhyStoppedByClose(FileStream file)
+    {
+        Span<int> info = new int[10]; // struct watchdog_info: options, firmware, 32 bytes of identity.
+        if (control((int)file.SafeFileHandle.DangerousGetHandle(), GetSupport, ref info[0]) != 0) info.Clear();
+        var identity = Encoding.UTF8.GetString(MemoryMarshal.AsBytes(info[2..])).Split('\0')[0];
+        // ipmi_watchdog has the magic close, but declares no options.
+        if ((info[0] & MagicClose) != 0 || identity == "IPMI") return null;
+        var name = File.ResolveLinkTarget(file.Name, returnFinalTarget: true)?.Name ?? Path.GetFileName(file.Name);
+        var folder = Path.Combine(attributes, name == "watchdog" ? "watchdog0" : name);
+        return Attribute("identity") == identity && Attribute("nowayout") == "1"
+            ? null
+            : "its driver has no WDIOF_MAGICCLOSE, so it would stop if this process died; "
+                + "load it with nowayout=1, or use another watchdog";
+
+        string? Attribute(string key) =>
+            File.Exists(Path.Combine(folder, key)) ? File.ReadAllText(Path.Combine(folder, key)).TrimEnd('\n') : null;
     }
 
     /// <summary>False also if the driver takes a longer time instead.</summary>
-    private static bool TrySet(FileStream file, int seconds)
+    private bool TrySet(FileStream file, int seconds)
     {
         var set = seconds;
-        return Libc.Control((int)file.SafeFileHandle.DangerousGetHandle(), SetTimeout, ref set) == 0 && set <= seconds;
+        return control((int)file.SafeFileHandle.DangerousGetHandle(), SetTimeout, ref set) == 0 && set <= seconds;
     }
 }

@@ -35,12 +35,9 @@ internal sealed class PoisonPill(SentenceFile disk)
         try
         {
             if (call.Action == PowerAction.Condemn)
-            {
-                disk.Condemn(call.Target, call.Life);
-                return new PowerReply(call.Id, PowerOutcome.Off, "");
-            }
-
-            return new PowerReply(call.Id, PowerOutcome.On, "") { Life = disk.ReadSentence(call.Target, call.Life) };
+                return new PowerReply(call.Id, PowerOutcome.Off, "") { Reader = disk.Condemn(call.Target, call.Life) };
+            var (reader, sentence) = disk.ReadSentence(call.Target, call.Life);
+            return new PowerReply(call.Id, PowerOutcome.On, "") { Life = sentence, Reader = reader };
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {

@@ -35,22 +35,25 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
 
     private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
 
-    /// <returns>The last life of that node which is to end; zero if there is none.</returns>
-    public ulong ReadSentence(NodeId node, ulong life)
+    /// <param name="life">Registers as the reader of this disk, unless it is zero.</param>
+    /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
+    public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong life)
     {
         using var file = Open();
         var (present, sentence) = Read(file, node);
         if (life > 0 && present != life) Write(file, node, 0, life);
-        return sentence;
+        return (life > 0 ? life : present, sentence);
     }
 
     /// <param name="life">Zero for the life that the node has said itself.</param>
-    public void Condemn(NodeId node, ulong life)
+    /// <returns>The life of that node which has registered; zero for none.</returns>
+    public ulong Condemn(NodeId node, ulong life)
     {
         using var file = Open();
         var (present, sentence) = Read(file, node);
         if (life == 0) life = present;
         if (sentence < life) Write(file, node, 1 + self.Index, life);
+        return present;
     }
 
     private SafeFileHandle Open()

@@ -66,7 +66,6 @@ internal sealed class RealNode : IDisposable
     {
         (Self, _events) = (self, events);
         var name = configuration.NameOf(self);
-        Check(configuration);
         Clock = new RealClock();
         Pump = new NodePump(Clock, name);
         Codec = Composition.CodecOf(configuration);
@@ -189,12 +188,6 @@ internal sealed class RealNode : IDisposable
         if (!ReferenceEquals(before, Missing)) return []; // Another configuration has come meanwhile.
         Missing = [.. Missing, .. faults];
         return faults;
-    }
-
-    /// <exception cref="ConfigurationFault">This node could not use a fence device of that configuration.</exception>
-    public void Check(ClusterConfiguration configuration)
-    {
-        foreach (var device in configuration.Fencing) _ = FenceInput.For(device, configuration.NameOf(Self), "status");
     }
 
     /// <inheritdoc cref="NodeRemoval.TryPrepare"/>

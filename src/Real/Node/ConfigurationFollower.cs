@@ -147,7 +147,6 @@ internal sealed class ConfigurationFollower(
     {
         try
         {
-            node.Check(change.Cluster);
             var endPoints = EndPointsOf(change.Cluster);
             // An earlier change that waits may need the same address, so the socket is not kept.
             if (isLive && endPoints is not null) node.Network.PrepareFor(endPoints)?.Dispose();

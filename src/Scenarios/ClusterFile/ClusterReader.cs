@@ -74,6 +74,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
             Plugins = plugins,
             Topology = topology,
         };
+        DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         var reader = new ComponentsReader(values, configuration, added, mayLoad);
         configuration = configuration with { Components = reader.Read(components) };

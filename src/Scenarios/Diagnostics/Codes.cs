@@ -46,6 +46,7 @@ internal static class Codes
 
     public const string NoFencing = "OCF060";
     public const string Unfenceable = "OCF061";
+    public const string DeviceSetting = "OCF065";
 
     public const string TooEarly = "OCF070";
 }

@@ -35,4 +35,7 @@ public enum DeviceFaultKind
     /// has cut the power itself (a chassis that is off still feeds its board).
     /// </summary>
     BoardDead,
+
+    /// <summary>Of a poison pill: the node finds an empty disk of its own in the place of the shared one.</summary>
+    Unshared,
 }

@@ -11,6 +11,9 @@ public interface IExactTruth : IProgramTruth
     /// <summary>How long the actions of the resource agents take.</summary>
     AgentModels Agents => new();
 
+    /// <summary>The nodes whose last attempt to register on the disk of that poison pill met a fault of it.</summary>
+    NodeSet UnregisteredOn(int device) => NodeSet.Empty;
+
     /// <summary>What programs have been told of their locks.</summary>
     LockLedger Locks { get; }
 

@@ -14,7 +14,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
     [
         ("error", DeviceFaultKind.Error), ("hang", DeviceFaultKind.Hang), ("lie", DeviceFaultKind.Lie),
         ("slow", DeviceFaultKind.Slow), ("late", DeviceFaultKind.Late), ("wrong-outlet", DeviceFaultKind.WrongOutlet),
-        ("board-dead", DeviceFaultKind.BoardDead),
+        ("board-dead", DeviceFaultKind.BoardDead), ("unshared", DeviceFaultKind.Unshared),
     ];
 
     internal static VerbKind Word { get; } = new(
@@ -27,7 +27,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         properties:
           device: {$ref: "#/definitions/id", description: The id of a fence device.}
           how:
-            enum: [error, hang, lie, slow, late, wrong-outlet, board-dead]
+            enum: [error, hang, lie, slow, late, wrong-outlet, board-dead, unshared]
             description: The kind of the fault.
             default: error
             enumDescriptions:
@@ -42,6 +42,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
               - >-
                 The device is a management board on the power supply of its node. It never answers while the
                 node has no power.
+              - Each affected node finds an empty disk of its own in the place of the disk of a poison pill.
           count:
             type: integer
             minimum: 1
@@ -108,6 +109,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
             DeviceFaultKind.Late => "act late",
             DeviceFaultKind.WrongOutlet => "cut the wrong outlet",
             DeviceFaultKind.BoardDead => "depend on its node's power",
+            DeviceFaultKind.Unshared => "be a disk that is not shared",
             _ => "be slow",
         };
         stage.Tell("device", null, $"{name} begins to {how}");
@@ -129,6 +131,8 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         var count = reading.TakeCount(fault);
         var from = reading.Nodes(fault.Take("from"), "'from'") ?? NodeSelector.All;
         fault.Finish();
+        if (how == DeviceFaultKind.Unshared && device >= 0 && !reading.Cluster.Fencing[device].IsPoisonPill)
+            reading.Error(value.Place, Codes.Contradiction, "'how: unshared' needs a device with fence_poison_pill");
         return device < 0 ? null : new FailDevice(device, how, count, takes) { From = from };
     }
 

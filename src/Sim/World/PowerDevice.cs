@@ -42,6 +42,8 @@ internal sealed class PowerDevice : IWorldPart
 
     public bool IsHealthy => _faults.Count == 0;
 
+    public NodeSet Unregistered => _sentences.Unregistered;
+
     public bool IsBusy => _queue.Count > 0;
 
     private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;
@@ -121,6 +123,7 @@ internal sealed class PowerDevice : IWorldPart
         var reply = isSilent ? new PowerReply(id, PowerOutcome.Unknown, "the device did not answer in time")
             : fault == DeviceFaultKind.Error ? new PowerReply(id, PowerOutcome.Failed, "the device reports an error")
             : new PowerReply(id, fault != DeviceFaultKind.Lie && IsFed(seen) ? PowerOutcome.On : PowerOutcome.Off, "");
+        if (session.Call.Device.IsPoisonPill) reply = reply with { Reader = _sentences.ReaderFor(session, fault) };
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);
         _world.Simulation.Schedule((isSilent ? session.Call.Timeout : CheckTakes).Ticks, answer);
@@ -129,6 +132,9 @@ internal sealed class PowerDevice : IWorldPart
     private void Serve(PowerSession session)
     {
         session.Fault = TakeFault(session.Requester.Id, session.Call.Target, out var takes);
+        // MODEL: no node runs a crash kernel, so fence_kdump waits in vain.
+        if (session.Call.Device.IsKdump) session.Fault = DeviceFaultKind.Hang;
+        if (session.Step.Refusal is not null) session.Fault = DeviceFaultKind.Error;
         if (session.Fault == DeviceFaultKind.Hang) return;
         var duration = session.Fault switch
         {
@@ -168,11 +174,14 @@ internal sealed class PowerDevice : IWorldPart
         var id = session.Call.Id;
         Answer(session, session.Fault switch
         {
-            DeviceFaultKind.Error => new PowerReply(id, PowerOutcome.Failed, "the device reports an error"),
+            DeviceFaultKind.Error =>
+                new PowerReply(id, PowerOutcome.Failed, session.Step.Refusal ?? "the device reports an error"),
             DeviceFaultKind.Lie => new PowerReply(id, Claimed(session.Call.Action), ""),
             _ => new PowerReply(id, IsFed(target) ? PowerOutcome.On : PowerOutcome.Off, ""),
         });
         Leave(session);
+        if (session.Step.Action == "reboot" && session.Fault != DeviceFaultKind.Error && HasCut(target.Id))
+            target.PowerOn();
     }
 
     private void CarryOut(PowerSession session, SimNode target)
@@ -240,6 +249,7 @@ internal sealed class PowerDevice : IWorldPart
     {
         if (session.IsAnswered) return;
         session.IsAnswered = true;
+        reply = reply with { IsStateless = session.Step.IsStateless, ForbidsOn = session.Step.ForbidsOn };
         Tell(session, reply.Outcome);
         var answer = new Occurrence(
             session.Requester, NodeInput.Reply, session.Life, session.Component, reply, (ulong)reply.Outcome);

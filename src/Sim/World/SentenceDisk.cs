@@ -13,29 +13,39 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
     private static readonly SpanDistribution Usual =
         SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(20));
 
-    private readonly ulong[] _present = new ulong[world.Configuration.Nodes.Count];
-    private readonly ulong[] _sentences = new ulong[world.Configuration.Nodes.Count];
+    // By the owner of a disk that is not shared, and the node to which the slot belongs.
+    private readonly Dictionary<(NodeId? Owner, NodeId Node), Slot> _slots = [];
+
+    /// <summary>The nodes that a fault has kept from registering on the shared disk.</summary>
+    public NodeSet Unregistered { get; private set; }
+
+    /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
+    public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
 
     public void Ask(PowerSession session, DeviceFault? fault)
     {
         var (call, how) = (session.Call, fault?.How);
-        var index = call.Target.Index;
+        var slot = SlotFor(session, how);
         var takes = dice.Draw(how is DeviceFaultKind.Slow or DeviceFaultKind.Late ? fault?.Takes ?? Usual : Usual);
         var reply = new PowerReply(call.Id, PowerOutcome.On, "");
         if (call.Action == PowerAction.ReadSentence)
         {
-            if (how is null) _present[index] = call.Life;
-            reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : _sentences[index] };
+            if (call.Life > 0 && how is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
+            if (call.Life > 0)
+                Unregistered = ReaderFor(session, how: null) == call.Life
+                    ? Unregistered - call.Target
+                    : Unregistered + call.Target;
+            reply = reply with { Life = how == DeviceFaultKind.Lie ? 0 : slot.Sentence, Reader = slot.Reader };
         }
         else
         {
             world.Truth.FenceAsked(session.Requester.Id, call.Target);
-            reply = reply with { Outcome = PowerOutcome.Off };
+            reply = reply with { Outcome = PowerOutcome.Off, Reader = slot.Reader };
         }
 
         if (how == DeviceFaultKind.Error) reply = new PowerReply(call.Id, PowerOutcome.Failed, "input/output error");
         else if (how != DeviceFaultKind.Lie && call.Action == PowerAction.Condemn && how != DeviceFaultKind.Hang)
-            world.Simulation.Schedule(takes, new Occurrence(this, 0, Number: index, Content: call));
+            world.Simulation.Schedule(takes, new Occurrence(this, 0, Number: call.Target.Index, Content: (call, slot)));
         if (how == DeviceFaultKind.Hang || takes > call.Timeout.Ticks)
             (takes, reply) = (call.Timeout.Ticks, new PowerReply(call.Id, PowerOutcome.Unknown, "no answer in time"));
         world.Simulation.Schedule(takes, new Occurrence(
@@ -44,11 +54,23 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
 
     public void Happen(in Occurrence occurrence)
     {
-        if (occurrence.Content is not PowerCall call) return;
-        ref var sentence = ref _sentences[call.Target.Index];
+        if (occurrence.Content is not (PowerCall call, Slot slot)) return;
         // Of a node that was never seen it is the life that the disk knows.
-        sentence = Math.Max(sentence, call.Life > 0 ? call.Life : _present[call.Target.Index]);
+        slot.Sentence = Math.Max(slot.Sentence, call.Life > 0 ? call.Life : slot.Reader);
         var id = world.Configuration.Fencing[device].Id;
         world.Tell(call.Target, new Told("sentence", $"is to reset itself, as {id} says"));
+    }
+
+    private Slot SlotFor(PowerSession session, DeviceFaultKind? how)
+    {
+        (NodeId?, NodeId) key = (how == DeviceFaultKind.Unshared ? session.Requester.Id : null, session.Call.Target);
+        return _slots.TryGetValue(key, out var slot) ? slot : _slots[key] = new Slot();
+    }
+
+    private sealed class Slot
+    {
+        public ulong Reader { get; set; }
+
+        public ulong Sentence { get; set; }
     }
 }

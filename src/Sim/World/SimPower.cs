@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -90,6 +91,9 @@ internal sealed class PowerSession(SimNode requester, int component, PowerCall c
     public int Component { get; } = component;
 
     public PowerCall Call { get; } = call;
+
+    /// <summary>What the agent is sent. MODEL: agents have no meta-data, so names and parameters decide.</summary>
+    public FenceStep Step => field ??= new FenceAgent(Call.Device, FenceAbilities.Unknown).StepFor(Call);
 
     /// <summary>True once it has got its answer, or nobody waits for one any more.</summary>
     public bool IsAnswered { get; set; }

@@ -47,6 +47,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public IReadOnlyList<IClientTimes> Clients { get; init; } = [];
 
+    public NodeSet UnregisteredOn(int device) => world.Power[device].Unregistered;
+
     public bool AreSwitchesHealthy
     {
         get

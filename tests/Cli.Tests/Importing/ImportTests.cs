@@ -96,6 +96,24 @@ public sealed class ImportTests
         Assert.Equal(networks == "", imported.Remarks.Any(each => each.What.StartsWith("ring1_addr")));
     }
 
+    [Theory]
+    [InlineData("pcmk_host_map", @"ASH=vm\ 1;ELM:2,3", 2, "plug=vm 1")]
+    [InlineData("pcmk_host_list", "ASH", 1, "plug=ASH")]
+    [InlineData("port", "ASH", 1, "port=ASH")]
+    public void A_renamed_node_keeps_its_plug(string name, string value, int targets, string plug)
+    {
+        var imported = Pacemaker.ImportedCluster.Read(("cib.xml", $"""
+            <cib><configuration><nodes><node id="1" uname="ASH"/><node id="2" uname="ELM"/></nodes>
+              <resources><primitive id="f" class="stonith" type="fence_x">
+                <instance_attributes><nvpair name="{name}" value="{value}"/></instance_attributes>
+              </primitive></resources>
+            </configuration></cib>
+            """), null);
+        var device = Assert.Single(imported.Cluster.Fencing);
+        Assert.Equal(targets, device.Targets.Count);
+        Assert.Equal($"action=off nodename=ash {plug}", Real.FenceBench.OrderFor(device, "ash"));
+    }
+
     [Fact]
     public async Task The_levels_of_fence_devices_are_imported()
     {

@@ -54,6 +54,19 @@ public sealed class DebianFenceAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task Fence_kdump_confirms_a_node_whose_crash_kernel_reports()
+    {
+        var agent = _folder.Script("fence_kdump", $"""
+            exec unshare --net --pid --fork --kill-child sh -c 'ip link set lo up
+                /usr/libexec/fence-agents/fence_kdump_send -i 1 {Address} > /dev/null &
+                /usr/sbin/fence_kdump'
+            """);
+        var device = Device(agent, "") with { Parameters = [new("nodename", $"{Address}"), new("ACTION", "wrong")] };
+        var reply = await Ask(device, PowerAction.Off);
+        Assert.Equal((PowerOutcome.Off, true, ""), (reply.Outcome, reply.IsStateless, reply.Reason));
+    }
+
+    [Fact]
     public async Task The_reason_of_a_failure_is_what_the_agent_misses_and_not_its_hint_at_the_usage()
     {
         var reply = await Ask(Device("fence_ipmilan", "alice") with { Parameters = [] }, PowerAction.Off);

@@ -75,8 +75,34 @@ public sealed class FenceRunnerTests : IDisposable
     }
 
     [Fact]
-    public void A_value_with_a_line_break_cannot_forge_an_option() => Assert.Throws<ConfigurationFault>(
-        () => FenceInput.For(Device("fence_x", [("ip", "1\naction=on")]), "bob", "off"));
+    public async Task No_parameter_changes_the_action_of_a_check()
+    {
+        var body = Described("""
+            <parameters><parameter name="op"><getopt mixed="-o, --action=X"/></parameter>
+            <parameter name="port"/></parameters>
+            """);
+        await Ask(PowerAction.Check, body, ("action", "reboot"), ("op", "off"), ("ip", "1\naction=on"));
+        Assert.Equal(["action=status", "nodename=bob", "port=bob"], File.ReadAllLines(_folder.At("seen")));
+    }
+
+    [Theory]
+    [InlineData("""<action name="off"/><action name="monitor"/>""", "monitor", true, true)]
+    [InlineData("""<action name="off"/><action name="status"/><action name="on"/>""", "status", false, false)]
+    [InlineData(
+        """<action name="off"/><action name="status"/><action name="on" automatic="1"/>""", "status", false, true)]
+    [InlineData("""<action name="metadata"/>""", "status", false, false)]
+    [InlineData("<broken", "status", false, false)]
+    public async Task Abilities_come_from_the_meta_data(string actions, string check, bool isStateless, bool forbidsOn)
+    {
+        var agent = _folder.Script("fence_test", Described($"<actions>{actions}</actions>"));
+        var reply = await AskAgent(PowerAction.Off, agent);
+        Assert.Equal((PowerOutcome.Off, isStateless, forbidsOn), (reply.Outcome, reply.IsStateless, reply.ForbidsOn));
+        await AskAgent(PowerAction.Check, agent);
+        Assert.Equal($"action={check}", File.ReadLines(_folder.At("seen")).First());
+    }
+
+    private string Described(string content) =>
+        $"cat > {_folder.At("seen")}; echo '<resource-agent>{content}</resource-agent>'";
 
     private static FencingDevice Device(string agent, (string Key, string Value)[] parameters) => new(
         0, "pdu", agent, NodeSet.FirstNodes(2), [.. parameters.Select(p => KeyValuePair.Create(p.Key, p.Value))],

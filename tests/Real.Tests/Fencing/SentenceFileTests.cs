@@ -25,11 +25,11 @@ public sealed class SentenceFileTests : IDisposable
     {
         var one = new SentenceFile(_path, "demo", Alice);
         var other = new SentenceFile(_path, "demo", Bob);
-        Assert.Equal(0UL, one.ReadSentence(Alice, 7));
+        Assert.Equal(0UL, one.ReadSentence(Alice, 7).Sentence);
         other.Condemn(Alice, 7);
         other.Condemn(Alice, 3);
-        Assert.Equal(7UL, one.ReadSentence(Alice, 8));
-        Assert.Equal(0UL, one.ReadSentence(Bob, 7));
+        Assert.Equal(7UL, one.ReadSentence(Alice, 8).Sentence);
+        Assert.Equal(0UL, one.ReadSentence(Bob, 7).Sentence);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class SentenceFileTests : IDisposable
             Parallel.Invoke(
                 () => new SentenceFile(_path, "demo", Alice).Condemn(Bob, older),
                 () => new SentenceFile(_path, "demo", new NodeId(1)).Condemn(Bob, newer));
-            Assert.Equal(newer, new SentenceFile(_path, "demo", Bob).ReadSentence(Bob, 0));
+            Assert.Equal(newer, new SentenceFile(_path, "demo", Bob).ReadSentence(Bob, 0).Sentence);
         }
     }
 
@@ -62,7 +62,18 @@ public sealed class SentenceFileTests : IDisposable
         var disk = new SentenceFile(_path, "demo", Alice);
         disk.ReadSentence(Bob, 9);
         disk.Condemn(Bob, 0);
-        Assert.Equal(9UL, disk.ReadSentence(Bob, 0));
+        Assert.Equal(9UL, disk.ReadSentence(Bob, 0).Sentence);
+    }
+
+    [Fact]
+    public void A_copy_of_the_disk_does_not_show_the_incarnation_that_reads_the_original()
+    {
+        Assert.Equal(0UL, new SentenceFile(_path, "demo", Bob).Condemn(Alice, 0));
+        new SentenceFile(_path, "demo", Alice).ReadSentence(Alice, 7);
+        File.Copy(_path, _folder.At("copy"));
+        Assert.Equal(8UL, new SentenceFile(_path, "demo", Alice).ReadSentence(Alice, 8).Reader);
+        Assert.Equal(8UL, new SentenceFile(_path, "demo", Bob).Condemn(Alice, 8));
+        Assert.Equal(7UL, new SentenceFile(_folder.At("copy"), "demo", Bob).Condemn(Alice, 8));
     }
 
     [Fact]

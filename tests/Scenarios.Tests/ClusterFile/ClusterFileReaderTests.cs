@@ -210,6 +210,11 @@ public sealed class ClusterFileReaderTests
     [Theory]
     [InlineData("properties:\n", "properties:\n  fencing-enabled: false\n", "OCF060")]
     [InlineData("targets: [bob]", "targets: [alice]", "OCF061")]
+    [InlineData("username: admin", "Action: reboot", "OCF065")]
+    [InlineData("username: admin", "pcmk_host_map: alise=1", "OCF065")]
+    [InlineData("targets: [bob]", "params: {plug: 1}", "OCF065")]
+    [InlineData("fence_apc_snmp", "fence_aws_vpc_net, action: reboot", "OCF065")]
+    [InlineData("fence_apc_snmp", "fence_heuristics_ping", "OCF065")]
     public void Danger_is_legal_but_said(string right, string wrong, string code)
     {
         var result = ClusterFileReader.Read(Encoding.UTF8.GetBytes(Good.Replace(right, wrong)), "cluster.yaml");

@@ -22,13 +22,16 @@ public sealed class PoisonPillTruthTableTests
     [InlineData("slow, takes: 8s", "n3", true, Recovered)]
     [InlineData("lie", "n3", true, Deceived)]
     [InlineData("error", "all", true, Blocked)]
+    [InlineData("error", "[n1, n2]", true, Blocked, ", {id: watchdog, agent: fence_watchdog, timeout: 16s}")]
+    [InlineData("unshared", "n3", true, Recovered)]
+    [InlineData("unshared", "all", true, Blocked)]
     [InlineData("hang", "all", true, Blocked)]
     [InlineData("lie", "all", true, Deceived)]
     [InlineData("", "all", false, AllGoOn)]
     [InlineData("error", "n3", false, "sometimes: [{that: \"not up(n3)\", from: 15s}]")]
     [InlineData("error", "all", false, AllReset)]
     [InlineData("hang", "all", false, AllReset)]
-    public void Holds(string fault, string from, bool isQuorate, string expected)
+    public void Holds(string fault, string from, bool isQuorate, string expected, string nextLevel = "")
     {
         var step = fault == "" ? "" : $"- {{at: 15s, fail-device: {{device: pill, how: {fault}, from: {from}}}}}\n  ";
         var parts = isQuorate ? "[[n1, n2], [n3]]" : "[[n1], [n2], [n3]]";
@@ -42,7 +45,7 @@ public sealed class PoisonPillTruthTableTests
             cluster:
               nodes: [n1, n2, n3]
               properties: {no-quorum-policy: freeze}
-              fencing: [{id: pill, agent: fence_poison_pill, timeout: 16s}]
+              fencing: [{id: pill, agent: fence_poison_pill, timeout: 16s}{{{nextLevel}}}]
               resources: [{id: app, agent: "ocf:heartbeat:Dummy", prefer: {n3: 100}}]
             steps:
               {{{step}}}- {at: 20s, id: cut, partition: {{{parts}}}}

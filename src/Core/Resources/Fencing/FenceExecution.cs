@@ -11,12 +11,15 @@ internal sealed record FenceResult(
 
 /// <summary>
 /// One attempt with the devices of a level: all turn the node off, and when all say that they have, all are asked for
-/// its state. If an answer is missing, the result is unknown.
+/// its state, as far as they can show it. If an answer is missing, the result is unknown.
 /// </summary>
-internal sealed class FenceExecution(ClusterConfiguration configuration)
+internal sealed class FenceExecution(Absences absences, ClusterConfiguration configuration)
 {
     // A node has at most a few dozen peers; more than that at work at once would be a coordinator gone wild.
     private const int MaxCalls = NodeSet.Capacity * FencingLevel.MaxDevices;
+
+    // The first part may have begun before all members were in the view.
+    private const int WholeWait = WatchdogTimes.Steps + 1;
 
     private readonly SortedDictionary<long, Call> _calls = [];
     private long _nextCall;
@@ -33,6 +36,9 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
         var running = new Running(order, coordinator, level, now);
         if (level is null || _calls.Count + level.Devices.Count > MaxCalls)
             return running.End(now, FenceOutcome.Failed, "this node cannot use that fencing device");
+        if (configuration.WhyNoReset(level) is { } why) return running.End(now, FenceOutcome.Failed, why);
+        var watchdog = configuration.WatchdogOf(order.Target);
+        running.ToAsk.AddRange(level.Devices.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
         AskAll(running, PowerAction.Off, effects);
         return null;
     }
@@ -42,18 +48,14 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     public FenceResult? OnReply(Instant now, PowerReply reply, View? view, Effects effects)
     {
         if (!_calls.Remove(reply.Id, out var call)) return null;
-        if (call.IsToWait && reply.Outcome == PowerOutcome.Off)
-        {
-            // The node is told to reset itself, and has time for that.
-            _calls.Add(reply.Id, call with { IsToWait = false });
-            effects.After(TimeSpan.Zero, new ResetDue(reply.Id, WatchdogTimes.Steps + 1));
-            return null;
-        }
-
+        if (call.IsToWait && reply.Outcome == PowerOutcome.Off) return OnPillWritten(now, call, reply, effects);
         call.Running.At = reply.At;
         switch (reply.Outcome)
         {
             case PowerOutcome.Off:
+                if (reply.IsStateless) call.Running.ToAsk.Remove(call.Device);
+                if (call.Running.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
+                    call.Running.ToSwitchOn.Add(call.Device);
                 return OnOff(now, call.Running, view, effects);
             case PowerOutcome.On:
                 return End(now, call, FenceOutcome.Failed, "the device says that it is still on");
@@ -74,20 +76,39 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
         return End(now, held, FenceOutcome.Failed, "the disk of the executing node held the order back for too long");
     }
 
+    /// <summary>
+    /// A node that reads another disk would never find the pill (a-pill-on-a-disk-that-is-not-shared-confirms-nothing).
+    /// An earlier incarnation is no proof, because a copy of the disk has that one too.
+    /// </summary>
+    private FenceResult? OnPillWritten(Instant now, Call call, PowerReply reply, Effects effects)
+    {
+        var order = call.Running.Order;
+        if (reply.Reader == 0 || reply.Reader < order.Life)
+            return End(
+                now, call, FenceOutcome.Failed,
+                "the node has not registered on this disk, so it may read another one; "
+                + "if you know that it is off, run 'ocf fence confirm'");
+        absences.OnPillWritten(order.Target, order.Life, effects);
+        _calls.Add(reply.Id, call with { IsToWait = false });
+        effects.After(TimeSpan.Zero, new ResetDue(reply.Id, WholeWait));
+        return null;
+    }
+
     private FenceResult? OnOff(Instant now, Running running, View? view, Effects effects)
     {
         Invariant.That(running.Open > 0);
         if (--running.Open > 0) return null;
-        if (running.Action == PowerAction.Status)
+        if (running.Action == PowerAction.Status || running.ToAsk.Count == 0)
         {
             Reboot(running, effects);
             return running.End(now, FenceOutcome.Confirmed, "off");
         }
 
         // A switch may be so slow that the node has had another life meanwhile. If it is off when it is asked for its
-        // state, every life that was known before the first question is over.
+        // state, every life that was known before the first question is over. That needs an answer from each device.
         var order = running.Order;
-        running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
+        if (running.ToAsk.Count(device => !device.IsWatchdog) == running.Level?.Devices.Count)
+            running.Order = order with { Life = Math.Max(order.Life, view?.LastLifeOf(order.Target) ?? 0) };
         AskAll(running, PowerAction.Status, effects);
         return null;
     }
@@ -98,9 +119,9 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     /// </summary>
     private void Reboot(Running running, Effects effects)
     {
-        Invariant.That(running is { Open: 0, Action: PowerAction.Status, Level: not null });
+        Invariant.That(running is { Open: 0, Level: not null });
         foreach (var device in running.Level.Devices)
-            if (device.Reboots)
+            if (running.ToSwitchOn.Contains(device))
                 effects.Ask(
                     new PowerCall(++_nextCall, device, running.Order.Target, PowerAction.On, device.Timeout));
     }
@@ -108,13 +129,14 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     /// <summary>
     /// Waits until a node that no member grants a lease any more has been reset by its watchdog. The wait is counted
     /// from when all members are in the view, and in parts: a clock that is wrong for a moment does not shorten it.
+    /// That count begins again in each view, but what the members have counted in earlier views ends the wait too.
     /// </summary>
     public FenceResult? OnResetDue(Instant now, ResetDue due, OffKnowledge off, Effects effects)
     {
         if (!_calls.TryGetValue(due.Call, out var call)) return null;
         Invariant.That(call.Device.IsWatchdog && due.Steps >= 0);
         var (order, view) = (call.Running.Order, off.View);
-        if (view is null || view.Id != order.View || !off.IsQuorate)
+        if (view is null || !off.IsQuorate || (view.Id != call.Running.View && !call.Running.GoesOnIn(view, now)))
             return Reply(PowerOutcome.Unknown, "the members changed before its watchdog had certainly reset it");
         if (view.Contains(order.Target))
         {
@@ -123,8 +145,10 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
             return Reply(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
 
-        if (due.Steps == 0) return Reply(PowerOutcome.Off, "");
-        var left = off.HaveAllNoticed ? due.Steps - 1 : due.Steps;
+        var left = view.Id == call.Running.View ? due.Steps : WholeWait;
+        call.Running.View = view.Id;
+        if (left == 0 || absences.HasBeenReset(order.Target)) return Reply(PowerOutcome.Off, "");
+        if (off.HaveAllNoticed) left--;
         effects.After(new WatchdogTimes(call.Device.Timeout).Period, due with { Steps = left });
         return null;
 
@@ -136,17 +160,19 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
     {
         Invariant.That(running is { Open: 0, Level: not null } && action != PowerAction.On);
         running.Action = action;
-        running.Open = running.Level.Devices.Count;
+        running.Open = running.ToAsk.Count;
         // A late question for the state does no harm; a late cut may hit a node that is back and well.
         var staleAfter = action == PowerAction.Off ? configuration.Timing.Heartbeat : TimeSpan.Zero;
-        foreach (var device in running.Level.Devices)
+        foreach (var device in running.ToAsk)
         {
             var id = ++_nextCall;
             var isToWait = device.IsPoisonPill && action == PowerAction.Off;
             _calls.Add(id, new Call(running, device, isToWait));
-            // The first part may have begun before all members were in the view.
-            var steps = action == PowerAction.Off ? WatchdogTimes.Steps + 1 : 0;
-            var call = new PowerCall(id, device, running.Order.Target, action, device.Timeout);
+            var steps = action == PowerAction.Off ? WholeWait : 0;
+            var call = new PowerCall(id, device, running.Order.Target, action, device.Timeout)
+            {
+                SharesLevel = running.Level.IsSharedBy(device),
+            };
             if (isToWait) call = call with { Action = PowerAction.Condemn, Life = running.Order.Life };
             if (device.IsWatchdog && !isToWait) effects.After(TimeSpan.Zero, new ResetDue(id, steps));
             else effects.Ask(call, staleAfter);
@@ -177,11 +203,24 @@ internal sealed class FenceExecution(ClusterConfiguration configuration)
 
         public PowerAction Action { get; set; }
 
+        /// <summary>The view in which the wait for a watchdog is being counted.</summary>
+        public ViewId View { get; set; } = order.View;
+
+        public List<FencingDevice> ToAsk { get; } = [];
+
+        public List<FencingDevice> ToSwitchOn { get; } = [];
+
         /// <summary>Devices that have yet to answer.</summary>
         public int Open { get; set; }
 
         /// <summary>When the last one answered, by the clock of the world.</summary>
         public long At { get; set; }
+
+        /// <summary>The coordinator still waits for this attempt, and the same incarnation is still lost.</summary>
+        public bool GoesOnIn(View view, Instant now) =>
+            view.Level >= AbsenceReport.Level && view.Coordinator == coordinator
+            && now - since < Level?.Timeout + Level?.Timeout
+            && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
 
         public FenceResult End(Instant now, FenceOutcome outcome, string text) =>
             new(Order, coordinator, outcome, now - since, text, At);

@@ -24,7 +24,7 @@ public sealed class Fencer : IFencing, IDescribed
         Messages =
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
-            NodeFenced.Wire,
+            NodeFenced.Wire, AbsenceReport.Wire,
         ],
         Records = [OffRecord.Wire, FenceHistoryRecord.Wire],
         Hears =
@@ -45,6 +45,7 @@ public sealed class Fencer : IFencing, IDescribed
     private readonly OffKnowledge _off;
     private readonly FenceAttempts _attempts;
     private readonly FenceRate _rate;
+    private readonly Absences _absences;
     private readonly FenceExecution _execution;
     private readonly FenceOrders _orders;
     private readonly FenceBacklog _backlog = new();
@@ -57,7 +58,8 @@ public sealed class Fencer : IFencing, IDescribed
         _off = new OffKnowledge(self, configuration);
         _rate = new FenceRate(configuration.Nodes.Count);
         _attempts = new FenceAttempts(_off, _rate, configuration);
-        _execution = new FenceExecution(configuration);
+        _absences = new Absences(self, configuration);
+        _execution = new FenceExecution(_absences, configuration);
         _orders = new FenceOrders(_off, configuration);
     }
 
@@ -74,8 +76,7 @@ public sealed class Fencer : IFencing, IDescribed
         switch (input.Event)
         {
             case QuorumDecided decided:
-                _off.Take(decided.WithRemotes(), effects);
-                _attempts.Reconcile(input.Now, effects);
+                OnQuorumDecided(input.Now, decided.WithRemotes(), effects);
                 break;
             case FenceWanted wanted:
                 _attempts.OnWanted(input.Now, wanted, effects);
@@ -153,6 +154,9 @@ public sealed class Fencer : IFencing, IDescribed
                 NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
                 break;
+            case AbsenceReport absence:
+                _absences.OnReport(input.From, absence);
+                break;
             case FenceReport report:
                 _backlog.Add(report.Entry, effects);
                 NoteRate(input.Now, report.Entry.Target, effects);
@@ -181,6 +185,9 @@ public sealed class Fencer : IFencing, IDescribed
             case ResetDue due:
                 Report(input.Now, _execution.OnResetDue(input.Now, due, _off, effects), effects);
                 break;
+            case AbsenceDue due:
+                _absences.OnDue(due, _off.KnownOff, _off.IsQuorate, effects);
+                break;
             case SteadyDue due when _rate.HasPassed(input.Now, due.Node):
                 _rate.Forgive(due.Node);
                 _attempts.Tell(effects);
@@ -203,6 +210,13 @@ public sealed class Fencer : IFencing, IDescribed
         }
     }
 
+    private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
+    {
+        _off.Take(decided, effects);
+        _absences.OnView(decided.View, _off.KnownOff, effects);
+        _attempts.Reconcile(now, effects);
+    }
+
     private void OnStarted(Started started)
     {
         _life = started.Incarnation;
@@ -222,6 +236,7 @@ public sealed class Fencer : IFencing, IDescribed
         _off.Take(next);
         _rate.Take(next.AllNodes);
         _attempts.Take(next);
+        _absences.Take(next);
         _execution.Take(next);
         _orders.Take(next);
         _attempts.Tell(effects);

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
 
@@ -29,8 +30,9 @@ internal static class UnfencedNode
     {
         var list = files.Parameter(device, "pcmk_host_list")?
             .Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries);
-        var map = files.Parameter(device, "pcmk_host_map")?
-            .Split([' ', ';'], StringSplitOptions.RemoveEmptyEntries).Select(pair => pair.Split(':', '=')[0]);
+        var map = files.Parameter(device, HostMap.Parameter) is { } text
+            ? HostMap.Read(text).Select(entry => entry.Node)
+            : null;
         return list is null && map is null ? null : [.. list ?? [], .. map ?? []];
     }
 }

@@ -270,10 +270,15 @@ internal sealed class Converges(ITruth truth) : IChecker
         return true;
     }
 
+    /// <summary>
+    /// Two exemptions. <i>No crash kernel</i>: kdump confirms only a node that runs one. <i>Unregistered victim</i>: a
+    /// pill confirms no node that a fault kept from its disk (nodes-with-a-poison-pill-survive-random-faults, 192).
+    /// </summary>
     private bool CanBeFenced(NodeSet nodes)
     {
         var targets = NodeSet.Empty;
-        foreach (var device in truth.Cluster.Fencing) targets |= device.Targets;
+        foreach (var device in truth.Cluster.Fencing.Where(each => !each.IsKdump))
+            targets |= device.Targets - ((truth as IExactTruth)?.UnregisteredOn(device.Index) ?? NodeSet.Empty);
         return targets.Contains(nodes);
     }
 

@@ -95,7 +95,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         foreach (var target in targets)
         {
             if (turn-- > 0) continue;
-            _open.Add(++_lastCall, new Question(device, target, call));
+            _open.Add(++_lastCall, new Question(device, target, _view?.IncarnationOf(target) ?? 0, call));
             effects.Ask(new PowerCall(_lastCall, device, target, PowerAction.Check, device.Timeout));
             break;
         }
@@ -105,12 +105,14 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private void OnReply(Instant now, Question question, PowerReply reply, Effects effects)
     {
-        var (device, target, call) = question;
+        var (device, target, life, call) = question;
         Invariant.That(target != self && device.Targets.Contains(target));
         var name = configuration.NameOf(target);
         var isMember = _view?.Contains(target) == true;
         var problem = reply.Outcome switch
         {
+            PowerOutcome.On when device.IsPoisonPill && reply.Reader < life =>
+                $"{name} has not registered on this disk; make 'disk' name the same one on all nodes",
             PowerOutcome.On => "",
             // A member may have yet to get its storage back.
             PowerOutcome.Off when !isMember || device.LeavesPower => "",
@@ -140,5 +142,5 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
 
     private static Func<Question, bool> IsOf(ClientCall call) => question => question.Call == call;
 
-    private readonly record struct Question(FencingDevice Device, NodeId Target, ClientCall? Call);
+    private readonly record struct Question(FencingDevice Device, NodeId Target, ulong Life, ClientCall? Call);
 }

@@ -28,3 +28,20 @@ public sealed partial record WatchedBoot([Max(255)] string Boot, ulong FirstLife
 
 /// <summary>Time to ask again.</summary>
 public sealed record LeaseDue(ulong Number) : Alarm;
+
+/// <summary>What a member has counted for a lost node. Sent in each view, and after writing a poison pill.</summary>
+/// <param name="WithoutLease">The sender has granted the node no lease for at least this time.</param>
+/// <param name="HasPill">A pill for the newest incarnation that the view knows is on the disk that it reads.</param>
+/// <param name="PillAge">That pill is at least so old.</param>
+[Wire(5, 5), Since(3)]
+public sealed partial record AbsenceReport(
+    ViewId View, NodeId Node, TimeSpan WithoutLease, bool HasPill, TimeSpan PillAge) : Message
+{
+    /// <summary>The protocol level since which members understand it.</summary>
+    public const int Level = 3;
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>A lost node has been absent for another period.</summary>
+public sealed record AbsenceDue(long Id) : Alarm;

@@ -37,8 +37,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         _self = self;
         _majority = new MajorityRule(configuration.Nodes);
-        _watchdog = configuration.LevelsOf(self).SelectMany(level => level.Devices)
-            .FirstOrDefault(device => device.IsWatchdog);
+        _watchdog = configuration.WatchdogOf(self);
         if (_watchdog is { IsPoisonPill: true }) _sentence = new SharedSentence(self, _watchdog);
     }
 
@@ -87,6 +86,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case LeaseGranted granted when granted.View == _decided?.View.Id && granted.Number == _number:
                 OnGranted(input.From, effects);
                 break;
+            case LeaseDue when !_isArmed:
+                Register(effects);
+                break;
             case LeaseDue due when due.Number == _number && (_decided?.Quorate == true || _sentence is not null):
                 // The last question has been answered, or the lease is in danger and nothing new should begin.
                 if (!_isFed) Hold(false, effects);
@@ -96,7 +98,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 _problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
                 Hold(reply.Outcome == PowerOutcome.On && _isFed, effects);
                 break;
-            case PowerReply reply when _sentence?.OnReply(reply) is { } mayGoOn:
+            case PowerReply reply when _sentence?.OnReply(reply) is { } mayGoOn && _isArmed:
                 if (mayGoOn) Feed(effects);
                 else Tell(PowerAction.Off, effects);
                 break;
@@ -132,6 +134,16 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         _sentence?.OnStarted(started);
         // The watchdog has counted on since the last process of the node ended.
         if (_sentence is { IsSameBoot: true }) Arm(effects);
+        else Register(effects);
+    }
+
+    /// <summary>From the start, because the others can fence only an incarnation that they find on the disk.</summary>
+    private void Register(Effects effects)
+    {
+        Invariant.That(_watchdog is not null && !_isArmed);
+        if (_sentence is not { IsRegistered: false }) return;
+        _sentence.Ask(++_lastCall, effects);
+        effects.After(WatchdogTimes.Of(_watchdog).Period, new LeaseDue(_number));
     }
 
     private void OnQuorumDecided(QuorumDecided decided, Effects effects)

@@ -20,6 +20,12 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
     /// <summary>What an earlier process of the node began may still run.</summary>
     public bool IsSameBoot { get; private set; }
 
+    /// <summary>
+    /// This incarnation has written its number to the disk, which the others take as proof that it reads there. So it
+    /// does that once, and relies on no disk without that number (a-node-whose-pill-disk-is-replaced-resets-itself).
+    /// </summary>
+    public bool IsRegistered { get; private set; }
+
     /// <summary>Why the disk cannot be read; empty if it can.</summary>
     public string Problem { get; private set; } = "";
 
@@ -48,15 +54,23 @@ internal sealed class SharedSentence(NodeId self, FencingDevice device)
         Invariant.That(call > _call);
         _call = call;
         var timeout = WatchdogTimes.Of(device).Fires;
-        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = _life });
+        var life = IsRegistered ? 0 : _life;
+        effects.Ask(new PowerCall(call, device, self, PowerAction.ReadSentence, timeout) { Life = life });
     }
 
     /// <summary>True if this node may go on, false if it must end; null if this is no answer to that.</summary>
     public bool? OnReply(PowerReply reply)
     {
+        IsRegistered |= reply.Reader == _life; // Also by an answer that is too late to feed the watchdog.
         if (reply.Id != _call) return null;
         Problem = reply.Outcome == PowerOutcome.On ? "" : reply.Reason;
         if (reply.Outcome != PowerOutcome.On) return null;
+        if (IsRegistered && reply.Reader != _life)
+        {
+            Problem = "the disk has been replaced or erased; restore it, or restart this node";
+            return null;
+        }
+
         Invariant.That(_firstOfBoot <= _life);
         return reply.Life == 0 || reply.Life < _firstOfBoot;
     }

@@ -1,0 +1,111 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+
+namespace Ocf.Resources;
+
+/// <summary>The action that carries out a call, and what its success means.</summary>
+/// <param name="IsStateless">See <see cref="PowerReply.IsStateless"/>.</param>
+/// <param name="ForbidsOn">See <see cref="PowerReply.ForbidsOn"/>.</param>
+/// <param name="Refusal">Why the agent must not be run; null if it may.</param>
+public sealed record FenceStep(string Action, bool IsStateless = false, bool ForbidsOn = false, string? Refusal = null);
+
+/// <summary>Decides what the agent of a device is sent (FenceAgentAPI, paper 4.4.3), in both worlds.</summary>
+public sealed class FenceAgent(FencingDevice device, FenceAbilities abilities)
+{
+    private static readonly string[] Probes = ["monitor", "status"];
+
+    private readonly FenceParameters _parameters = new(device);
+
+    public FenceAbilities Abilities => abilities;
+
+    /// <summary>
+    /// The node runs on after <c>off</c>, whatever <c>cuts</c> says. The two cloud agents declare nothing of that.
+    /// </summary>
+    public bool IsFabric => abilities.Unfences || FencingScopes.Of(device.Agent) != FencingScope.Power
+        || device.Agent == "fence_aws_vpc_net"
+        || (device.Agent == "fence_azure_arm" && _parameters["network_fencing"] is not null);
+
+    /// <summary>Asks whether the device is there.</summary>
+    public FenceStep Monitor => new(
+        _parameters.WordFor("monitor") ?? Probes.FirstOrDefault(abilities.Does) ?? "metadata", !HasStatus);
+
+    /// <summary>The success of another query, such as <c>monitor</c>, says nothing about a plug.</summary>
+    private bool HasStatus => _parameters.WordFor("status") is { } word
+        ? word == "status" || !FenceParameters.IsQuery(word)
+        : abilities.Does("status");
+
+    private bool HasOn => _parameters.WordFor("on") is not null || abilities.Does("on");
+
+    /// <summary>The <c>off</c> of <c>fence_sbd</c> halts a machine, and its <c>on</c> only clears the slot.</summary>
+    private bool NeedsOwnReboot => abilities.Does("reboot") && !IsFabric
+        && (!HasOn || ((abilities.Cycles || device.Agent == "fence_sbd") && _parameters["method"] != "onoff"));
+
+    public FenceStep StepFor(PowerCall call) => call.Action switch
+    {
+        PowerAction.Off => OffStep(call.SharesLevel),
+        PowerAction.On => new FenceStep(_parameters.WordFor("on") ?? "on"),
+        _ when HasStatus => new FenceStep(_parameters.WordFor("status") ?? "status"),
+        _ when device.LeavesPower => new FenceStep(
+            "status", Refusal: "the agent has no 'status', so no node can find out that it is fenced; use another one"),
+        _ => _parameters.WordFor("status") is { } word ? new FenceStep(word, IsStateless: true) : Monitor,
+    };
+
+    /// <summary>The options for the standard input. The action is always named: an agent without one reboots.</summary>
+    public string InputFor(string action, string node)
+    {
+        var options = _parameters.ForAgent.Where(each => !IsOfTarget(each.Key)).Concat(Limits()).Concat(TargetOf(node));
+        return $"action={action}\n" + string.Concat(
+            from option in options
+            where !abilities.ActionParameters.Any(name => FenceParameters.IsSame(name, option.Key))
+            select $"{option.Key}={option.Value}\n");
+    }
+
+    /// <summary>
+    /// The options that name the node. A configured plug stands, unless the map tells several targets apart.
+    /// </summary>
+    public IEnumerable<KeyValuePair<string, string>> TargetOf(string node)
+    {
+        if (_parameters.PlugNames is not ["nodename"]) yield return new("nodename", _parameters["nodename"] ?? node);
+        var mapped = _parameters.MappedPlugOf(node);
+        if (_parameters.FixedPlug is { } plug && (mapped is null || device.Targets.Count == 1))
+            yield return new(_parameters.PlugNames.First(name => _parameters[name] is not null), plug);
+        else if (_parameters.PlugNameFor(abilities, mapped is not null) is { } name)
+            yield return new(name, mapped ?? node);
+    }
+
+    /// <param name="sharesLevel">See <see cref="PowerCall.SharesLevel"/>.</param>
+    public FenceStep OffStep(bool sharesLevel)
+    {
+        if (device.IsHeuristic && !sharesLevel)
+            return new FenceStep("off", Refusal: "a heuristic fences no node; add a device that does to its level");
+        var off = _parameters.WordFor("off") ?? (abilities.Does("off") || !abilities.Does("reboot") ? "off" : "reboot");
+        // Two power supplies that each reboot by themselves may never be off at the same time.
+        if (off == "reboot" && sharesLevel)
+            return new FenceStep(off, Refusal: "it reboots instead of switching off; give it a level of its own");
+        var reboot = device.Reboots ? _parameters.WordFor("reboot") ?? (NeedsOwnReboot ? "reboot" : null) : null;
+        var staysOff = reboot == "off" || reboot == off;
+        var action = reboot is null || staysOff || sharesLevel ? off : reboot;
+        if (action == off && off != "reboot") return new FenceStep(off, !HasStatus, staysOff || IsFabric || !HasOn);
+        // A reboot of a path would reconnect the node.
+        return IsFabric || device.LeavesPower
+            ? new FenceStep("off", !HasStatus, ForbidsOn: true)
+            : new FenceStep(action, IsStateless: true, ForbidsOn: true);
+    }
+
+    private bool IsOfTarget(string name) =>
+        name == "nodename" || _parameters.PlugNames.Any(each => FenceParameters.IsSame(each, name));
+
+    /// <summary>
+    /// Agents give up after 20 s, whatever the timeout of the device. <c>disable_timeout</c> lifts all their limits,
+    /// also the configured ones.
+    /// </summary>
+    private IEnumerable<KeyValuePair<string, string>> Limits()
+    {
+        if ((_parameters["disable_timeout"] ?? _parameters["power_timeout"]) is not null) yield break;
+        var hasLimit = (_parameters["login_timeout"] ?? _parameters["shell_timeout"]) is not null;
+        if (abilities.Takes("disable_timeout") && !hasLimit)
+            yield return new("disable_timeout", "true");
+        else if (abilities.Takes("power_timeout"))
+            yield return new("power_timeout", $"{device.Timeout.Ticks / TimeSpan.TicksPerSecond}");
+    }
+}

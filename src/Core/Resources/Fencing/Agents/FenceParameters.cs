@@ -1,0 +1,128 @@
+using System.Text;
+using Ocf.Configuration;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The <c>params</c> of a fence device, without those that could change what the agent does. The options that Pacemaker
+/// keeps for itself (<c>pcmk_*</c>) keep their names and their meaning.
+/// </summary>
+public sealed class FenceParameters(FencingDevice device)
+{
+    private const string OwnPrefix = "pcmk_";
+    private const string HostArgument = "pcmk_host_argument";
+
+    /// <summary><c>fence_kdump</c> reads what follows so many bytes as another line.</summary>
+    private const int MaxLine = 1023;
+
+    /// <summary>The FenceAgentAPI has both names, and agents in C ignore their case.</summary>
+    private static readonly string[] ActionNames = ["action", "option"];
+
+    private static readonly string[] Flags = ["1", "yes", "on", "true", "0", "no", "off", "false"];
+    private static readonly string[] Opening = ["on", "enable", "poweron"];
+
+    private static readonly string[] Cutting =
+        ["off", "reboot", "disable", "diag", "reset", "cycle", "poweroff", "shutdown"];
+
+    private static readonly string[] Queries =
+        ["status", "monitor", "metadata", "meta-data", "manpage", "list", "list-status", "validate-all"];
+
+    /// <summary>What the agent gets unchanged, but for the line break that ends a block of YAML.</summary>
+    public IEnumerable<KeyValuePair<string, string>> ForAgent =>
+        Obeyed.Where(each => !each.Key.StartsWith(OwnPrefix, StringComparison.Ordinal));
+
+    /// <summary>The plug that is configured for all targets; null if there is none.</summary>
+    public string? FixedPlug => PlugNames.Select(name => this[name]).FirstOrDefault(plug => plug is not null);
+
+    /// <summary>The parameters by which the agent finds its target; empty for <c>none</c>.</summary>
+    internal string[] PlugNames => this[HostArgument] switch
+    {
+        null or "plug" or "port" => ["plug", "port"],
+        var name => Plain(name) == "none" ? [] : [name],
+    };
+
+    private IEnumerable<KeyValuePair<string, string>> Obeyed =>
+        from each in device.Parameters
+        where WhyIgnored(each.Key, each.Value) is null
+        select KeyValuePair.Create(each.Key, each.Value.TrimEnd('\r', '\n'));
+
+    /// <summary>Null if it is missing, empty or ignored. Agents take '-' and '_' for the same.</summary>
+    internal string? this[string name] =>
+        Obeyed.LastOrDefault(each => IsSame(each.Key, name) && each.Value != "").Value;
+
+    /// <summary>The reason and the remedy, without the value, which may be a password. Null if it is obeyed.</summary>
+    public string? WhyIgnored(string name, string value)
+    {
+        value = value.TrimEnd('\r', '\n');
+        if (!IsWord(name)) return "it is no name of a parameter; use letters, digits and '_'";
+        if (ActionNames.Contains(Plain(name)))
+            return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
+        if (IsEarlyExit(name) && Flags.Contains(Plain(value)))
+            return "the agent would report success without doing anything; remove it";
+        if (name.StartsWith(OwnPrefix, StringComparison.Ordinal)) return WhyOwnIsIgnored(name, value);
+        return IsOneLine(name, value) ? null : "the agent would read it as several options; write one short line";
+    }
+
+    /// <summary>The entry of the node in <c>pcmk_host_map</c>; null if it has none.</summary>
+    public string? MappedPlugOf(string node) => HostMap.Read(this[HostMap.Parameter] ?? "")
+        .LastOrDefault(each => each.Plug != "" && each.Node.Equals(node, StringComparison.OrdinalIgnoreCase)).Plug;
+
+    internal static bool IsSame(string name, string other) => name.Replace('-', '_') == other.Replace('-', '_');
+
+    internal static bool IsQuery(string action) => Queries.Contains(action);
+
+    /// <summary>Its <c>pcmk_ACTION_action</c>; null if it has none. Standard actions are in lower case.</summary>
+    internal string? WordFor(string action) => this[$"pcmk_{action}_action"] is not { } word ? null
+        : IsQuery(Plain(word)) || Cutting.Contains(Plain(word)) ? Plain(word)
+        : word;
+
+    /// <summary>The parameter that names the plug; null if the agent is to get none.</summary>
+    internal string? PlugNameFor(FenceAbilities abilities, bool isMapped) => PlugNames.Length == 0
+        ? null
+        : this[HostArgument] ?? PlugNames.FirstOrDefault(abilities.Takes) ?? (isMapped ? PlugNames[0] : null);
+
+    private string? WhyOwnIsIgnored(string name, string value) => name.Split('_') switch
+    {
+        [_, "host", "map"] => HostMap.Read(value).All(each => IsOneLine(name, each.Plug))
+            ? null
+            : "the agent would read a plug as several options; shorten it",
+        [_, "host", "argument"] => IsWord(value) && !ActionNames.Contains(Plain(value)) && !IsEarlyExit(value)
+            ? null
+            : "it must name the parameter that takes the plug, or be 'none'",
+        [_, "off" or "reboot" or "on" or "status" or "monitor", "action"] when !IsWord(value) =>
+            "it must be one word, an action of the agent",
+        [_, "off" or "reboot", "action"] => IsQuery(Plain(value)) || Opens(value)
+            ? "that action fences no node; name one that does"
+            : null,
+        [_, "on", "action"] => Cuts(value) || IsQuery(Plain(value))
+            ? "that action switches no node on; name one that does"
+            : null,
+        [_, "status" or "monitor", "action"] => Cuts(value) || Opens(value)
+            ? "a health check must not switch a node; name an action that only asks"
+            : null,
+        [_, "host", _] => "write 'targets' beside 'agent' instead",
+        [_, "delay", _] => "write 'delay' beside 'agent' instead",
+        [_, _, "timeout"] => "write 'timeout' beside 'agent' instead",
+        _ => "Ocf has no such option; remove it",
+    };
+
+    private bool Cuts(string word) =>
+        Cutting.Contains(Plain(word)) || IsCustom(word, "off") || IsCustom(word, "reboot");
+
+    private bool Opens(string word) => Opening.Contains(Plain(word)) || IsCustom(word, "on");
+
+    private bool IsCustom(string word, string action) => !Queries.Concat(Cutting).Concat(Opening).Contains(Plain(word))
+        && device.Parameters.Any(each => each.Key == $"pcmk_{action}_action" && Plain(each.Value) == Plain(word));
+
+    private static bool IsEarlyExit(string name) => Plain(name) is "help" or "version";
+
+    private static bool IsOneLine(string name, string value) =>
+        !value.AsSpan().ContainsAny("\n\r\0\v\f\u0085\u2028\u2029")
+        && (name.Length + Encoding.UTF8.GetByteCount(value) < MaxLine
+            || !ActionNames.Any(action => $"{name}={value}".Contains(action, StringComparison.OrdinalIgnoreCase)));
+
+    private static bool IsWord(string text) =>
+        text != "" && text.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-');
+
+    private static string Plain(string text) => text.Trim().Trim('-', '_', '"').ToLowerInvariant();
+}

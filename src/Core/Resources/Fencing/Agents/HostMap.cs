@@ -1,0 +1,46 @@
+using System.Text;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A <c>pcmk_host_map</c>, such as <c>alice:1;bob=2,3 carol:plug\ 4</c>. Semicolons or white space separate the
+/// entries, the first colon or equals sign ends a name, and a backslash escapes the next character.
+/// </summary>
+public static class HostMap
+{
+    public const string Parameter = "pcmk_host_map";
+
+    /// <summary>An entry without a plug has an empty one.</summary>
+    public static IReadOnlyList<(string Node, string Plug)> Read(string text)
+    {
+        var (entries, word) = (new List<(string, string)>(), new StringBuilder());
+        string? node = null;
+        for (var i = 0; i <= text.Length; i++)
+        {
+            if (i == text.Length || IsSeparator(text[i]))
+            {
+                if (node is not null) entries.Add((node, word.ToString()));
+                else if (word.Length > 0) entries.Add((word.ToString(), ""));
+                node = null;
+                word.Clear();
+            }
+            else if (node is null && text[i] is ':' or '=')
+            {
+                node = word.ToString();
+                word.Clear();
+            }
+            else if (text[i] != '\\') word.Append(text[i]);
+            else if (i + 1 < text.Length && text[i + 1] is not ('\n' or '\r')) word.Append(text[++i]);
+        }
+
+        return entries;
+    }
+
+    public static string Write(IEnumerable<(string Node, string Plug)> entries) => string.Join(
+        ';',
+        from entry in entries
+        let plug = entry.Plug.Select(each => IsSeparator(each) || each == '\\' ? $"\\{each}" : $"{each}")
+        select $"{entry.Node}:{string.Concat(plug)}");
+
+    private static bool IsSeparator(char character) => character == ';' || char.IsWhiteSpace(character);
+}

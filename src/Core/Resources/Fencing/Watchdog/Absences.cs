@@ -1,0 +1,128 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// For how long each lost node has been unable to feed its watchdog (paper 4.4.3), across views and coordinators. Each
+/// member counts how long the node has been outside its own views, and so without its leases, and reports that in each
+/// view. The node has been reset when so many members have counted the whole timeout that the rest is no majority, and
+/// its poison pill, if it has one, is as old (restarts-of-another-node-do-not-hold-up-a-watchdog).
+/// </summary>
+/// <remarks>
+/// A member counts only for itself, because the others may have been in a view with the node meanwhile. Time is counted
+/// in periods, so that a clock that is wrong for a moment does not shorten the wait.
+/// </remarks>
+internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
+{
+    private readonly List<Absence> _absences = [];
+
+    // The last report of each member about each node, if it has overtaken its view.
+    private readonly List<(NodeId From, AbsenceReport Report)> _early = [];
+    private View? _view;
+    private long _lastId;
+
+    public void Take(ClusterConfiguration next) => configuration = next;
+
+    public void OnView(View view, NodeSet knownOff, Effects effects)
+    {
+        if (view.Id == _view?.Id || view.Level < AbsenceReport.Level || view.Remotes.Contains(self)) return;
+        _view = view;
+        var lost = configuration.AllNodes - view.Nodes - knownOff;
+        _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Life != view.LastLifeOf(each.Node));
+        foreach (var node in lost)
+            if (Of(node) is null && configuration.WatchdogOf(node) is { } device)
+            {
+                _absences.Add(new Absence(++_lastId, node, view.LastLifeOf(node), device));
+                effects.After(WatchdogTimes.Of(device).Period, new AbsenceDue(_lastId));
+            }
+
+        foreach (var absence in _absences)
+        {
+            absence.Reporters = NodeSet.Empty;
+            Report(absence, effects);
+        }
+
+        var early = _early.ToArray();
+        _early.Clear();
+        foreach (var (from, report) in early) OnReport(from, report);
+    }
+
+    public void OnReport(NodeId from, AbsenceReport report)
+    {
+        if (_view is null || report.View.CompareTo(_view.Id) > 0)
+        {
+            _early.RemoveAll(each => each.From == from && each.Report.Node == report.Node);
+            _early.Add((from, report));
+        }
+        else if (report.View == _view.Id && Of(report.Node) is { } absence)
+        {
+            absence.Reporters += from;
+            absence.WithoutLease[from.Index] = absence.AtStartOfPeriod(report.WithoutLease);
+            if (report.HasPill) absence.NotePill(report.PillAge);
+        }
+    }
+
+    /// <summary>This node has written the pill for that incarnation, on the disk that the victim reads.</summary>
+    public void OnPillWritten(NodeId node, ulong life, Effects effects)
+    {
+        if (Of(node) is not { PillAge: null } absence || life < absence.Life) return;
+        absence.NotePill(TimeSpan.Zero);
+        Report(absence, effects);
+    }
+
+    /// <param name="isQuorate">Without quorum the other members may have gone on to a view with the node.</param>
+    public void OnDue(AbsenceDue due, NodeSet knownOff, bool isQuorate, Effects effects)
+    {
+        _absences.RemoveAll(each => knownOff.Contains(each.Node));
+        if (_absences.Find(each => each.Id == due.Id) is not { } absence) return;
+        var period = WatchdogTimes.Of(absence.Device).Period;
+        foreach (var member in (isQuorate ? absence.Reporters : NodeSet.Empty) + self)
+            absence.WithoutLease[member.Index] += period;
+        absence.PillAge += period;
+        effects.After(period, due);
+    }
+
+    public bool HasBeenReset(NodeId node)
+    {
+        if (Of(node) is not { Device: var device } absence) return false;
+        if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < device.Timeout) return false;
+        var mayHaveGranted = configuration.MemberNodes;
+        foreach (var member in absence.Reporters + self)
+            if (absence.WithoutLease[member.Index] >= device.Timeout)
+                mayHaveGranted -= member;
+        return !new MajorityRule(configuration.Nodes).IsQuorate(mayHaveGranted);
+    }
+
+    private Absence? Of(NodeId node) => _absences.Find(each => each.Node == node);
+
+    private void Report(Absence absence, Effects effects)
+    {
+        Invariant.That(_view is not null && !_view.Contains(absence.Node));
+        var pillAge = absence.PillAge is { Ticks: > 0 } age ? age : TimeSpan.Zero;
+        effects.Send(
+            _view.Nodes - _view.Remotes - self,
+            new AbsenceReport(
+                _view.Id, absence.Node, absence.WithoutLease[self.Index], absence.PillAge is not null, pillAge));
+    }
+
+    /// <summary>All its times are lower bounds, as of the start of the current period.</summary>
+    private sealed record Absence(long Id, NodeId Node, ulong Life, FencingDevice Device)
+    {
+        /// <summary>By member; valid for this node and the <see cref="Reporters"/>.</summary>
+        public TimeSpan[] WithoutLease { get; } = new TimeSpan[NodeSet.Capacity];
+
+        /// <summary>The members that have reported in this view.</summary>
+        public NodeSet Reporters { get; set; }
+
+        public TimeSpan? PillAge { get; set; }
+
+        public TimeSpan AtStartOfPeriod(TimeSpan now) => now - WatchdogTimes.Of(Device).Period;
+
+        public void NotePill(TimeSpan age)
+        {
+            if (PillAge is null || PillAge < AtStartOfPeriod(age)) PillAge = AtStartOfPeriod(age);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>Asks fence agents for their meta-data, once for each version of their file.</summary>
+internal sealed class FenceMetaData(ChildRunner children)
+{
+    private const int MaxBytes = 1 << 20;
+
+    private static readonly TimeSpan MaxTime = TimeSpan.FromSeconds(10);
+
+    private readonly ConcurrentDictionary<string, Entry> _known = new();
+
+    /// <param name="agent">The call that needs them. An urgent one does not repeat a request that has failed.</param>
+    /// <param name="done">Called once: at once, or on the thread of the children.</param>
+    public void Get(ChildSpec agent, Action<FenceAbilities> done)
+    {
+        var file = new FileInfo(agent.Path);
+        var written = file.Exists ? file.LastWriteTimeUtc : default;
+        if (_known.TryGetValue(agent.Path, out var known) && known.Written == written
+            && (known.HasAnswered || agent.IsUrgent))
+        {
+            done(known.Abilities);
+            return;
+        }
+
+        // Without an address or a plug, so that an agent that ignores the action can switch nothing.
+        var timeout = agent.Timeout < MaxTime ? agent.Timeout : MaxTime;
+        children.Run(agent with { Input = "action=metadata\n", Timeout = timeout, MaxOutput = MaxBytes }, result =>
+        {
+            var hasAnswered = result is { End: ChildEnd.Exited, Code: 0 };
+            var abilities = hasAnswered ? Read(result.Output) : FenceAbilities.Unknown;
+            _known[agent.Path] = new Entry(written, abilities, hasAnswered);
+            done(abilities);
+        });
+    }
+
+    private static FenceAbilities Read(string text)
+    {
+        var settings = new XmlReaderSettings { DtdProcessing = DtdProcessing.Ignore, XmlResolver = null };
+        try
+        {
+            using var reader = XmlReader.Create(new StringReader(text.Trim()), settings);
+            return Read(XElement.Load(reader));
+        }
+        catch (XmlException)
+        {
+            return FenceAbilities.Unknown;
+        }
+    }
+
+    private static FenceAbilities Read(XElement agent)
+    {
+        var actions = agent.Elements("actions").Elements("action").ToList();
+        var parameters = agent.Elements("parameters").Elements("parameter").ToList();
+        // A list without any way to fence is incomplete, so it does not show that 'status' is missing.
+        if (!actions.Exists(each => Name(each) is "off" or "reboot")) actions.Clear();
+        return new FenceAbilities(actions.ConvertAll(Name), parameters.ConvertAll(Name))
+        {
+            Unfences = actions.Exists(each => Name(each) == "on"
+                && (Text(each, "automatic") is "1" or "true" || Text(each, "on_target") is "1" or "true")),
+            Cycles = parameters.Exists(
+                each => Name(each) == "method" && Text(each.Element("content"), "default") == "cycle"),
+            ActionParameters =
+            [
+                .. from each in parameters
+                   where Text(each.Element("getopt"), "mixed").Split(' ', ',', '=').Contains("--action")
+                   select Name(each),
+            ],
+        };
+    }
+
+    private static string Name(XElement element) => Text(element, "name");
+
+    private static string Text(XElement? element, string attribute) => element?.Attribute(attribute)?.Value ?? "";
+
+    private sealed record Entry(DateTime Written, FenceAbilities Abilities, bool HasAnswered);
+}

@@ -1,0 +1,68 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Finds settings of fence devices that would not do what they seem to. These are warnings, because a cluster that runs
+/// with such a file must go on running.
+/// </summary>
+internal static class DeviceCheck
+{
+    public static void Check(ClusterConfiguration cluster, YamlMapping file, Diagnostics diagnostics)
+    {
+        foreach (var item in (file.Find("fencing") as YamlSequence)?.Items.OfType<YamlMapping>() ?? [])
+        {
+            var id = (item.Find("id") as YamlScalar)?.Value;
+            if (cluster.Fencing.FirstOrDefault(each => each.Id == id) is not { } device) continue;
+            var parameters = new FenceParameters(device);
+            foreach (var (key, value) in (item.Find("params") as YamlMapping)?.Entries ?? [])
+                if (value is YamlScalar text && parameters.WhyIgnored(key.Value, text.Value) is { } why)
+                    diagnostics.Warning(
+                        key.Place, Codes.DeviceSetting, $"the parameter '{key.Value}' of '{id}' is ignored: {why}");
+            FencingLevel[] levels = [.. LevelsWith(device, cluster)];
+            string[] nodes = [.. levels.Select(level => cluster.NameOf(level.Target)).Distinct()];
+            foreach (var doubt in OfPlugs(device, nodes).Concat(OfLevels(device, levels, cluster)))
+                diagnostics.Warning(item.Place, Codes.DeviceSetting, $"'{id}' {doubt}");
+        }
+    }
+
+    private static IEnumerable<FencingLevel> LevelsWith(FencingDevice device, ClusterConfiguration cluster)
+    {
+        foreach (var node in device.Targets)
+        foreach (var level in cluster.LevelsOf(node).Where(each => each.Devices.Contains(device)))
+            yield return level;
+    }
+
+    private static IEnumerable<string> OfPlugs(FencingDevice device, string[] nodes)
+    {
+        var parameters = new FenceParameters(device);
+        var unmapped = Array.FindAll(nodes, node => parameters.MappedPlugOf(node) is null);
+        var names = string.Join(", ", unmapped);
+        if (parameters.FixedPlug is null)
+        {
+            if (unmapped.Length > 0 && device.Parameters.Any(each => each.Key == HostMap.Parameter))
+                yield return $"has no plug for {names} in '{HostMap.Parameter}', so the agent gets the name of the "
+                    + "node; add NODE:PLUG after a ';', or limit 'targets'";
+        }
+        else if (unmapped.Length > 1)
+            yield return $"switches the same plug for {names}, and so may fence the wrong node; limit 'targets' to "
+                + $"one node, or use '{HostMap.Parameter}' instead";
+        else if (unmapped.Length < nodes.Length)
+            yield return $"has both a plug and '{HostMap.Parameter}', and uses the "
+                + $"{(device.Targets.Count == 1 ? "plug" : "map")}; remove one of them";
+        if (nodes.Length > 1 && parameters.ForAgent.Any(each => each.Key == "nodename"))
+            yield return "sends the same 'nodename' for several nodes; remove it, or limit 'targets' to one node";
+    }
+
+    private static IEnumerable<string> OfLevels(
+        FencingDevice device, FencingLevel[] levels, ClusterConfiguration cluster)
+    {
+        var agent = new FenceAgent(device, FenceAbilities.Unknown);
+        if (device is { Reboots: true, LeavesPower: false } && agent.IsFabric)
+            yield return "cannot reboot a node, because its agent would reconnect one that still runs; remove 'action'";
+        if (levels.Select(level => agent.OffStep(level.IsSharedBy(device)).Refusal ?? cluster.WhyNoReset(level))
+            .FirstOrDefault(why => why is not null) is { } refusal)
+            yield return $"confirms no fencing: {refusal}";
+    }
+}
