@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-survivor-that-is-behind-trusts-no-attribute
 summary: Of two nodes n2 is lost before n1 has caught up. n1 cannot know its attributes, so it recovers only the service that needs none.
@@ -18,3 +19,4 @@ steps:
 expect:
   never: [{id: forbidden, that: "active_on(n1, app) > 0", from: 10s}]
   eventually: [{id: recovered, that: "owner(web) == n1", after: loss, within: 15s, hold: 10s}]
+  sometimes: [{id: alone, that: "fenced(n2) and quorate(n1)"}]

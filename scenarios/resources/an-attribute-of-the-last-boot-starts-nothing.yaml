@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: an-attribute-of-the-last-boot-starts-nothing
 summary: After a blackout the committed state still has an attribute that ended with the boot of n2. The service that needs it stays stopped.

@@ -12,6 +12,7 @@ public sealed class UnfencedHolderTests
     [Theory]
     [InlineData(Thawed)]
     [InlineData(Swarm)]
+    [InlineData("a-pair-without-fencing-promotes-its-survivor")]
     public void One_holder_remains(string name)
     {
         var scenario = Read(name);
