@@ -130,7 +130,11 @@ public sealed class AnsweredTests
         expect:
           invariants: [operators-answered]
         """,
-        Planting.Hears<MemberReport>("manager", report => report with { Operator = OperatorState.Initial }),
+        // The wait for current state would hide the bug, so it ends at once.
+        Planting.In("manager", site => new Altered(
+            site.Sound,
+            heard => heard is MemberReport report ? report with { Operator = OperatorState.Initial } : heard,
+            effect => effect.Event.GetType().Name == "StateOverdue" ? effect with { Delay = new(1) } : effect)),
         "L3");
 
     /// <summary>

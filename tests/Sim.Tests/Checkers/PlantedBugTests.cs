@@ -40,7 +40,7 @@ public sealed class PlantedBugTests
     {
         ExplanationTests.AssertSays(
             AssertCaught(Three, FencingBugs.LostIsOff(), "S2", "S1"),
-            "is told by n. to start vip",
+            "(decides|is told by n.) to start vip",
             "takes n. for off, although n. has power",
             "is no longer in contact with n.",
             "the network falls apart: .*");
@@ -76,11 +76,11 @@ public sealed class PlantedBugTests
     {
         const string Name = "a-node-on-an-empty-disk-has-no-vote-until-it-is-told.yaml";
         var forgetful = Planting.Does<Accept>("membership", accept => accept with { IsNew = false });
-        // A claim of its own that fails ends the run before the promise is broken.
+        // A claim or another invariant that fails ends the run before the promise is broken.
         var lines = File.ReadAllLines(Path.Combine(MuseumSwarm.Root, "scenarios", "hosting", Name));
         var text = string.Join('\n', lines.Where(line => !line.Contains("never:") && !line.Contains("two-decide")));
         ExplanationTests.AssertSays(
-            AssertCaught(text, forgetful, "S2"),
+            AssertCaught(text + "\n  invariants: [fence-before-takeover]", forgetful, "S2"),
             "takes n3 for off, although n3 has power");
     }
 

@@ -6,6 +6,8 @@ namespace Ocf.Tests.Nodes;
 /// <summary>CF5: whole nodes of which some run a program of an older protocol level.</summary>
 public sealed class ProtocolLevelTests
 {
+    private const int Newest = ProtocolLevel.Newest;
+
     private static readonly LevelRange Old = new(1, 1);
 
     [Fact]
@@ -26,7 +28,7 @@ public sealed class ProtocolLevelTests
             cluster.RunSeconds(10);
         }
 
-        AssertLevel(2, cluster);
+        AssertLevel(Newest, cluster);
     }
 
     [Fact]
@@ -34,13 +36,13 @@ public sealed class ProtocolLevelTests
     {
         var cluster = new MiniCluster(3).BootAll();
         cluster.RunSeconds(10);
-        AssertLevel(2, cluster);
+        AssertLevel(Newest, cluster);
         foreach (var node in cluster.Nodes) node.Crash();
         cluster.Nodes[0].Boot();
         cluster.Nodes[1].Boot();
         cluster.RunSeconds(10);
         Assert.Equal(2, cluster.Nodes[0].View?.Nodes.Count);
-        AssertLevel(2, cluster);
+        AssertLevel(Newest, cluster);
     }
 
     [Fact]
@@ -48,12 +50,12 @@ public sealed class ProtocolLevelTests
     {
         var cluster = new MiniCluster(3) { Lose = (_, _, message) => message is Install };
         cluster.BootAll().RunSeconds(3);
-        Assert.All(cluster.Nodes, node => Assert.Equal(2, node.Level));
+        Assert.All(cluster.Nodes, node => Assert.Equal(Newest, node.Level));
         cluster.Nodes[2].Crash();
         cluster.Lose = (_, _, _) => false;
         cluster.RunSeconds(20);
         Assert.Equal(2, cluster.Nodes[0].View?.Nodes.Count);
-        AssertLevel(2, cluster);
+        AssertLevel(Newest, cluster);
     }
 
     [Fact]
@@ -67,7 +69,7 @@ public sealed class ProtocolLevelTests
         var effects = node.Effects;
         node.Boot();
         Assert.Equal(
-            "this store is at protocol level 2, and this program speaks level 1: run the newer release again",
+            $"this store is at protocol level {Newest}, and this program speaks level 1: run the newer release again",
             node.HaltReason);
         Assert.Equal(effects, node.Effects);
     }
@@ -85,9 +87,9 @@ public sealed class ProtocolLevelTests
         cluster.RunSeconds(30);
         Assert.Equal(2, cluster.Nodes[0].View?.Nodes.Count);
         Assert.Equal(
-            "this node is at protocol level 2, and that one speaks level 1", Assert.Single(DifferencesAt(0)));
+            $"this node is at protocol level {Newest}, and that one speaks level 1", Assert.Single(DifferencesAt(0)));
         Assert.Equal(
-            Enumerable.Repeat("it is at protocol level 2, and this node speaks level 1", 2), DifferencesAt(2));
+            Enumerable.Repeat($"it is at protocol level {Newest}, and this node speaks level 1", 2), DifferencesAt(2));
 
         IEnumerable<string> DifferencesAt(int at) => cluster.Nodes[at].Stack?.Of<ConfigurationComparison>()
             .Differences.Where(differs => differs is { IsKeptOut: true, IsRelease: true })
