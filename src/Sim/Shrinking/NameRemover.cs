@@ -14,7 +14,7 @@ internal sealed class NameRemover(string name)
         var entries = new List<YamlEntry>();
         foreach (var entry in file.Entries)
         {
-            var isText = entry.Key.Value is not ("cluster" or "network" or "steps");
+            var isText = entry.Key.Value is not ("cluster" or "network" or "workload" or "steps");
             if (isText) entries.Add(entry);
             else if (remover.Without(entry.Value, isTop: true) is { } rest) entries.Add(entry with { Value = rest });
         }
@@ -24,7 +24,7 @@ internal sealed class NameRemover(string name)
 
     private YamlNode? Without(YamlNode node, bool isTop = false) => node switch
     {
-        YamlScalar scalar => scalar.Value == name || scalar.Value == $"owner({name})" ? null : scalar,
+        YamlScalar scalar => IsNamedIn(scalar.Value) ? null : scalar,
         YamlSequence list => Without(list, isTop),
         YamlMapping mapping => Without(mapping, isTop),
         _ => node,
@@ -55,6 +55,9 @@ internal sealed class NameRemover(string name)
 
         return mapping with { Entries = entries };
     }
+
+    /// <summary>By itself, in a selector such as <c>owner(db)</c>, or in the sentence of a constraint.</summary>
+    private bool IsNamedIn(string text) => text.Split(' ', '(', ')', ',').Contains(name);
 
     private static bool IsList(YamlEntry entry) => entry.Key.Value is "fencing" or "resources" or "links";
 

@@ -8,15 +8,21 @@ namespace Ocf.Sim;
 /// </summary>
 internal static class PartPass
 {
-    public static void Run(Trials trials)
+    public static void Run(Trials trials) => Remove(trials, MayGo, otherSeedsToo: true);
+
+    /// <summary>Clients cause most events of a run, so every later trial is quicker without them.</summary>
+    public static void RemoveWorkloads(Trials trials) =>
+        Remove(trials, place => place is { Keys: ["workload", ..], Path.Count: <= 2 }, otherSeedsToo: false);
+
+    private static void Remove(Trials trials, Predicate<YamlPlace> mayGo, bool otherSeedsToo)
     {
         for (var next = 0; !trials.IsOver;)
         {
             var places = YamlPlaces.Of(trials.File);
             if (next >= places.Count) return;
             var place = places[next];
-            var isGone = MayGo(place)
-                && trials.Try(YamlPlaces.Replace(trials.File, place, null), otherSeedsToo: place.Keys[0] != "steps");
+            var isGone = mayGo(place)
+                && trials.Try(YamlPlaces.Replace(trials.File, place, null), otherSeedsToo && place.Keys[0] != "steps");
             if (!isGone) next++;
         }
     }

@@ -36,7 +36,8 @@ internal static class ScenarioExpander
     /// </summary>
     /// <param name="later">
     /// A step that runs when something is so runs after the event that made it so; at its very time it would come
-    /// before. A tick makes up for that.
+    /// before. Likewise a swarm ends after its last faults are undone, in the same tick. Each step is delayed by this
+    /// much more than the one before it, which keeps both orders.
     /// </param>
     public static Scenario? Expand(Scenario focused, RunResult run, Failure failure, TimeSpan later = default)
     {
@@ -47,12 +48,18 @@ internal static class ScenarioExpander
         {
             var id = places.ContainsKey(deed.Step.Id) ? "" : deed.Step.Id;
             if (deed.Verb is Wait && failure.Promise != StepsTestbed.Wait) continue;
-            if (id == "" && deed.Verb is Partition { Groups.Count: < 2 }) continue;
-            if (id != "") places.Add(id, steps.Count);
-            var trigger = new Trigger(SpanDistribution.Fixed(deed.At + later), SpanDistribution.Zero, null);
+            // The very tick in which a link begins to flap decides when it goes up and down.
+            var trigger = At(deed.At + new TimeSpan(deed.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
             var lasts = deed.For is { } span ? SpanDistribution.Fixed(span) : null;
-            steps.Add(new Step(steps.Count, id, trigger, null, lasts, deed.Verb, deed.Step.Line));
+            var step = new Step(steps.Count, id, trigger, null, lasts, deed.Verb, deed.Step.Line);
+            if (deed.Verb is not Wait && !CanBeRead(step, focused)) continue;
+            if (id != "") places.Add(id, steps.Count);
+            steps.Add(step);
         }
+
+        // The nodes begin with the earlier release only if the file has this verb.
+        if (Upgrade.IsIn(focused) && !steps.Any(step => step.Verb is Upgrade))
+            steps.Add(new Step(steps.Count, "", At(failure.At), null, null, new Upgrade(NodeSelector.All), 0));
 
         var expect = focused.Expect;
         if (failure.Claim is { } claim)
@@ -63,6 +70,19 @@ internal static class ScenarioExpander
 
         return focused with { Steps = steps, Expect = expect };
     }
+
+    /// <summary>
+    /// A swarm also draws faults that do nothing, and that no file may contain: a kill of no node, or a link from a
+    /// node to itself. A single one would make the whole file unreadable.
+    /// </summary>
+    private static bool CanBeRead(Step step, Scenario scenario)
+    {
+        var alone = scenario with { Steps = [step], Expect = scenario.Expect with { Claims = [] } };
+        var text = YamlWriter.Write(ScenarioWriter.Tree(alone));
+        return ScenarioReader.Read(text, "candidate", scenario.ReadWith).Value is not null;
+    }
+
+    private static Trigger At(TimeSpan time) => new(SpanDistribution.Fixed(time), SpanDistribution.Zero, null);
 
     private static Claim? Rebind(Claim claim, Scenario scenario, SortedDictionary<string, int> places)
     {

@@ -74,34 +74,20 @@ public static class Shrinker
         {
             var expanded = ScenarioExpander.Expand(focused, first, trials.Failure, later);
             var isLast = later > TimeSpan.Zero;
-            if (expanded is not null && trials.Begin(FileOf(expanded), seed, isLast ? OtherSeeds : 0)) return;
+            if (expanded is null) break;
+            if (trials.Begin(ScenarioWriter.Tree(expanded), seed, isLast ? OtherSeeds : 0)) return;
         }
 
-        if (trials.Begin(FileOf(focused), seed)) return;
+        if (trials.Begin(ScenarioWriter.Tree(focused), seed)) return;
         // Another claim was what kept the run going until this one broke.
-        if (trials.Begin(FileOf(focused with { Expect = scenario.Expect }), seed)) return;
+        if (trials.Begin(ScenarioWriter.Tree(focused with { Expect = scenario.Expect }), seed)) return;
         throw new InvariantViolation($"seed {seed} does not break {trials.Failure.Id} a second time");
     }
-
-    /// <summary>Without steps for no node, such as <c>kill: any</c> was when no node was up: an empty list.</summary>
-    private static YamlMapping FileOf(Scenario scenario)
-    {
-        var file = ScenarioWriter.Tree(scenario);
-        if (file.Find("steps") is not YamlSequence steps) return file;
-        YamlNode[] busy = [.. steps.Items.Where(step => !HasEmptyList(step))];
-        return file.With("steps", new YamlSequence(default, busy));
-    }
-
-    private static bool HasEmptyList(YamlNode node) => node switch
-    {
-        YamlSequence list => list.Items.Count == 0 || list.Items.Any(HasEmptyList),
-        YamlMapping mapping => mapping.Entries.Any(entry => HasEmptyList(entry.Value)),
-        _ => false,
-    };
 
     private static void Round(Trials trials)
     {
         LimitPass.Run(trials);
+        PartPass.RemoveWorkloads(trials);
         StepPass.Run(trials);
         NamePass.Run(trials);
         PartPass.Run(trials);

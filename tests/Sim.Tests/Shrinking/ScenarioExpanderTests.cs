@@ -90,6 +90,44 @@ public sealed class ScenarioExpanderTests
         }
     }
 
+    [Theory]
+    [InlineData("{drawn: {nodes: 2..3, dependencies: true, all-objects: true}}")]
+    [InlineData("""
+        {nodes: [n1, n2], quorum: {two-node: true}, fencing: [{id: pdu, agent: "sim:power-switch"}],
+          resources: [{id: db, agent: "ocf:heartbeat:pgsql", clone: {promotable: true}}]}
+        """)]
+    public void A_swarm_with_configuration_changes_has_the_same_story_as_its_steps(string cluster)
+    {
+        var swarm = ScenarioTexts.Read($$$"""
+            ocf: 1
+            name: swarm
+            limit: 50s
+            cluster: {{{cluster}}}
+            steps:
+              - {at: 6s, for: 20s, chaos: {mean-gap: 2s, then: heal-core}}
+              - {at: 6s, for: 20s, chaos: {mean-gap: 2s, mix: [reconfigure], then: nothing}}
+            expect:
+              invariants: [no-split-brain]
+            """);
+        Assert.All(Enumerable.Range(1, 10), seed =>
+        {
+            var scenario = swarm.For((ulong)seed);
+            var run = ScenarioRunner.Run(scenario, (ulong)seed);
+            var expanded = ScenarioExpander.Expand(scenario, run, AnyFailure, TimeSpan.FromTicks(1));
+            Assert.NotNull(expanded);
+            var written = YamlWriter.Write(ScenarioWriter.Tree(expanded));
+            var again = ScenarioRunner.Run(ScenarioTexts.Read(written), run.Seed);
+            Assert.Equal(StoryOfNodes(run), StoryOfNodes(again));
+        });
+
+        static string StoryOfNodes(RunResult run) => string.Join(
+            '\n',
+            from each in run.Story
+            where each.Node is not null && each.Time < TimeSpan.FromSeconds(30).Ticks
+            orderby each.Node?.Index
+            select each.Text);
+    }
+
     [Fact]
     public void Every_verb_is_kept_in_the_list_of_deeds()
     {

@@ -76,6 +76,29 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
+    public void A_generated_cluster_with_configuration_changes_loses_what_the_failure_does_not_need()
+    {
+        var scenario = ScenarioTexts.Read("""
+            ocf: 1
+            name: changes
+            cluster: {drawn: {nodes: 2, dependencies: true, all-objects: true}}
+            workload:
+              - {id: lockers, kind: dlm-locks, clients: 2, keys: 2, think: exp(1s)}
+            steps:
+              - {at: 6s, for: 20s, chaos: {mean-gap: 1s, mix: [lossy-link, drop]}}
+              - {at: 6s, for: 20s, chaos: {mean-gap: 2s, mix: [reconfigure], then: nothing}}
+            expect:
+              never:
+                - {id: changed, that: "change(n1) >= 3"}
+            """);
+        var shrunk = Shrink(scenario, FirstFailing(scenario, RunOptions.Default, leastFaults: 15), RunOptions.Default);
+        Assert.InRange(shrunk.After.Faults, 2, 3);
+        Assert.DoesNotMatch("chaos|workload|constraints", shrunk.Text);
+        Assert.Equal(0, shrunk.After.Resources);
+        AssertFails(shrunk, RunOptions.Default);
+    }
+
+    [Fact]
     public void A_run_that_breaks_nothing_is_not_shrunk() =>
         Assert.Null(Shrinker.Shrink(ScenarioTexts.Read(ScenarioTexts.Busy), 1));
 
