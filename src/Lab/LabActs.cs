@@ -22,8 +22,15 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void GivePower(NodeId node, SpanDistribution? bootsIn)
     {
-        if (bootsIn is null) lab.PowerOn(node);
-        else lab.Loop.After(lab.Dice.DrawTime(bootsIn), () => lab.PowerOn(node));
+        lab.Truth.Booting += node;
+        if (bootsIn is null) Boot();
+        else lab.Loop.After(lab.Dice.DrawTime(bootsIn), Boot);
+
+        void Boot()
+        {
+            lab.Truth.Booting -= node;
+            lab.PowerOn(node);
+        }
     }
 
     public void Pause(NodeId node)

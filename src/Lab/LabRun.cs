@@ -23,7 +23,6 @@ public sealed class LabRun
     private readonly Action<KeyEvent> _listener;
     private TimeSpan? _wholeSince;
     private TimeSpan? _nextDeadline;
-    private bool _hasBegun;
     private bool _isStopped;
 
     private LabRun(Scenario scenario, ulong seed, string folder, Action<KeyEvent> listener, LogFormat logs)
@@ -84,16 +83,13 @@ public sealed class LabRun
         var now = _lab.Loop.Now;
         _components.Look();
         _promises.Look(Aspect.All);
-        if (HasBegun()) _judge.Observe(now, _lab.Truth);
+        _judge.Observe(now, _lab.Truth);
         _meters.Look();
         _lab.Truth.Observed();
         if (_judge.NextDeadline is not { } deadline || deadline == _nextDeadline) return;
         _nextDeadline = deadline;
         _lab.Loop.After(deadline > now ? deadline - now : TimeSpan.Zero, () => { });
     }
-
-    // Before every node has started for the first time there is no cluster to make a claim about.
-    private bool HasBegun() => _hasBegun |= _lab.Nodes.All(node => node.Life > 0);
 
     private bool AreClientsDone => _commands.AreOver && _programs.All(workload => workload.IsOver);
 

@@ -53,6 +53,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public bool AreSwitchesHealthy => lab.Switches.AreHealthy;
 
+    public ExemptionLog Exemptions { get; } = new();
+
+    public NodeSet Booting { get; set; }
+
     public NodeSet Nodes => lab.Cluster.AllNodes;
 
     public NodeSet RemoteNodes => lab.Cluster.RemoteNodes;

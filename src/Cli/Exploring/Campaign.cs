@@ -26,6 +26,7 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
         var digest = SimulatedRun.Hash(XxHash3.HashToUInt64(File.ReadAllBytes(scenario.FileName)));
         var tally = new Tally(scenario.FileName, scenario.Name, digest, scenario.Outcome);
         var strategy = search.For(scenario);
+        var words = search.IsRandom ? "" : $"{search}";
         var clock = Stopwatch.StartNew();
         var shown = 0L;
         OrderedWork<ulong, Tally>.Run(UntilEnough(), Explore, Take, jobs, stop);
@@ -42,16 +43,16 @@ internal sealed class Campaign(SearchOptions search, Shard shard, int jobs, bool
             var exhausted = strategy.Explore(seed, (choices, reordering) =>
             {
                 var options = RunOptions.Default with { Choices = _ => choices, Reordering = reordering };
-                if (record)
-                {
-                    var words = search.IsRandom ? "" : $"{search}";
-                    var (recorded, trace) = RunTrace.Record(scenario, seed, options, ProgramText.Identity, words);
-                    found.Add(seed, found.Runs, recorded, repeat, trace);
-                    return recorded;
-                }
-
-                var run = ScenarioRunner.Run(scenario, seed, options);
-                found.Add(seed, found.Runs, run, repeat);
+                RunResult run;
+                RunTrace? trace = null;
+                if (record) (run, trace) = RunTrace.Record(scenario, seed, options, ProgramText.Identity, words);
+                else run = ScenarioRunner.Run(scenario, seed, options);
+                found.Add(seed, found.Runs, run, repeat, trace);
+                found.AddLimits(
+                    from limit in scenario.Expect.Limits
+                    let values = run.Metrics.GetValueOrDefault(limit.Metric, [])
+                    from bound in limit.Bounds
+                    select (LimitTally.Of(limit.Metric, bound, seed, values), values.Count > 0 ? repeat : ""));
                 return run;
             });
             found.EndSeed(exhausted);

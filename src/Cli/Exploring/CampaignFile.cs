@@ -89,18 +89,39 @@ internal static class CampaignFile
 
     private static Tally ReadTally(JsonElement json)
     {
-        var outcome = Enum.Parse<Outcome>(Text(json, "outcome"), ignoreCase: true);
+        var outcome = Word<Outcome>(json, "outcome");
         var tally = new Tally(Text(json, "file"), Text(json, "name"), Text(json, "digest"), outcome);
         tally.AddCounts(
             Number(json, "seeds"), Number(json, "exhausted"), Number(json, "runs"), Number(json, "failed"),
             Number(json, "undecided"), Number(json, "bugs"), Number(json, "events"), Span(json, "virtualSeconds"),
             ulong.Parse(Text(json, "traceHash"), NumberStyles.HexNumber, CultureInfo.InvariantCulture));
         foreach (var claim in json.GetProperty("claims").EnumerateArray())
-            tally.ClaimFor(Text(claim, "id"), Text(claim, "kind"), Text(claim, "that"), (int)Number(claim, "line")).Add(
+        {
+            var sum = tally.ClaimFor(
+                Text(claim, "id"), Text(claim, "kind"), Text(claim, "that"), (int)Number(claim, "line"));
+            sum.Add(
                 Number(claim, "failed"), Number(claim, "undecided"), Number(claim, "seen"),
                 claim.GetProperty("failures").EnumerateArray().Select(ReadFailure));
+            sum.Judgements.Add(claim);
+        }
+
+        if (json.TryGetProperty("limits", out var limits))
+            tally.AddLimits(limits.EnumerateArray().Select(limit => (ReadLimit(limit), Text(limit, "repeat"))));
         return tally;
     }
+
+    private static LimitTally ReadLimit(JsonElement json) => new(
+        Text(json, "metric"),
+        new LimitBound(
+            Word<Statistic>(json, "statistic"), (int)Number(json, "percentile"), Word<Comparison>(json, "comparison"),
+            Number(json, "bound"), Text(json, "that")),
+        Number(json, "values"), Number(json, "below"), Number(json, "above"), json.GetProperty("sum").GetDecimal(),
+        Number(json, "worst"), json.GetProperty("worstSeed").GetUInt64());
+
+    private static T Word<T>(JsonElement json, string name)
+        where T : struct, Enum => Enum.TryParse<T>(Text(json, name), ignoreCase: true, out var word)
+        ? word
+        : throw new FormatException($"'{Text(json, name)}' is no {name}");
 
     private static FoundFailure ReadFailure(JsonElement json) => new(
         json.GetProperty("seed").GetUInt64(), Number(json, "run"), json.GetProperty("atSeconds").GetDecimal(),

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
@@ -42,6 +43,29 @@ internal static class CampaignJson
         json.WriteStartArray("claims");
         foreach (var claim in tally.Claims) Write(json, claim);
         json.WriteEndArray();
+        json.WriteStartArray("limits");
+        foreach (var (limit, repeat) in tally.Limits) Write(json, limit, repeat);
+        json.WriteEndArray();
+        json.WriteEndObject();
+    }
+
+    private static void Write(Utf8JsonWriter json, LimitTally limit, string repeat)
+    {
+        json.WriteStartObject();
+        json.WriteString("metric", limit.Metric);
+        json.WriteString("that", limit.Bound.Text);
+        json.WriteString("verdict", limit.Count == 0 ? "unseen" : limit.IsBroken ? "failed" : "held");
+        json.WriteString("statistic", limit.Bound.Statistic.ToString().ToLowerInvariant());
+        json.WriteNumber("percentile", limit.Bound.Percentile);
+        json.WriteString("comparison", limit.Bound.Comparison.ToString().ToLowerInvariant());
+        json.WriteNumber("bound", limit.Bound.Value);
+        json.WriteNumber("values", limit.Count);
+        json.WriteNumber("below", limit.Below);
+        json.WriteNumber("above", limit.Above);
+        json.WriteNumber("sum", limit.Sum);
+        json.WriteNumber("worst", limit.Worst);
+        json.WriteNumber("worstSeed", limit.WorstSeed);
+        json.WriteString("repeat", repeat);
         json.WriteEndObject();
     }
 
@@ -55,6 +79,7 @@ internal static class CampaignJson
         json.WriteNumber("failed", claim.Failed);
         json.WriteNumber("undecided", claim.Undecided);
         json.WriteNumber("seen", claim.Seen);
+        claim.Judgements.Write(json);
         json.WriteStartArray("failures");
         foreach (var run in claim.Failures)
         {

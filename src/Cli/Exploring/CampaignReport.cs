@@ -23,8 +23,8 @@ internal sealed record CampaignReport(
     private static int CodeOf(Tally tally) => tally.Outcome switch
     {
         Outcome.Unknown => Cli.ExitCode.Success,
-        Outcome.Fail => tally.Failed > 0 ? Cli.ExitCode.Success : Cli.ExitCode.ClaimFailed,
-        _ when tally.Failed > 0 => Cli.ExitCode.ClaimFailed,
+        Outcome.Fail => tally.Failed + tally.BrokenLimits > 0 ? Cli.ExitCode.Success : Cli.ExitCode.ClaimFailed,
+        _ when tally.Failed + tally.BrokenLimits > 0 => Cli.ExitCode.ClaimFailed,
         _ => tally.Undecided > 0 ? Cli.ExitCode.Undecided : Cli.ExitCode.Success,
     };
 }

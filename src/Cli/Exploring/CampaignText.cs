@@ -13,7 +13,9 @@ internal static class CampaignText
         foreach (var tally in report.Scenarios) Write(tally, report.WallTime, terminal);
         var runs = report.Scenarios.Sum(tally => tally.Runs);
         var failed = report.Scenarios.Sum(tally => tally.Failed + tally.Bugs);
-        writer.WriteLine($"{Words.Count(runs, "run")}, {Words.Number(failed)} failed");
+        var broken = report.Scenarios.Sum(tally => tally.BrokenLimits);
+        var limits = broken == 0 ? "" : $", {Words.Count(broken, "limit")} broken";
+        writer.WriteLine($"{Words.Count(runs, "run")}, {Words.Number(failed)} failed{limits}");
     }
 
     private static void Write(Tally tally, TimeSpan wall, Terminal terminal)
@@ -32,8 +34,22 @@ internal static class CampaignText
             $"  virtual {Words.Span(tally.VirtualTime)} in wall {Words.Span(wall)} " +
             $"({Words.Number(speed)} runs a minute), {Words.Count(tally.Events, "event")}");
         writer.WriteLine($"  trace hash {SimulatedRun.Hash(tally.Hash)}");
-        foreach (var claim in tally.Claims) Write(claim, terminal);
+        var idle = tally.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
+        foreach (var claim in idle[false]) Write(claim, terminal);
+        JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), writer);
+        foreach (var (limit, repeat) in tally.Limits) Write(limit, repeat, terminal);
         if (tally.Outcome == Outcome.Unknown) writer.WriteLine("  an exploration: nothing is judged");
+    }
+
+    private static void Write(LimitTally limit, string repeat, Terminal terminal)
+    {
+        var mark = limit.Count == 0 ? "unseen" : limit.IsBroken ? terminal.Bad("FAILED") : terminal.Good("held  ");
+        var found = limit.Count == 0
+            ? "never measured"
+            : $"of {Words.Count(limit.Count, "value")} {Words.Number(limit.Below)} below, "
+                + $"{Words.Number(limit.Above)} above";
+        terminal.Output.WriteLine($"  {mark}  {"limit",-10}  {limit.Metric,-20}  {limit.Bound.Text}: {found}");
+        if (limit.IsBroken) terminal.Output.WriteLine($"          worst with seed {limit.WorstSeed}: {repeat}");
     }
 
     private static void Write(ClaimTally claim, Terminal terminal)
@@ -44,7 +60,10 @@ internal static class CampaignText
             : unseen ? terminal.Bad("unseen")
             : claim is { Kind: not ClaimReport.Sometimes, Undecided: > 0 } ? terminal.Bad("open  ")
             : Good(claim, terminal);
-        writer.WriteLine($"  {mark}  {claim.Kind,-10}  {claim.Id,-20}  {claim.Text}{Numbers(claim)}".TrimEnd());
+        var head = JudgementText.Head(mark, claim.Kind, claim.Judgements, claim.Undecided > 0);
+        var share = JudgementText.Share(claim.Judgements);
+        writer.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{Numbers(claim)}{share}".TrimEnd());
+        foreach (var line in JudgementText.Exemptions(claim.Judgements)) writer.WriteLine($"          {line}");
         foreach (var run in claim.Failures)
         {
             var kind = run.Kind == "" ? "" : $"{run.Kind}, ";

@@ -21,6 +21,8 @@ internal sealed class ClaimTally(string id, string kind, string text, int line)
 
     public int Line => line;
 
+    public JudgementCounts Judgements { get; } = new();
+
     public long Failed { get; private set; }
 
     public long Undecided { get; private set; }

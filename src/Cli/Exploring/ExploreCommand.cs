@@ -37,9 +37,6 @@ internal static class ExploreCommand
         command.SetAction((parsed, stop) =>
         {
             var scenarios = ScenarioFiles.Load(parsed.GetValue(files) ?? [], terminal);
-            foreach (var scenario in scenarios.Where(each => each.Expect.Limits.Count > 0))
-                terminal.Error.WriteLine(
-                    $"{scenario.Name}: warning: a search does not judge 'limits'; 'ocf sim run --seeds' does");
             var folder = parsed.GetValue(results);
             var campaign = new Campaign(
                 search(parsed), parsed.GetValue(shard) ?? Shard.Whole, parsed.GetValue(jobs), folder is not null);

@@ -12,6 +12,11 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
 {
     public List<ClaimTally> Claims { get; } = [];
 
+    /// <summary>Each bound of the scenario's limits, with the command that repeats its worst seed.</summary>
+    public List<(LimitTally Counts, string Repeat)> Limits { get; } = [];
+
+    public int BrokenLimits => Limits.Count(limit => limit.Counts.IsBroken);
+
     public long Seeds { get; private set; }
 
     /// <summary>Seeds of which nothing is left to try in the bounds of the search.</summary>
@@ -54,7 +59,9 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             {
                 Trace = trace,
             };
-            ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line).Add(claim.Verdict, claim.Seen, failure);
+            var sum = ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line);
+            sum.Add(claim.Verdict, claim.Seen, failure);
+            sum.Judgements.Add(seed, claim.Invariant);
         }
 
         if (run.Bug == "") return;
@@ -78,8 +85,29 @@ internal sealed record Tally(string File, string Name, string Digest, Outcome Ou
             other.Seeds, other.Exhausted, other.Runs, other.Failed, other.Undecided, other.Bugs, other.Events,
             other.VirtualTime, other.Hash);
         foreach (var claim in other.Claims)
-            ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line)
-                .Add(claim.Failed, claim.Undecided, claim.Seen, claim.Failures);
+        {
+            var sum = ClaimFor(claim.Id, claim.Kind, claim.Text, claim.Line);
+            sum.Add(claim.Failed, claim.Undecided, claim.Seen, claim.Failures);
+            sum.Judgements.Add(claim.Judgements);
+        }
+
+        AddLimits(other.Limits);
+    }
+
+    /// <param name="limits">In the order of the scenario file.</param>
+    public void AddLimits(IEnumerable<(LimitTally Counts, string Repeat)> limits)
+    {
+        foreach (var (i, (counts, repeat)) in limits.Index())
+        {
+            if (i == Limits.Count)
+            {
+                Limits.Add((counts, repeat));
+                continue;
+            }
+
+            var sum = Limits[i].Counts.Plus(counts);
+            Limits[i] = (sum, counts.Count > 0 && sum.WorstSeed == counts.WorstSeed ? repeat : Limits[i].Repeat);
+        }
     }
 
     public void AddCounts(

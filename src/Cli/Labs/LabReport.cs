@@ -50,7 +50,10 @@ internal static class LabReport
         if (violation is not null)
             failures.Add(new FailedRun(run.Seed, violation.At, violation.Kind, violation.Explanation, repeat));
         if (result.Pending is { } pending) failures.Add(new FailedRun(run.Seed, run.Took, null, pending, repeat));
-        return new ClaimReport(promise.Id, "invariant", promise.Sentence, 0, result.Verdict, failures.Count, failures);
+        var report = new ClaimReport(
+            promise.Id, "invariant", promise.Sentence, 0, result.Verdict, failures.Count, failures);
+        report.Judgements.Add(run.Seed, result);
+        return report;
     }
 
     private static ClaimReport Claim(ClaimResult claim, LabResult result, string repeat)

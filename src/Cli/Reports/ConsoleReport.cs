@@ -26,7 +26,9 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine();
         if (scenario.Story.Count > 0) WriteStory(scenario);
         _out.WriteLine($"Claims, {SeedsInWords(scenario.Seeds)}");
-        foreach (var claim in scenario.Claims) WriteClaim(claim, explain: true);
+        var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
+        foreach (var claim in idle[false]) WriteClaim(claim, explain: true);
+        JudgementText.WriteNotExercised(idle[true].Select(claim => claim.Id), _out);
         foreach (var limit in scenario.Limits) WriteLimit(limit);
         _out.WriteLine();
         if (scenario.Note != "") _out.WriteLine(scenario.Note);
@@ -40,7 +42,7 @@ internal sealed class ConsoleReport(Terminal terminal)
         _out.WriteLine($"{Mark(scenario.Verdict)}  {scenario.Name}: {Measures(scenario)}, {Identity(scenario)}");
         if (scenario.Note != "") _out.WriteLine($"        {scenario.Note}");
         foreach (var claim in scenario.Claims)
-            if (claim.Verdict != Verdict.Held && !claim.IsUnseen)
+            if ((claim.Verdict != Verdict.Held && !claim.IsUnseen) || claim.Judgements.Exemptions.Count > 0)
                 WriteClaim(claim, explain: scenario.Verdict != RunVerdict.Passed);
         foreach (var limit in scenario.Limits)
             if (limit.Verdict != Verdict.Held && limit.Actual is not null)
@@ -61,7 +63,9 @@ internal sealed class ConsoleReport(Terminal terminal)
     private void WriteClaim(ClaimReport claim, bool explain)
     {
         var mark = claim.IsUnseen ? Unseen : Mark(claim.Verdict);
-        _out.WriteLine($"  {mark}  {claim.Kind,-10}  {claim.Id,-20}  {claim.Text}".TrimEnd());
+        var head = JudgementText.Head(mark, claim.Kind, claim.Judgements, claim.Verdict == Verdict.Undecided);
+        _out.WriteLine($"  {head}  {claim.Id,-20}  {claim.Text}{JudgementText.Share(claim.Judgements)}".TrimEnd());
+        foreach (var line in JudgementText.Exemptions(claim.Judgements)) _out.WriteLine($"          {line}");
         foreach (var run in claim.Failures.Take(FailuresShown))
         {
             _out.WriteLine($"          {run.Headline}");

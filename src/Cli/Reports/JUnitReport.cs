@@ -27,7 +27,7 @@ internal static class JUnitReport
         xml.WriteAttributeString("tests", Number(cases.Length));
         xml.WriteAttributeString("failures", Number(cases.Count(one => one.Verdict == Verdict.Failed)));
         xml.WriteAttributeString("errors", Number(cases.Count(one => one.Verdict == Verdict.Undecided)));
-        xml.WriteAttributeString("skipped", "0");
+        xml.WriteAttributeString("skipped", Number(cases.Count(one => one.Skipped is not null)));
         xml.WriteAttributeString("time", Seconds(scenario.WallTime));
         xml.WriteAttributeString("timestamp", report.StartedAt.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss"));
         xml.WriteStartElement("properties");
@@ -59,6 +59,12 @@ internal static class JUnitReport
             xml.WriteString(one.Details);
             xml.WriteEndElement();
         }
+        else if (one.Skipped is { } why)
+        {
+            xml.WriteStartElement("skipped");
+            xml.WriteAttributeString("message", why);
+            xml.WriteEndElement();
+        }
 
         xml.WriteEndElement();
     }
@@ -69,7 +75,9 @@ internal static class JUnitReport
         {
             var runs = string.Join("\n", claim.Failures.Select(Told));
             var type = claim.Failures.FirstOrDefault()?.Kind?.ToString().ToLowerInvariant() ?? claim.Kind;
-            yield return new TestCase(claim.Id, claim.Verdict, type, claim.Text, runs);
+            var exemptions = string.Join(", ", claim.Judgements.Exemptions.Keys);
+            var skipped = !claim.IsVacuous ? null : exemptions == "" ? "not exercised" : $"not judged: {exemptions}";
+            yield return new TestCase(claim.Id, claim.Verdict, type, claim.Text, runs, skipped);
         }
 
         foreach (var limit in scenario.Limits.Where(limit => limit.Actual is not null))
@@ -99,5 +107,6 @@ internal static class JUnitReport
 
     private static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("F3", CultureInfo.InvariantCulture);
 
-    private sealed record TestCase(string Name, Verdict Verdict, string Type, string Message, string Details);
+    private sealed record TestCase(
+        string Name, Verdict Verdict, string Type, string Message, string Details, string? Skipped = null);
 }

@@ -65,6 +65,7 @@ internal static class JsonReport
         json.WriteString("that", claim.Text);
         if (claim.Line > 0) json.WriteNumber("line", claim.Line);
         json.WriteString("verdict", Lower(claim.Verdict));
+        claim.Judgements.Write(json);
         json.WriteNumber("failureCount", claim.FailureCount);
         json.WriteStartArray("failures");
         foreach (var run in claim.Failures)

@@ -19,14 +19,16 @@ internal static class MarkdownReport
         page.AppendLine("|---|---|---|---|---|---|---|");
         foreach (var scenario in report.Scenarios)
         {
-            var held = scenario.Claims.Count(claim => claim.Verdict == Verdict.Held);
+            var judged = scenario.Claims.Count(claim => !claim.IsVacuous);
+            var held = scenario.Claims.Count(claim => claim is { Verdict: Verdict.Held, IsVacuous: false });
             page.AppendLine(
                 $"| {Cell(scenario.Name)} | {scenario.Verdict.ToString().ToLowerInvariant()} " +
-                $"| {scenario.Seeds} | {held} of {scenario.Claims.Count} | {Virtual(scenario)} " +
+                $"| {scenario.Seeds} | {held} of {judged} | {Virtual(scenario)} " +
                 $"| {Words.Span(scenario.WallTime)} | {(scenario.TraceHash == "" ? "" : $"`{scenario.TraceHash}`")} |");
         }
 
         AppendLimits(page, report);
+        AppendJudgements(page, report);
         MeasuredTable.Append(report, page);
         foreach (var scenario in report.Scenarios)
         {
@@ -52,6 +54,24 @@ internal static class MarkdownReport
             page.AppendLine(
                 $"| {Cell(name)} | {Cell($"{limit.Limit.Metric} {limit.Explanation}")} " +
                 $"| {limit.Verdict.ToString().ToLowerInvariant()} |");
+    }
+
+    private static void AppendJudgements(StringBuilder page, RunReport report)
+    {
+        var rows = new List<string>();
+        foreach (var scenario in report.Scenarios)
+        {
+            var idle = scenario.Claims.ToLookup(claim => claim.Judgements.Overall == Judgement.NotExercised);
+            foreach (var claim in idle[false].Where(claim => claim.Judgements.Judged < claim.Judgements.Runs))
+                rows.Add($"| {Cell(scenario.Name)} | {claim.Id} | {JudgementText.Percent(claim.Judgements)} "
+                    + $"| {string.Join("; ", JudgementText.Exemptions(claim.Judgements))} |");
+            if (string.Join(", ", idle[true].Select(claim => claim.Id)) is { Length: > 0 } ids)
+                rows.Add($"| {Cell(scenario.Name)} | {ids} | 0 % | not exercised |");
+        }
+
+        if (rows.Count == 0) return;
+        page.AppendLine().AppendLine("| scenario | invariant | runs judged | why not all |");
+        page.AppendLine("|---|---|---|---|").AppendJoin('\n', rows).AppendLine();
     }
 
     private static void AppendFailure(StringBuilder page, ScenarioReport scenario, ClaimReport claim)

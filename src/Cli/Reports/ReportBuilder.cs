@@ -88,12 +88,14 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
     private sealed class ClaimSum(ClaimOutcome claim)
     {
         private readonly List<FailedRun> _failures = [];
+        private readonly JudgementCounts _judgements = new();
         private Verdict _worst = Verdict.Held;
         private long _count;
         private bool _seen;
 
         public void Add(ulong seed, ClaimOutcome outcome, int shown, string repeat)
         {
+            _judgements.Add(seed, outcome.Invariant);
             _seen |= outcome.Seen;
             if (outcome.Verdict == Verdict.Held) return;
             if (IsWorse(outcome.Verdict))
@@ -114,7 +116,8 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         public ClaimReport Finish(bool complete)
         {
             var (id, kind, text, line) = (claim.Id, claim.Kind, claim.Text, claim.Line);
-            if (kind != ClaimReport.Sometimes) return new ClaimReport(id, kind, text, line, _worst, _count, _failures);
+            if (kind != ClaimReport.Sometimes)
+                return new ClaimReport(id, kind, text, line, _worst, _count, _failures) { Judgements = _judgements };
             if (_seen) return new ClaimReport(id, kind, text, line, Verdict.Held, 0, []);
             // Unseen in all seeds, the scenario does not test what it says; in some of them, nothing is wrong.
             return complete

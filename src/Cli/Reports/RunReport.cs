@@ -97,6 +97,11 @@ internal sealed record ClaimReport(
 {
     public const string Sometimes = "sometimes";
 
+    public JudgementCounts Judgements { get; init; } = new();
+
+    /// <summary>An invariant that passes although no run has judged it.</summary>
+    public bool IsVacuous => Verdict == Verdict.Held && Judgements is { Runs: > 0, Judged: 0 };
+
     /// <summary>One seed that sees it would be enough; these did not, and others may.</summary>
     public bool IsUnseen => Kind == Sometimes && Verdict == Verdict.Undecided;
 }

@@ -29,4 +29,5 @@ internal sealed record ClaimOutcome(
     FailureKind? Failure,
     TimeSpan At,
     string Explanation,
-    bool Seen);
+    bool Seen,
+    PromiseResult? Invariant = null);

@@ -52,5 +52,6 @@ internal static class SimulatedRun
         result.Violation?.Kind,
         result.Violation?.At ?? end,
         result.Violation?.Explanation ?? result.Pending ?? "",
-        true);
+        true,
+        result);
 }

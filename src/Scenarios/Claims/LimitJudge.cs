@@ -23,11 +23,10 @@ public sealed class LimitJudge(Scenario scenario)
     }
 
     /// <summary>Of sorted values the nearest rank: the least value that so many of a hundred are not above.</summary>
-    public static long Percentile(ReadOnlySpan<long> sorted, int percentile)
-    {
-        var rank = ((long)sorted.Length * percentile + 99) / 100;
-        return sorted[(int)Math.Max(rank, 1) - 1];
-    }
+    public static long Percentile(ReadOnlySpan<long> sorted, int percentile) =>
+        sorted[(int)Rank(sorted.Length, percentile) - 1];
+
+    internal static long Rank(long count, int percentile) => Math.Max((count * percentile + 99) / 100, 1);
 
     /// <summary>The statistic of sorted values.</summary>
     public static long Measure(LimitBound bound, ReadOnlySpan<long> sorted)
@@ -97,7 +96,7 @@ public sealed class LimitJudge(Scenario scenario)
         return new LimitResult(limit, bound, verdict, null, null, $"{bound.Text}: {limit.Metric} was never measured");
     }
 
-    private static bool IsUpper(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
+    internal static bool IsUpper(LimitBound bound) => bound.Comparison is Comparison.Less or Comparison.LessOrEqual;
 
     private static string Show(Metric? metric, long value) => metric?.Unit == MetricUnit.Microseconds
         ? TimeText.Write(TimeSpan.FromMicroseconds(value))

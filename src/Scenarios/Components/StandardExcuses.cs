@@ -13,14 +13,20 @@ internal static class StandardExcuses
         new(
             "A disk forgets what it confirmed: what a node promised and then forgot, no other node can know.",
             verb => verb is DiskFault { How: DiskFaultKind.LoseSync or DiskFaultKind.RotTail },
-            promise => promise != ResourcesTestbed.Converges),
+            promise => promise != ResourcesTestbed.Converges)
+        {
+            Name = "lying-disk",
+        },
         new(
             "A power switch says that a node is off which is not: a node that believes so starts its resources, and "
             + "counts it out of a quorum that waits for all.",
             verb => verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
-                || RestsOnState(promise)),
+                || RestsOnState(promise))
+        {
+            Name = "lying-fence-device",
+        },
         new(
             "An agent says that a resource is stopped which runs, or demoted which is not: it may be started or "
             + "promoted elsewhere. Other lies of agents cost availability only.",
@@ -34,13 +40,17 @@ internal static class StandardExcuses
                 Action: AgentAction.Monitor,
                 ExitCode: NotRunning,
             },
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst),
+            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst)
+        {
+            Name = "lying-agent",
+        },
         new(
             "The disk of one of two nodes is replaced: what that node agreed on alone, while the other was off, was on "
             + "no other disk.",
             verb => verb is DiskFault { How: DiskFaultKind.Replaced },
             RestsOnState)
         {
+            Name = "pair-disk-replaced",
             Where = cluster => cluster.Quorum.TwoNode,
         },
     ];

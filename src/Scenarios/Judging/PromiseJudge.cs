@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
@@ -15,7 +17,14 @@ public sealed class PromiseJudge
     private readonly Action<string> _tell;
     private readonly List<(Promise Promise, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
-    private readonly HashSet<Promise> _excused = [];
+    private readonly Dictionary<Promise, string> _excused = [];
+    private readonly ExemptionLog _exemptions;
+    private bool _areFaultsOver;
+
+    // Since the last fault: the nodes whose boot is awaited, those whose boot is over, and when the last one ended.
+    private NodeSet _booting;
+    private NodeSet _booted;
+    private TimeSpan _bootTook;
 
     /// <param name="tell">Is told of every offence, in a sentence.</param>
     public PromiseJudge(ITruth truth, Testbed testbed, Expectations expect, Action<string> tell)
@@ -24,6 +33,7 @@ public sealed class PromiseJudge
         _testbed = testbed;
         _expect = expect;
         _tell = tell;
+        _exemptions = truth.Exemptions;
         foreach (var promise in testbed.Promises)
             if (promise.Begin(truth) is { } checker)
                 _checkers.Add((promise, checker, expect.Promises.Contains(promise)));
@@ -37,23 +47,40 @@ public sealed class PromiseJudge
     /// </summary>
     public void Excuse(Verb fault)
     {
-        foreach (var promise in _testbed.ExcusedBy(fault, _truth.Cluster))
-            if (!_expect.Named.Contains(promise))
-                _excused.Add(promise);
+        foreach (var excuse in _testbed.Excuses)
+        {
+            if (!excuse.Fault(fault) || excuse.Where?.Invoke(_truth.Cluster) == false) continue;
+            foreach (var promise in _testbed.Promises)
+                if (excuse.Excuses(promise) && !_expect.Named.Contains(promise) && excuse.Name != _exemptions.Denied)
+                    _excused.TryAdd(promise, excuse.Name);
+        }
     }
 
     public void Look(Aspect changed)
     {
         foreach (var (promise, checker, isOn) in _checkers)
-            if (isOn && (checker.Judges & changed) != 0 && checker.Look() is { } offence)
-                Record(promise, offence);
+        {
+            if (!isOn || (checker.Judges & changed) == 0) continue;
+            _exemptions.Judging = promise.Id;
+            if (checker.Look() is { } offence) Record(promise, offence);
+        }
+
+        _exemptions.Judging = null;
     }
 
     /// <summary>Whether all has come about that must when the last fault is over.</summary>
     /// <param name="sinceLastFault">What is missing after <see cref="ConvergenceBound"/> is an offence.</param>
     public bool IsComplete(TimeSpan sinceLastFault)
     {
-        var (isComplete, waited) = (true, sinceLastFault - _truth.Cluster.Properties.FencingTimeout);
+        _areFaultsOver = true;
+        if (AwaitsBoot())
+        {
+            _bootTook = sinceLastFault;
+            return false;
+        }
+
+        var (isComplete, waited) = (true, sinceLastFault - _bootTook - _truth.Cluster.Properties.FencingTimeout);
+        _exemptions.IsProvisional = true;
         foreach (var (promise, checker, isOn) in _checkers)
         {
             if (checker.Missing() is null) continue;
@@ -61,6 +88,7 @@ public sealed class PromiseJudge
             if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(promise, missing);
         }
 
+        _exemptions.IsProvisional = false;
         return isComplete;
     }
 
@@ -71,27 +99,56 @@ public sealed class PromiseJudge
     /// <param name="isCutShort">The run has reached its limit after the last fault.</param>
     public IReadOnlyList<PromiseResult> Results(bool isCutShort = false)
     {
-        var results = new List<PromiseResult>();
-        foreach (var promise in _expect.Promises)
-        {
-            var checker = _checkers.Find(each => each.Promise == promise).Checker;
-            var violation = _violations.GetValueOrDefault(promise.Id);
-            var missing = isCutShort && violation is null && !_excused.Contains(promise) ? checker?.Missing() : null;
-            results.Add(new PromiseResult(promise, violation, IsUnknown: checker is null)
-            {
-                Pending = missing is null ? null : $"the run reached its 'limit' too early for a verdict: {missing}",
-            });
-        }
-
+        var results = _expect.Promises.Select(promise => ResultOf(promise, isCutShort)).ToList();
         if (_violations.TryGetValue(StepsTestbed.Wait.Id, out var vain))
             results.Add(new PromiseResult(StepsTestbed.Wait, vain));
         return results;
     }
 
+    /// <summary>
+    /// The cluster has yet to deal with a node that boots. One boot of each node is awaited: a node with a lasting
+    /// fault may be fenced and rebooted without end.
+    /// </summary>
+    private bool AwaitsBoot()
+    {
+        var booting = _truth.Booting;
+        _booted |= _booting - booting;
+        _booting = booting - _booted;
+        return !_booting.IsEmpty;
+    }
+
+    private PromiseResult ResultOf(Promise promise, bool isCutShort)
+    {
+        var violation = _violations.GetValueOrDefault(promise.Id);
+        if (_checkers.Find(each => each.Promise == promise).Checker is not { } checker)
+            return new PromiseResult(promise, violation, IsUnknown: true);
+        var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(promise, checker) : null;
+        var isPending = isCutShort && missing is not null;
+        var exemptions = _exemptions.GrantedTo(promise.Id, promise.Exemptions);
+        if (_excused.TryGetValue(promise, out var excuse) && (isPending || violation is { IsBeyondBudget: true }))
+            (exemptions, isPending) = (exemptions.Append(excuse), false);
+        return new PromiseResult(promise, violation)
+        {
+            Pending = isPending ? $"the run reached its 'limit' too early for a verdict: {missing}" : null,
+            IsExercised = checker.IsExercised,
+            Exemptions = [.. exemptions.Distinct()],
+        };
+    }
+
+    private string? MissingAtEnd(Promise promise, IChecker checker)
+    {
+        if (promise == ResourcesTestbed.Converges && AwaitsBoot())
+            return $"{_truth.Cluster.NameOf(_booting.Lowest)} is still booting";
+        _exemptions.Judging = promise.Id;
+        var missing = checker.Missing();
+        _exemptions.Judging = null;
+        return missing;
+    }
+
     private void Record(Promise promise, string offence)
     {
         if (_violations.ContainsKey(promise.Id)) return;
-        var isBeyond = _excused.Contains(promise);
+        var isBeyond = _excused.ContainsKey(promise);
         AnyFailed |= !isBeyond;
         _violations.Add(promise.Id, new Violation(promise.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
         var budget = isBeyond ? ", which no cluster could keep under these faults" : "";

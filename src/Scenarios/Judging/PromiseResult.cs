@@ -7,6 +7,18 @@ public sealed record PromiseResult(Promise Promise, Violation? Violation, bool I
     /// <summary>What had yet to come about when the run reached its limit, as a sentence; else null.</summary>
     public string? Pending { get; init; }
 
+    /// <inheritdoc cref="IChecker.IsExercised"/>
+    public bool IsExercised { get; init; } = true;
+
+    /// <summary>The names of the exemptions without which a check would have failed.</summary>
+    public IReadOnlyList<string> Exemptions { get; init; } = [];
+
+    public Judgement Judgement => Verdict == Verdict.Failed ? Judgement.Failed
+        : Verdict == Verdict.Undecided || Exemptions.Count > 0 ? Judgement.NotJudged
+        : IsExercised ? Judgement.Held
+        : Judgement.NotExercised;
+
+    /// <summary>What decides whether the run passes: held, unless it failed or is undecided.</summary>
     public Verdict Verdict => Violation is { IsBeyondBudget: false } ? Verdict.Failed
         : IsUnknown || Pending is not null ? Verdict.Undecided
         : Verdict.Held;

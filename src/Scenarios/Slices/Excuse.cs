@@ -11,6 +11,9 @@ namespace Ocf.Scenarios;
 /// <param name="Excuses">Whether that promise rests on what is untrue.</param>
 public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise> Excuses)
 {
+    /// <summary>Its name as an exemption, in reports.</summary>
+    public string Name { get; init; } = "fault-budget";
+
     /// <summary>The clusters in which it does; null for all.</summary>
     public Predicate<ClusterConfiguration>? Where { get; init; }
 }

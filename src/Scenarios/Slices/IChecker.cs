@@ -6,6 +6,9 @@ public interface IChecker
     /// <summary>It is asked only after an event that changed any of this.</summary>
     Aspect Judges { get; }
 
+    /// <summary>Whether anything has happened that could have broken the invariant. Asked when the run ends.</summary>
+    bool IsExercised => true;
+
     /// <summary>What is wrong, as a sentence, or null.</summary>
     string? Look();
 

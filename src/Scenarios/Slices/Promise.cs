@@ -15,5 +15,8 @@ public sealed record Promise(
     /// <summary>Why the checker cannot be made, in words for the report; empty if it always can.</summary>
     public string WhyUnknown { get; init; } = "";
 
+    /// <summary>All that its checker may ask <see cref="ITruth.Exemptions"/> for.</summary>
+    public IReadOnlyList<Exemption> Exemptions { get; init; } = [];
+
     public override string ToString() => Id;
 }

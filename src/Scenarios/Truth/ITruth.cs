@@ -18,6 +18,15 @@ public interface ITruth : IFacts
 
     FencingHistory Fencing { get; }
 
+    /// <summary>The same log throughout a run. A world that keeps none grants every exemption uncounted.</summary>
+    ExemptionLog Exemptions => new();
+
+    /// <summary>The nodes whose daemon is about to start without a further step.</summary>
+    NodeSet Booting => NodeSet.Empty;
+
+    /// <summary>Whether an operator has given a command, or a workload has connected a client.</summary>
+    bool HasRequests => true;
+
     /// <summary>
     /// What was installed since the checkers last looked: more than one view by one node, in a cascade.
     /// </summary>

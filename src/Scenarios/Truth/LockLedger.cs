@@ -16,6 +16,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// <summary>The first thing that was wrong, as a sentence.</summary>
     public string? Offence { get; private set; }
 
+    internal bool IsUsed => _names.Count > 0;
+
     /// <summary>The value in which a program leaves a number. Its bits are inverted, so that it is no text.</summary>
     public static Payload ValueOf(long number)
     {

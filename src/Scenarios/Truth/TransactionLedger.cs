@@ -22,6 +22,8 @@ public sealed class TransactionLedger
     /// <summary>For how long branches were prepared before they ended, in ticks.</summary>
     public IReadOnlyList<long> Doubts => _doubts;
 
+    internal bool IsUsed => _fates.Count + _prepared.Count > 0;
+
     /// <summary>From now on the branch waits for a decision.</summary>
     public void Prepared(string store, string branch, long now) => _prepared.Add(NameOf(store, branch), now);
 

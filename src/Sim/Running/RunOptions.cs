@@ -51,4 +51,7 @@ public sealed record RunOptions
 
     /// <summary>How long a run goes on after it has failed, so that the consequences can be seen.</summary>
     public TimeSpan Aftermath { get; init; }
+
+    /// <summary>The name of an exemption that is not granted, to show that it is needed.</summary>
+    internal string? DeniedExemption { get; init; }
 }

@@ -43,10 +43,15 @@ internal sealed class ScenarioRun
         _scenario = scenario;
         _options = options;
         _world = WorldOf(scenario, seed, options);
+        _world.Exemptions.Denied = options.DeniedExemption;
         _workloads = new WorkloadPanel(_world, scenario);
         _judge = new ClaimJudge(scenario) { Histories = _workloads.Histories };
         _script = new Script(_world.Simulation);
-        _facts = new WorldFacts(_world, IsStepDone) { Clients = _workloads.Seen };
+        _facts = new WorldFacts(_world, IsStepDone)
+        {
+            Clients = _workloads.Seen,
+            HasWorkloads = scenario.Workloads.Count > 0,
+        };
         _promises = new PromiseJudge(
             _facts, scenario.Testbed, scenario.Expect, offence => _world.Tell(null, new PromiseBroken(offence)));
         _meters = new MeterPanel(_facts, scenario.Testbed);
@@ -138,15 +143,11 @@ internal sealed class ScenarioRun
         WatchDeadline();
     }
 
-    // Before every node has started for the first time there is no cluster to make a claim about.
-    private bool HasBegun()
-    {
-        if (_hasBegun) return true;
-        foreach (var node in _world.Nodes)
-            if (!node.IsRunning && node.Life == 1)
-                return false;
-        return _hasBegun = true;
-    }
+    // Claims skip the boot with which a run begins, so that 'always: up(n1)' can hold. That boot is over for a node
+    // that a step has powered off, and for all as soon as the cluster starts or fences anything.
+    private bool HasBegun() => _hasBegun = _hasBegun
+        || !_world.Nodes.Any(node => node is { IsBooting: true, PowerLife: 1, Life: 1 })
+        || _world.Truth.Touched.Count > 0 || _world.Nodes.Any(node => _facts.FenceAttempts(node.Id) > 0);
 
     // Time alone decides some claims: an observation is due then although nothing happens.
     private void WatchDeadline()

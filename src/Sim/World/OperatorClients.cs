@@ -20,6 +20,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
     public ConfirmedDecisions Confirmed { get; } = new(world);
 
+    public bool AnyGiven { get; private set; }
+
     /// <summary>The first answer that did not come, or came without having been asked for, in a sentence.</summary>
     public string? Offence { get; private set; }
 
@@ -40,6 +42,7 @@ internal sealed class OperatorClients(World world) : IWorldPart
             IsForced = action == OperatorAction.Leave,
         };
         var given = new GivenCommand(command, listener, listener.Life);
+        AnyGiven = true;
         _open.Add(command, given);
         Confirmed.OnGiven(given);
         world.Truth.Orders.Add(action, node, subject);

@@ -17,6 +17,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly NodeAlarms _alarms;
     private readonly Dice _dice;
     private int _departures;
+    private bool _isRestarting;
     private NodeHost? _host;
 
     public SimNode(World world, NodeId id)
@@ -70,6 +71,9 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>It has power and its boot is over, whatever became of the daemon.</summary>
     public bool HasBooted { get; private set; }
 
+    /// <summary>The machine boots, or the supervisor is about to start the daemon again.</summary>
+    public bool IsBooting => HasPower && !IsRunning && (!HasBooted || _isRestarting);
+
     public bool IsPaused { get; private set; }
 
     public bool IsSuspended => _sleep.Lasts;
@@ -112,7 +116,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (occurrence.Code == NodeInput.Boot)
         {
             if (occurrence.Life != PowerLife || !HasPower) return;
-            HasBooted = true;
+            (HasBooted, _isRestarting) = (true, false);
             StartDaemon();
             return;
         }
@@ -194,6 +198,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public void BeginAnew(string why)
     {
         _host?.Halt(why);
+        _isRestarting = true;
         _world.Simulation.Schedule(TimeSpan.TicksPerSecond, new Occurrence(this, NodeInput.Boot, PowerLife));
     }
 

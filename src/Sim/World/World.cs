@@ -72,6 +72,8 @@ internal sealed class World : IHostObserver
 
     public Chronicle Chronicle { get; } = new();
 
+    public ExemptionLog Exemptions { get; } = new();
+
     public PhysicalTruth Truth { get; }
 
     public Watcher Watcher { get; }

@@ -16,6 +16,15 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public long Now => world.Simulation.Now;
 
+    public ExemptionLog Exemptions => world.Exemptions;
+
+    public NodeSet Booting =>
+        world.Nodes.Where(node => node.IsBooting).Aggregate(NodeSet.Empty, (all, node) => all + node.Id);
+
+    public bool HasWorkloads { get; init; }
+
+    public bool HasRequests => HasWorkloads || world.Operators.AnyGiven;
+
     public NodeSet Nodes => world.Configuration.AllNodes;
 
     public NodeSet RemoteNodes => world.Configuration.RemoteNodes;

@@ -16,6 +16,7 @@ public static class BarriersTestbed
         + "none. Look at the parties that were lost or had withdrawn just before.",
         static truth => truth is IProgramTruth played ? new BarrierAgreement(played) : null)
     {
+        Exemptions = [ClientExemptions.DegradedNode],
         WhyUnknown = "this world plays no programs",
     };
 

@@ -11,6 +11,8 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
 {
     public Aspect Judges => Aspect.Resources;
 
+    public bool IsExercised { get; private set; }
+
     public string? Look()
     {
         foreach (var index in truth.ChangedResources)
@@ -44,6 +46,7 @@ internal sealed class FenceFirst(ITruth truth) : IChecker
         for (var i = 0; i < its.Starting.Count; i++)
         {
             var (node, others) = its.Starting[i];
+            IsExercised = true;
             if (others.Count < most) continue;
             return $"{truth.Cluster.NameOf(node)} {does} {resource.Id}, which "
                 + $"{truth.Cluster.NamesOf(others)} may still {may}, with the power on";

@@ -9,6 +9,8 @@ internal sealed class LockExclusion(IProgramTruth truth) : IChecker
 {
     private readonly OneHolder _entries = new(truth);
 
+    public bool IsExercised => truth is IExactTruth { Locks.IsUsed: true } || truth.Holders.Count > 0;
+
     public Aspect Judges => Aspect.Operators;
 
     public string? Look() => (truth as IExactTruth)?.Locks.Offence ?? _entries.Look();

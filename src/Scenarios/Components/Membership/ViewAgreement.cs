@@ -23,6 +23,8 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
 
     public Aspect Judges => Aspect.Views;
 
+    public bool IsExercised => _views.Count > 0;
+
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyInstalled.Count; i++)

@@ -23,6 +23,8 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised;
 
+    public bool IsExercised { get; private set; }
+
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -43,6 +45,7 @@ internal sealed class GroupOrder(IExactTruth truth) : IChecker
 
                     break;
                 case ItemDelivered told:
+                    IsExercised = true;
                     if (Hear(_names[node.Index], told.Item) is { } again) return again;
                     if (told.IsEnding) _judge.Add(new GroupEndingEntry(_names[node.Index]));
                     var words = WordsFor(told.Item);

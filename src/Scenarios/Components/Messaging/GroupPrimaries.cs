@@ -13,6 +13,8 @@ internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised;
 
+    public bool IsExercised => _groups.Count > 0;
+
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)

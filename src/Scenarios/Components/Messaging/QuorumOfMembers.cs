@@ -22,6 +22,8 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised | Aspect.Views | Aspect.Machines | Aspect.Scenario;
 
+    public bool IsExercised { get; private set; }
+
     public string? Look()
     {
         var hasChanged = _primaries.Look();
@@ -61,6 +63,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             // Members that name no rules have those of a member that may be gone.
             var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
             var due = Due(side.Key.Group, rules, nodes, view) ?? oldest.Told;
+            IsExercised |= due is not null;
             if (side.FirstOrDefault(member => member.Told != due) is not { } wrong) continue;
             yield return _differences.Find(
                     old => (old.Member, old.View.Id, old.Nodes, old.Due) == (wrong, view.Id, nodes, due))

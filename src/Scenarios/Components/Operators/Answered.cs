@@ -16,6 +16,8 @@ internal sealed class Answered(ITruth truth) : IChecker
 
     public Aspect Judges => Aspect.Operators | Aspect.Raised;
 
+    public bool IsExercised => truth.HasRequests;
+
     public string? Look() => truth.WrongAnswer ?? (truth is IExactTruth exact ? FindRepeated(exact) : null);
 
     /// <summary>What a coordinator decides that was left behind is void, and no harm.</summary>

@@ -12,6 +12,8 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised;
 
+    public bool IsExercised { get; private set; }
+
     protected ClusterConfiguration Cluster => truth.Cluster;
 
     /// <summary>Those that have not ended.</summary>
@@ -25,6 +27,7 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
             if (what is null) _programs.Remove(program);
             else if (!_programs.ContainsKey(program) && Begin(what) is { } known) _programs.Add(program, (node, known));
             if (what is null || !_programs.TryGetValue(program, out var seen)) continue;
+            IsExercised = true;
             if (Judge(seen.Known, what) is { } wrong) return $"a program on {truth.Cluster.NameOf(node)} {wrong}";
         }
 
@@ -34,7 +37,8 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
     public string? Missing()
     {
         foreach (var (node, known) in _programs.Values)
-            if (Awaited(known) is { } what && truth.OwesAnswers(node))
+            if (Awaited(known) is { } what
+                && (truth.OwesAnswers(node) || !truth.Exemptions.Grant(ClientExemptions.DegradedNode)))
                 return $"a program on {truth.Cluster.NameOf(node)} still waits for {what}";
         return null;
     }

@@ -16,6 +16,7 @@ public static class QueuesTestbed
         + "requests that were repeated, and at workers that were lost just before.",
         static truth => truth is IProgramTruth played ? new QueueDelivery(played) : null)
     {
+        Exemptions = [ClientExemptions.DegradedNode],
         WhyUnknown = "this world plays no programs",
     };
 

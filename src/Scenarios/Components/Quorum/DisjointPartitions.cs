@@ -9,18 +9,24 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class DisjointPartitions(ITruth truth) : IChecker
 {
+    public static Exemption SplitPair { get; } = new(
+        "split-pair", "With `two-node` both halves have quorum until one is fenced. S1 and S2 judge the outcome.");
+
     public Aspect Judges => Aspect.Views;
+
+    public bool IsExercised { get; private set; }
 
     public string? Look()
     {
-        if (truth.Cluster.Quorum.TwoNode) return null;
         foreach (var left in truth.Cluster.AllNodes)
         {
             if (!truth.Quorate(left) || truth.ViewOf(left) is not { } one) continue;
+            IsExercised = true;
             foreach (var right in truth.Cluster.AllNodes)
             {
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } other || one.Nodes.Overlaps(other.Nodes)) continue;
+                if (truth.Cluster.Quorum.TwoNode && truth.Exemptions.Grant(SplitPair)) continue;
                 return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(one.Nodes)}, and "
                     + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(other.Nodes)}";
             }

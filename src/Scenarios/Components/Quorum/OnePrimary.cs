@@ -27,7 +27,12 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     private readonly DisjointPartitions _partitions = new(truth);
 
+    public static Exemption QuorumIgnored { get; } = new(
+        "quorum-ignored", "With `no-quorum-policy: ignore` a node starts and promotes resources without quorum.");
+
     public Aspect Judges => Aspect.Views | Aspect.Fencing | Aspect.Resources;
+
+    public bool IsExercised => _partitions.IsExercised;
 
     public string? Look()
     {
@@ -40,7 +45,6 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     /// <summary>A disk may hold a start back for a token, and quorum may be lost meanwhile.</summary>
     private string? FindStartWithoutQuorum()
     {
-        if (truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore) return null;
         foreach (var node in truth.Cluster.AllNodes)
         {
             if (_quorate.Contains(node) || truth.Quorate(node)) _quorateAt[node.Index] = truth.Now;
@@ -51,6 +55,8 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         {
             var start = FindStartWithoutQuorum(truth.Resource(i));
             if ((start ?? FindStartWithoutQuorum(truth.Promotion(i))) is not { } node) continue;
+            if (truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+                && truth.Exemptions.Grant(QuorumIgnored)) continue;
             var does = start is null ? "promotes" : "starts";
             return $"{truth.Cluster.NameOf(node)} {does} {truth.Cluster.Resources[i].Id} without quorum";
         }

@@ -12,6 +12,7 @@ public static class QuorumTestbed
         static truth => truth is IExactTruth exact ? new OnePrimary(exact)
             : truth.Cluster.Quorum.TwoNode ? null : new DisjointPartitions(truth))
     {
+        Exemptions = [DisjointPartitions.SplitPair, Scenarios.OnePrimary.QuorumIgnored],
         WhyUnknown = "of two nodes both may have quorum, and no report shows whether each had waited for the other",
     };
 

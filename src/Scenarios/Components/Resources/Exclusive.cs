@@ -11,12 +11,15 @@ internal sealed class Exclusive(ITruth truth) : IChecker
 {
     public Aspect Judges => Aspect.Resources;
 
+    public bool IsExercised { get; private set; }
+
     public string? Look()
     {
         foreach (var index in truth.ChangedResources)
         {
             var resource = truth.Cluster.Resources[index];
             var active = truth.ActiveOn(resource.Index);
+            IsExercised |= !active.IsEmpty;
             if (active.Count > resource.MaxActive) return Say(resource.Id, "active", active);
             var promoted = truth.PromotedOn(resource.Index);
             if (promoted.Count > resource.MaxPromoted) return Say(resource.Id, "promoted", promoted);

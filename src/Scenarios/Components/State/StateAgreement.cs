@@ -15,6 +15,8 @@ internal sealed class StateAgreement(IExactTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised;
 
+    public bool IsExercised => _known.Count > 0;
+
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)

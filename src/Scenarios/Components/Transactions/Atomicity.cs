@@ -7,16 +7,23 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
+    public static Exemption NoDecider { get; } = new(
+        "no-decider",
+        "A branch may stay prepared while no healthy node has quorum, or only one node of a pair.");
+
     public Aspect Judges => Aspect.Operators;
+
+    public bool IsExercised => truth.Transactions.IsUsed;
 
     public string? Look() => truth.Transactions.Offence;
 
     public string? Missing()
     {
+        if (truth.Transactions.InDoubt is not { } doubt) return null;
         var deciding = 0;
         foreach (var node in truth.Cluster.AllNodes)
             if (truth.IsWell(node) && truth.Quorate(node))
                 deciding++;
-        return deciding >= (truth.Cluster.Quorum.TwoNode ? 2 : 1) ? truth.Transactions.InDoubt : null;
+        return deciding < (truth.Cluster.Quorum.TwoNode ? 2 : 1) && truth.Exemptions.Grant(NoDecider) ? null : doubt;
     }
 }

@@ -1,0 +1,81 @@
+using System.Text.Json;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>How often an invariant got each of the four verdicts. Counts add up in any order.</summary>
+internal sealed class JudgementCounts
+{
+    // Both in the order of Judgement.
+    private static readonly string[] Keys = ["held", "failed", "notExercised", "notJudged"];
+    private static readonly string[] Names = ["held", "failed", "not-exercised", "not-judged"];
+
+    private readonly long[] _runs = new long[Keys.Length];
+    private readonly SortedDictionary<string, (long Runs, ulong FirstSeed)> _exemptions = new(StringComparer.Ordinal);
+
+    /// <summary>Zero for a claim that is no invariant.</summary>
+    public long Runs => _runs.Sum();
+
+    public long Judged => this[Judgement.Held] + this[Judgement.Failed];
+
+    public IReadOnlyDictionary<string, (long Runs, ulong FirstSeed)> Exemptions => _exemptions;
+
+    /// <summary>Null for a claim that is no invariant.</summary>
+    public Judgement? Overall => Runs == 0 ? null
+        : this[Judgement.Failed] > 0 ? Judgement.Failed
+        : this[Judgement.Held] > 0 ? Judgement.Held
+        : this[Judgement.NotJudged] > 0 ? Judgement.NotJudged
+        : Judgement.NotExercised;
+
+    public long this[Judgement judgement] => _runs[(int)judgement];
+
+    public void Add(ulong seed, PromiseResult? result)
+    {
+        if (result is null) return;
+        _runs[(int)result.Judgement]++;
+        if (result.Judgement != Judgement.NotJudged) return;
+        foreach (var name in result.Exemptions) Add(name, 1, seed);
+    }
+
+    public void Add(JudgementCounts other)
+    {
+        for (var i = 0; i < _runs.Length; i++) _runs[i] += other._runs[i];
+        foreach (var (name, (runs, seed)) in other._exemptions) Add(name, runs, seed);
+    }
+
+    /// <summary>Adds what <see cref="Write"/> put into a claim. Files of earlier releases have none of it.</summary>
+    public void Add(JsonElement claim)
+    {
+        if (!claim.TryGetProperty("runs", out var runs)) return;
+        for (var i = 0; i < _runs.Length; i++) _runs[i] += runs.GetProperty(Keys[i]).GetInt64();
+        foreach (var each in claim.GetProperty("exemptions").EnumerateArray())
+            Add(each.GetProperty("name").ToString(), each.GetProperty("runs").GetInt64(),
+                each.GetProperty("firstSeed").GetUInt64());
+    }
+
+    public void Write(Utf8JsonWriter json)
+    {
+        if (Overall is not { } overall) return;
+        json.WriteString("judgement", Names[(int)overall]);
+        json.WriteStartObject("runs");
+        for (var i = 0; i < _runs.Length; i++) json.WriteNumber(Keys[i], _runs[i]);
+        json.WriteEndObject();
+        json.WriteStartArray("exemptions");
+        foreach (var (name, (runs, seed)) in _exemptions)
+        {
+            json.WriteStartObject();
+            json.WriteString("name", name);
+            json.WriteNumber("runs", runs);
+            json.WriteNumber("firstSeed", seed);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private void Add(string name, long runs, ulong seed)
+    {
+        var known = _exemptions.GetValueOrDefault(name, (0, seed));
+        _exemptions[name] = (known.Runs + runs, Math.Min(known.FirstSeed, seed));
+    }
+}

@@ -1,0 +1,29 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>What was judged and what was not, in the same words for a sweep and for a search.</summary>
+internal static class JudgementText
+{
+    /// <summary>The two columns before a claim's id.</summary>
+    public static string Head(string mark, string kind, JudgementCounts counts, bool isOpen) =>
+        counts.Overall == Judgement.NotJudged && !isOpen ? $"{"not judged",-18}" : $"{mark}  {kind,-10}";
+
+    public static string Share(JudgementCounts counts) => counts.Runs > 1 ? $" (judged in {Percent(counts)})" : "";
+
+    /// <summary>Rounded down, so that 100 % means every run.</summary>
+    public static string Percent(JudgementCounts counts) =>
+        counts.Judged > 0 && counts.Judged * 100 < counts.Runs ? "under 1 %" : $"{counts.Judged * 100 / counts.Runs} %";
+
+    public static IEnumerable<string> Exemptions(JudgementCounts counts) =>
+        from each in counts.Exemptions
+        orderby each.Value.Runs descending
+        select counts.Runs == 1
+            ? $"exemption {each.Key}"
+            : $"exemption {each.Key} in {Words.Count(each.Value.Runs, "run")}, first with seed {each.Value.FirstSeed}";
+
+    public static void WriteNotExercised(IEnumerable<string> ids, TextWriter writer)
+    {
+        if (string.Join(", ", ids) is { Length: > 0 } all) writer.WriteLine($"  {"not exercised",-18}  {all}");
+    }
+}

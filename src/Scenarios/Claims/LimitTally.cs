@@ -1,0 +1,47 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Decides one bound as <see cref="LimitJudge"/> does, without keeping the values, so that the shards of a search add
+/// up exactly. A percentile is below the bound if enough values are.
+/// </summary>
+/// <param name="Below">How many values are less than the bound's.</param>
+/// <param name="Above">How many are greater.</param>
+/// <param name="Worst">The value that is furthest from what the bound demands.</param>
+public sealed record LimitTally(
+    string Metric, LimitBound Bound, long Count, long Below, long Above, decimal Sum, long Worst, ulong WorstSeed)
+{
+    /// <summary>False for a metric that was never measured.</summary>
+    public bool IsBroken => Count > 0 && !Bound.Comparison.Compare(Side, 0);
+
+    /// <summary>Negative, zero or positive, as the statistic is below, at or above the bound's value.</summary>
+    private int Side => Bound.Statistic switch
+    {
+        Statistic.Mean => decimal.Truncate(Sum / Count).CompareTo(Bound.Value),
+        Statistic.Min => SideOf(1),
+        Statistic.Max => SideOf(Count),
+        _ => SideOf(LimitJudge.Rank(Count, Bound.Percentile)),
+    };
+
+    /// <summary>Of the values that one run measured.</summary>
+    public static LimitTally Of(string metric, LimitBound bound, ulong seed, IReadOnlyList<long> values) => new(
+        metric, bound, values.Count, values.Count(each => each < bound.Value), values.Count(each => each > bound.Value),
+        values.Sum(each => (decimal)each),
+        values.Count == 0 ? 0 : LimitJudge.IsUpper(bound) ? values.Max() : values.Min(), values.Count == 0 ? 0 : seed);
+
+    public LimitTally Plus(LimitTally other)
+    {
+        if (Count == 0 || other.Count == 0) return Count == 0 ? other : this;
+        var isWorse = Worst == other.Worst
+            ? WorstSeed < other.WorstSeed
+            : (Worst > other.Worst) == LimitJudge.IsUpper(Bound);
+        return (isWorse ? this : other) with
+        {
+            Count = Count + other.Count,
+            Below = Below + other.Below,
+            Above = Above + other.Above,
+            Sum = Sum + other.Sum,
+        };
+    }
+
+    private int SideOf(long rank) => rank <= Below ? -1 : rank <= Count - Above ? 0 : 1;
+}

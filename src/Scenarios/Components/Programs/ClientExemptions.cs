@@ -1,0 +1,9 @@
+namespace Ocf.Scenarios;
+
+/// <summary>What all checkers of clients have in common.</summary>
+internal static class ClientExemptions
+{
+    public static Exemption DegradedNode { get; } = new(
+        "client-of-degraded-node",
+        "A client may still wait when the run ends, if its node is degraded or lacks good links to a majority.");
+}

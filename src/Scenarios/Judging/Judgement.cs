@@ -1,0 +1,14 @@
+namespace Ocf.Scenarios;
+
+/// <summary>What a run shows about an invariant. <see cref="Verdict"/> says only whether the run passes.</summary>
+public enum Judgement
+{
+    Held,
+    Failed,
+
+    /// <summary>Nothing happened that could have broken it.</summary>
+    NotExercised,
+
+    /// <summary>An exemption was needed, or the verdict is undecided.</summary>
+    NotJudged,
+}

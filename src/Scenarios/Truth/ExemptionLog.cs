@@ -1,0 +1,35 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The exemptions that one run has needed.</summary>
+public sealed class ExemptionLog
+{
+    private readonly List<(string? Invariant, Exemption Exemption)> _granted = [];
+
+    /// <summary>The name of an exemption that a test has taken out.</summary>
+    internal string? Denied { get; set; }
+
+    /// <summary>The id of the invariant whose checker runs; null while the world itself judges.</summary>
+    internal string? Judging { get; set; }
+
+    /// <summary>While a run waits for recovery nothing is recorded: only the final state counts.</summary>
+    internal bool IsProvisional { get; set; }
+
+    /// <summary>
+    /// Ask this last, when the check fails otherwise: the run then counts as not judged for the invariant.
+    /// </summary>
+    /// <returns>False if the violation must be reported all the same.</returns>
+    public bool Grant(Exemption exemption)
+    {
+        if (!Allows(exemption)) return false;
+        if (!IsProvisional && !_granted.Contains((Judging, exemption))) _granted.Add((Judging, exemption));
+        return true;
+    }
+
+    /// <summary>Whether it would be granted.</summary>
+    internal bool Allows(Exemption exemption) => exemption.Name != Denied;
+
+    internal IEnumerable<string> GrantedTo(string invariant, IReadOnlyList<Exemption> declared) =>
+        from each in _granted
+        where each.Invariant == invariant || (each.Invariant is null && declared.Contains(each.Exemption))
+        select each.Exemption.Name;
+}
