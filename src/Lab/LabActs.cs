@@ -9,6 +9,10 @@ internal sealed class LabActs(LabCluster lab) : IActs
 {
     public Cables Cables => lab.Network.Cables;
 
+    public OperatorWishes Wishes => lab.Truth.Wishes;
+
+    public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply);
+
     public void Kill(NodeId node, string why)
     {
         lab[node].KillDaemon();
@@ -77,6 +81,16 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public void Command(NodeId node, Message command) => lab.Operator.Command(node, command);
 
+    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    {
+        if (request is ReportHealth { Health: >= ResourceHealth.Failed } report)
+            lab.Truth.Broke(lab.Cluster.FindResource(report.Resource));
+        if (request is FenceNode { IsOff: true, Life: not null } word
+            && lab.Cluster.FindNode(word.Node) is { } target && !lab[target].HasPower)
+            lab.Truth.Fencing.Confirm(target);
+        new LabCall(then).Ask(lab.Programs, node, request);
+    }
+
     public int LifeOf(NodeId node) => 2 * lab[node].Life + (lab[node].Daemon == 0 ? 1 : 0);
 
     public bool IsWell(NodeId node) => lab[node].Daemon != 0 && !lab[node].IsPaused;
@@ -102,8 +116,6 @@ internal sealed class LabActs(LabCluster lab) : IActs
     public void ThawClock(NodeId node) => throw Impossible(Act.FreezeClock);
 
     public void SetDisk(NodeId node, DiskFaultKind how, SpanDistribution takes) => throw Impossible(Act.SlowDisk);
-
-    public void Reconfigure(ClusterChange change) => throw Impossible(Act.Reconfigure);
 
     public void Upgrade(NodeId node) => lab[node].Installed = LabProgram.Ours;
 

@@ -34,15 +34,18 @@ internal sealed class LabCluster : IDisposable
             new NodeId((byte)i), node.Name, shell, Network.Plug, Path.Combine(folder, "nodes", node.Name), installed))];
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
         Operator = new LabOperator(this, _ending.Token);
+        Changes = new LabChanges(this, shell, folder);
         Programs = new LabPrograms(this);
         Switches = new LabSwitches(this, scenario);
         _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
         File.WriteAllText(Path.Combine(folder, "cluster.yaml"), LabClusterFile.Write(Cluster));
+        foreach (var node in Nodes) File.Copy(Path.Combine(folder, "cluster.yaml"), FileOf(node), overwrite: true);
         ClusterKey.Create(Path.Combine(folder, "key"));
         foreach (var node in Nodes) node.DaemonEnded += ended => Loop.Post(() => OnDaemonEnded(ended));
     }
 
-    public ClusterConfiguration Cluster { get; }
+    /// <summary>That of the scenario, with the changes that are in force.</summary>
+    public ClusterConfiguration Cluster { get; set; }
 
     public LogFormat LogFormat { get; init; }
 
@@ -56,6 +59,8 @@ internal sealed class LabCluster : IDisposable
     public LabAgents Agents { get; }
 
     public LabOperator Operator { get; }
+
+    public LabChanges Changes { get; }
 
     public LabPrograms Programs { get; }
 
@@ -108,13 +113,16 @@ internal sealed class LabCluster : IDisposable
         if (!node.HasPower || node.Daemon != 0) return;
         File.Delete(node.ControlSocket);
         node.StartDaemon(
-            $"node run --config {_folder}/cluster.yaml --node {node.Name} " +
+            $"node run --config {FileOf(node)} --node {node.Name} " +
             $"--data {node.Disk} --socket {node.ControlSocket} " +
             $"--agents {Agents.Root} --fence-agents {Agents.FenceFolder} --log-format {LogFormat}");
         Truth.Well(node.Id);
         Tell(node.Id, new DaemonChanged(true, $"starts its cluster process{node.Runs.Remark}"));
         _ = WatchAsync(node, node.Life);
     }
+
+    /// <summary>A node rewrites its cluster file when it applies a change, so each has its own.</summary>
+    private string FileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
 
     private void OnCablesChanged()
     {

@@ -63,7 +63,7 @@ public static class LabLimits
         Act.BreakDisk => "it needs a block device of its own for each node, and the kernel's device mapper to break it",
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
-        Act.Reconfigure => "the lab writes the cluster file once; the tests of 'ocf config' change it on real nodes",
+        Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,
     };
 }

@@ -36,13 +36,14 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
             _ => lab.Cluster.Groups[subject].Id,
         };
         var request = new ControlRequest(kind.Word, name, id, Force: action == OperatorAction.Leave).For(lifetime);
-        _ = AskAsync(about == OperatorSubject.Node ? lab[node] : Speaker(), request);
+        var text = CommandStory.TextOf(new OperatorCommand(action, node, subject), lab.Cluster);
+        _ = AskAsync(about == OperatorSubject.Node ? lab[node] : Speaker(), request, text);
     }
 
     /// <summary>A client of that node alone tells one of its components something.</summary>
     public void Command(NodeId node, Message command)
     {
-        if (lab[node].Daemon != 0) _ = AskAsync(lab[node], ControlRequest.Tell(command));
+        if (lab[node].Daemon != 0) _ = AskAsync(lab[node], ControlRequest.Tell(command), command.GetType().Name);
     }
 
     // A node of the part with quorum if there is one: the others only keep what an operator says.
@@ -50,27 +51,38 @@ internal sealed class LabOperator(LabCluster lab, CancellationToken ending)
         lab.Nodes.FirstOrDefault(each => lab.Truth.Quorate(each.Id) && !each.IsPaused) ?? lab.Nodes[0];
 
     // The client talks to the node in question, or to another one if that is down.
-    private async Task AskAsync(LabNode about, ControlRequest request)
+    private async Task AskAsync(LabNode about, ControlRequest request, string text)
     {
         var speaker = about.Daemon != 0 ? about : lab.Nodes.FirstOrDefault(node => node.Daemon != 0) ?? about;
         Interlocked.Increment(ref _open);
         try
         {
             using var client = await ControlClient.ConnectAsync(speaker.ControlSocket, ending).ConfigureAwait(false);
-            if (client is null) return;
+            if (client is null)
+            {
+                Tell(CommandStory.NoEffect(text, $"{speaker.Name} does not listen"));
+                return;
+            }
+
             var answer = client.AskAsync(request with { Seconds = (int)Patience.TotalSeconds }, ending);
             lab.Loop.Post(() => lab.Loop.After(Patience + Grace, () => Expect(answer, speaker, request, false)));
-            await answer.ConfigureAwait(false);
+            var said = await answer.ConfigureAwait(false);
+            var outcome = said.Outcome ?? (said.Error is null ? OperatorOutcome.Done : OperatorOutcome.Refused);
+            Tell(CommandStory.Of(text, outcome, said.Error ?? "", said.WasSoAlready, said.Shortfall));
         }
         catch (Exception end) when (end is IOException or OperationCanceledException)
         {
-            lab.Loop.Post(() => lab.Tell(
-                speaker.Id, new Told("command", $"did not take the command '{request.Do}'")));
+            Tell(CommandStory.InDoubt(text, $"{speaker.Name} ended before it answered"));
         }
         finally
         {
             Interlocked.Decrement(ref _open);
         }
+    }
+
+    private void Tell(Told? told)
+    {
+        if (told is not null) lab.Loop.Post(() => lab.Tell(null, told));
     }
 
     /// <param name="wasPaused">Whether the node stood still when this was looked at last.</param>

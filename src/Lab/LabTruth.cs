@@ -122,6 +122,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node);
 
+    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
+
     public bool IsWanted(int group) => Wishes.IsWanted(group);
 
     /// <summary>After a failure only the node knows what it makes of it.</summary>

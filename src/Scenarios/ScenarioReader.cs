@@ -55,7 +55,10 @@ public static class ScenarioReader
         var given = testbed;
         testbed = WithPlugins(testbed, parts.Slices, values, cluster.Mapping.Place);
         var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);
-        var context = new ReadContext(values, parts.Configuration, names, testbed.Verbs);
+        var context = new ReadContext(values, parts.Configuration, names, testbed.Verbs)
+        {
+            CheckEdit = new ClusterEdits(parts.Configuration, cluster.Mapping).Check,
+        };
         var network = NetworkReader.Read(context, networkNode);
         var workloads = new WorkloadReader(context, testbed).Read(workloadNode);
         var steps = new StepReader(context).Read(values.List(stepsNode, "'steps'"));

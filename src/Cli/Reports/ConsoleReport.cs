@@ -52,7 +52,7 @@ internal sealed class ConsoleReport(Terminal terminal)
 
     private void WriteStory(ScenarioReport scenario)
     {
-        _out.WriteLine($"What happened with seed {scenario.Seeds.All().First()}");
+        _out.WriteLine($"What happened with seed {scenario.ShownSeed}");
         var width = scenario.Story.Max(line => line.Node.Length);
         foreach (var line in scenario.Story)
             _out.WriteLine($"  {Words.Moment(line.At),11}  {line.Node.PadRight(width)}  {line.Text}".TrimEnd());

@@ -58,10 +58,11 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
             TraceHash,
             claims,
             limits,
-            _first?.Story ?? [],
+            (_firstFailed ?? _first)?.Story ?? [],
             note,
             command.Repeat(seeds))
         {
+            ShownSeed = (_firstFailed ?? _first)?.Seed ?? 0,
             Testbed = scenario.Testbed,
             Histories = (_firstFailed ?? _first)?.Histories ?? [],
         };

@@ -67,7 +67,7 @@ internal sealed record ScenarioReport(
     public Testbed Testbed { get; init; } = StandardTestbed.Testbed;
 
     /// <summary>The seed of the run that is shown event by event: the first that failed, or else the first.</summary>
-    public ulong ShownSeed { get; init; }
+    public ulong ShownSeed { get; init; } = Seeds.All().FirstOrDefault();
 
     /// <summary>What the runs measured; empty if no results are wanted.</summary>
     public MetricTable Metrics { get; init; } = new(StandardTestbed.Testbed);

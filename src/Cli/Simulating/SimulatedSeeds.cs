@@ -13,6 +13,7 @@ internal static class SimulatedSeeds
         var clock = Stopwatch.StartNew();
         var builder = new ReportBuilder(
             scenario, ScenarioReport.Simulated, seeds, new CommandText("sim run", scenario.FileName));
+        ulong? firstFailed = null;
         var sweep = SeedSweep.Run(
             scenario,
             seeds.All(),
@@ -21,15 +22,20 @@ internal static class SimulatedSeeds
             run =>
             {
                 builder.Add(SimulatedRun.Outcome(scenario, run));
+                if (run.Verdict == Verdict.Failed) firstFailed ??= run.Seed;
                 metrics?.Add(run.Seed, run.Metrics);
             },
             () => progress.Advance(scenario.Name),
             stop);
         var difference = sweep.First is { } first ? Difference(scenario, first) : "";
         var report = builder.Finish(clock.Elapsed, sweep.Limits, difference);
+        var shown = Shown(sweep, firstFailed);
         report = report with
         {
-            ShownSeed = Shown(sweep),
+            ShownSeed = shown,
+            Story = shown == report.ShownSeed
+                ? report.Story
+                : SimulatedRun.Outcome(scenario, ScenarioRunner.Run(scenario, shown)).Story,
             Metrics = metrics ?? new MetricTable(scenario.Testbed),
             Coverage = sweep.Coverage,
         };
@@ -37,8 +43,9 @@ internal static class SimulatedSeeds
     }
 
     /// <summary>The seed of the run that says most about what is wrong.</summary>
-    private static ulong Shown(SweepResult sweep) =>
-        (sweep.Bug ?? sweep.Failures.FirstOrDefault(run => run.Verdict == Verdict.Failed))?.Seed
+    private static ulong Shown(SweepResult sweep, ulong? firstFailed) =>
+        sweep.Bug?.Seed
+        ?? firstFailed
         ?? sweep.Limits.FirstOrDefault(limit => limit.Verdict == Verdict.Failed)?.WorstSeed
         ?? (sweep.Failures.FirstOrDefault() ?? sweep.First)?.Seed
         ?? 0;

@@ -16,6 +16,9 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     private bool _isUnknown;
     private string _unknown = "";
 
+    // The last time since _openSince that the condition became false before its hold was over.
+    private (TimeSpan At, TimeSpan Lasted, string Values)? _break;
+
     public override bool IsDecided => Failure is not null || ((_met || _unknown != "") && _openSince is null);
 
     public override TimeSpan? NextDeadline
@@ -30,7 +33,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
     public override void StepRan(int step, TimeSpan now)
     {
         if (step != Claim.After || _openSince is not null) return;
-        _openSince = now;
+        (_openSince, _break) = (now, null);
 
         // Between two promises the condition was not looked at, so what was true then may have been false since.
         _trueSince = null;
@@ -49,6 +52,7 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         _isUnknown = holds is null;
         if (holds != true)
         {
+            if (_trueSince is { } from && from < now) _break = (now, now - from, Claim.That.Explain(facts));
             _trueSince = null;
             if (now >= deadline) Miss(deadline, Claim.That.Explain(facts));
             else if (Claim.That.Digest(facts) is var digest && digest != _lastDigest)
@@ -108,7 +112,15 @@ internal sealed class EventuallyTracker(Scenario scenario, Claim claim) : ClaimT
         }
 
         var start = Claim.After < 0 ? "the start" : NameOf(Claim.After);
-        Fail(deadline, FailureKind.Liveness, $"not true {TimeText.Write(Claim.Within)} after {start}: {values}");
+        var missed = $"not true {TimeText.Write(Claim.Within)} after {start}: {values}";
+        if (_break is not var (at, lasted, then))
+        {
+            Fail(deadline, FailureKind.Liveness, missed);
+            return;
+        }
+
+        var broken = $"true for only {TimeText.Write(InMilliseconds(lasted))} of {TimeText.Write(Claim.Hold)}: {then}";
+        Fail(at, FailureKind.Liveness, at < deadline ? $"{broken}; still {missed}" : broken);
     }
 
     /// <summary>As far as a reader follows it.</summary>

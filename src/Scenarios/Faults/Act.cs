@@ -56,4 +56,7 @@ internal enum Act
 
     /// <summary>Apply another cluster file.</summary>
     Reconfigure,
+
+    /// <summary>Apply a cluster file that lacks a node, and add that node again.</summary>
+    RemoveNode,
 }

@@ -13,6 +13,10 @@ internal interface IActs
     /// <summary>The links between the nodes, and the faults that lie on them.</summary>
     Cables Cables { get; }
 
+    OperatorWishes Wishes { get; }
+
+    IClusterEditor Editor { get; }
+
     /// <summary>Ends the cluster process at once, and nothing else.</summary>
     void Kill(NodeId node, string why);
 
@@ -78,8 +82,9 @@ internal interface IActs
     /// <summary>Installs the newest release of the program; the next start of the cluster process runs it.</summary>
     void Upgrade(NodeId node);
 
-    /// <summary>An operator applies the file of the scenario with that change.</summary>
-    void Reconfigure(ClusterChange change);
+    /// <summary>An operator's client makes one request at a node.</summary>
+    /// <param name="then">Gets null if the node is down, or ends before it answers.</param>
+    void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then);
 
     /// <summary>Another number in each life of the cluster process, and after its end.</summary>
     int LifeOf(NodeId node);

@@ -12,11 +12,22 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
 
     private readonly bool[] _isWanted = [.. cluster.Groups.Select(each => each.Started && each.IsLookedAfter)];
 
-    // Groups and nodes of which two opposite orders were under way at once.
-    private readonly bool[] _isOpen = new bool[cluster.Groups.Count];
-    private NodeSet _open;
+    // The matters in which two opposite orders were under way at once.
+    private readonly HashSet<(OperatorAction Kind, int Subject)> _open = [];
+    private readonly NodeSet[] _banned = new NodeSet[cluster.Groups.Count];
+    private readonly Dictionary<string, int> _attributeChanges = [];
     private OperatorState _state = OperatorState.Initial;
     private NodeSet _everStandby;
+
+    /// <summary>The ticket of each grant whose step has not ended.</summary>
+    public List<string> Grants { get; } = [];
+
+    /// <summary>Orders with the same matter can undo each other.</summary>
+    public static (OperatorAction Kind, int Subject) MatterOf(OperatorAction action, NodeId node, int subject)
+    {
+        var kind = OperatorActionKind.Of(action == OperatorAction.Ban ? OperatorAction.Move : action);
+        return (kind.Undoes, kind.Subject == OperatorSubject.Node ? node.Index : subject);
+    }
 
     /// <param name="overtakes">
     /// An earlier order about the same thing, through another node, has yet to be answered: either may come last.
@@ -26,9 +37,10 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null) return;
         var isAboutNode = kind.Subject == OperatorSubject.Node;
-        if (!isAboutNode) _isOpen[subject] = overtakes;
-        else if (overtakes) _open += node;
-        else _open -= node;
+        if (overtakes) _open.Add(MatterOf(action, node, subject));
+        else _open.Remove(MatterOf(action, node, subject));
+        if (action == OperatorAction.Ban) _banned[subject] += node;
+        if (action == OperatorAction.Unmove && !overtakes) _banned[subject] = NodeSet.Empty;
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
         _state = _state.After(0, action, node, group);
         // Nothing can be demanded either of what is left alone.
@@ -44,8 +56,21 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     /// lost together with its node, before an operator was answered: with clones that shows on each single node.
     /// </summary>
     public bool MayBeStandby(NodeId node) =>
-        (_state.Emptied | _state.Maintenance | _open).Contains(node)
+        (_state.Emptied | _state.Maintenance).Contains(node) || _open.Contains((OperatorAction.Standby, node.Index))
+        || _open.Contains((OperatorAction.Maintenance, node.Index)) || _open.Contains((OperatorAction.Lock, node.Index))
         || ((cluster.Quorum.TwoNode || _isEachNodeNeeded) && _everStandby.Contains(node));
 
-    public bool IsWanted(int group) => _isWanted[group] && !_isOpen[group];
+    public bool IsWanted(int group) => _isWanted[group]
+        && !_open.Contains((OperatorAction.Disable, group)) && !_open.Contains((OperatorAction.Unmanage, group));
+
+    /// <summary>A ban with a lifetime counts until <c>unmove</c> too: the coordinator's clock ends it.</summary>
+    public bool MayBeBanned(int resource, NodeId node) =>
+        _banned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
+
+    /// <summary>An attribute or ticket is to change. The result tells whether that is still the last wish.</summary>
+    public Func<bool> NoteChangeOf(string key)
+    {
+        var number = _attributeChanges[key] = _attributeChanges.GetValueOrDefault(key) + 1;
+        return () => _attributeChanges[key] == number;
+    }
 }

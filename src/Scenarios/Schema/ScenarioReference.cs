@@ -118,6 +118,9 @@ public static class ScenarioReference
         ChaosNeeds.NoWatchdog => "no watchdog as a fencing device",
         ChaosNeeds.Resources => "a resource",
         ChaosNeeds.Networks => "two networks",
+        ChaosNeeds.ManagedGroups => "an enabled, managed resource",
+        ChaosNeeds.Tickets => "a ticket",
+        ChaosNeeds.HealthReports => "a resource that takes reports",
         _ => "",
     };
 }

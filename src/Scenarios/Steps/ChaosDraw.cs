@@ -18,6 +18,12 @@ public sealed class ChaosDraw(ClusterConfiguration cluster, Func<long, long> bel
 
     public int Group => (int)below(cluster.Groups.Count);
 
+    /// <summary>One that <c>enable</c> and <c>manage</c> leave as the configuration has it.</summary>
+    internal int ManagedGroup =>
+        OneOf<int>([.. from each in cluster.Groups where each.Started && each.IsLookedAfter select each.Index]);
+
+    internal string Ticket => cluster.Tickets[(int)below(cluster.Tickets.Count)].Ticket;
+
     public bool CoinFlip => below(2) == 0;
 
     /// <summary>Mostly any one that is up; at times the one that matters most, or nearly half of all.</summary>

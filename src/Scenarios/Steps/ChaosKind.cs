@@ -23,6 +23,17 @@ public sealed record ChaosKind(
     /// <summary>A swarm draws it only if its <c>mix</c> names it.</summary>
     public bool IsOnRequest { get; init; }
 
+    /// <summary>An operator's command. It is on request, because released scenario files keep their mix.</summary>
+    /// <param name="isUndone">False for a command that leaves nothing to undo.</param>
+    internal static ChaosKind OfCommand(
+        string name, string meaning, ChaosNeeds needs, Func<Verb, bool> isOfKind, Func<ChaosDraw, Verb> make,
+        bool isUndone = true) =>
+        new(name, $"{meaning} On request only.", isUndone ? 3 : 1, needs, true, isOfKind,
+            draw => new(make(draw), isUndone ? draw.Lasts(500, 20_000) : null))
+        {
+            IsOnRequest = true,
+        };
+
     public bool CanHappenIn(ClusterConfiguration cluster) => Needs switch
     {
         ChaosNeeds.TwoNodes => cluster.AllNodes.Count > 1,
@@ -30,6 +41,9 @@ public sealed record ChaosKind(
         ChaosNeeds.NoWatchdog => !cluster.Fencing.Any(device => device.IsWatchdog),
         ChaosNeeds.Resources => cluster.Resources.Count > 0,
         ChaosNeeds.Networks => cluster.Networks.Count > 1 && cluster.AllNodes.Count > 1,
+        ChaosNeeds.ManagedGroups => cluster.Groups.Any(group => group.Started && group.IsLookedAfter),
+        ChaosNeeds.Tickets => cluster.Tickets.Count > 0,
+        ChaosNeeds.HealthReports => cluster.Resources.Any(resource => resource.Watch.TakesReports),
         _ => true,
     };
 }
@@ -45,6 +59,11 @@ public enum ChaosNeeds
     NoWatchdog,
     Resources,
     Networks,
+
+    /// <summary>A group that is neither disabled nor unmanaged by the configuration.</summary>
+    ManagedGroups,
+    Tickets,
+    HealthReports,
 }
 
 /// <summary>A drawn fault: an ordinary verb, and how long until it is undone; null if it undoes itself.</summary>

@@ -15,6 +15,9 @@ internal sealed class ReadContext(
 
     public ConditionNames Names => names;
 
+    /// <summary>What is wrong with a command that edits the cluster file; null if nothing is.</summary>
+    public required Func<string, string?> CheckEdit { get; init; }
+
     public void Error(Place place, string code, string message) => values.Diagnostics.Error(place, code, message);
 
     /// <summary>Index of a step that is named by its id, or -1 with a complaint.</summary>

@@ -21,8 +21,11 @@ public sealed class FencingHistory(int nodes)
 
     public int AttemptsOn(NodeId target) => _attempts[target.Index];
 
-    /// <summary>A device said that it is off, and it has not had power since.</summary>
+    /// <summary>A device or an operator said that it is off, and it has not had power since.</summary>
     public bool IsConfirmed(NodeId target) => _confirmed.Contains(target);
+
+    /// <summary>An operator says that the node is off, and it is.</summary>
+    internal void Confirm(NodeId target) => _confirmed += target;
 
     public void Add(FencingEntry entry)
     {

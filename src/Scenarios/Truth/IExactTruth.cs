@@ -49,6 +49,9 @@ public interface IExactTruth : IProgramTruth
     /// <summary>The nodes from which an order of an operator, at any time so far, may take the group.</summary>
     NodeSet OrderedOff(int group);
 
+    /// <summary>Whether an operator has ordered that the present incarnation of the node be fenced.</summary>
+    bool IsOrderedFenced(NodeId node) => false;
+
     /// <summary>How many times its daemon was started.</summary>
     int LifeOf(NodeId node);
 

@@ -78,6 +78,9 @@ public interface ITruth : IFacts
     /// </summary>
     bool MayBeStandby(NodeId node);
 
+    /// <summary>Whether an operator has banned the group of the resource from the node, until <c>unmove</c>.</summary>
+    bool MayBeBanned(int resource, NodeId node) => false;
+
     /// <summary>
     /// Is there nothing that keeps a resource from running on a node: no fault of its agent, and no action that failed
     /// in the present life of the node? Null where the world cannot know.

@@ -1,4 +1,6 @@
+using Ocf.Configuration;
 using Ocf.Groups;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
@@ -7,6 +9,7 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     : DirectVerb
 {
     private const string UsualValue = "yes";
+    private const string Health = "#health-disk";
 
     internal static VerbKind Word { get; } = new(
         "attribute", VerbFamily.Operator,
@@ -35,6 +38,12 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
         Read)
     {
         For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "attribute", "A node gets an attribute, if possible one that places resources.", ChaosNeeds.Nodes,
+                verb => verb is Attribute, Draw),
+        ],
     };
 
     public override Lasting Lasts => Lasting.UntilEnded;
@@ -62,13 +71,39 @@ public sealed record Attribute(NodeSelector Nodes, string Name, string Value, bo
     private void Set(IStage stage, string? value, string text)
     {
         var scope = IsTransient ? AttributeName.Transient : AttributeName.Permanent;
-        foreach (var node in Nodes.Named)
+        foreach (var node in stage.Targets(Nodes, $"attribute {Name}"))
         {
             var name = new AttributeName(scope, stage.Cluster.NameOf(node), Name);
             stage.Tell(Kind.Name, node, text);
-            stage.Acts.Command(node, new SetAttribute(name, value, Dampen));
+            var command = $"attribute {Name} {value ?? "--remove"} --node {name.Owner}";
+            var request = new AttributeRequest(stage, command, new SetAttribute(name, value, Dampen));
+            if (value is null) request.Insist(node);
+            else request.GiveOnce(node);
         }
     }
+
+    private static Attribute Draw(ChaosDraw draw)
+    {
+        var cluster = draw.Cluster;
+        // The cluster sets the other names itself.
+        var names = cluster.Locations.SelectMany(each => each.Rules).SelectMany(NamesIn)
+            .Concat(cluster.Colocations.Select(each => each.NodeAttribute))
+            .OfType<string>().Where(name => !name.StartsWith('#') && name != "routers").ToList();
+        if (cluster.Properties.NodeHealthStrategy != NodeHealthStrategy.None || names.Count == 0) names.Add(Health);
+        var name = draw.OneOf<string>([.. names]);
+        var value = name == Health ? draw.OneOf("red", "yellow", "green") : draw.OneOf("0", "2", "100");
+        // A dampened removal is lost with its node, which only an attribute that ends with the boot can afford.
+        var isTransient = draw.CoinFlip;
+        var dampen = TimeSpan.FromSeconds(isTransient ? draw.OneOf(0, 0, 1) : 0);
+        return new Attribute(draw.Node, name, value, isTransient, dampen);
+    }
+
+    private static IEnumerable<string?> NamesIn(Rule rule) =>
+    [
+        rule.ScoreAttribute,
+        .. rule.Conditions.OfType<AttributeCondition>().Select(each => each.Attribute),
+        .. rule.Conditions.OfType<NestedCondition>().SelectMany(each => NamesIn(each.Rule)),
+    ];
 
     private static Attribute? Read(VerbReading reading, YamlNode value)
     {

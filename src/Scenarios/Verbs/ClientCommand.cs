@@ -51,8 +51,9 @@ public sealed record GiveCommand(ClientCommand Command, NodeSelector Nodes) : Di
 
     internal override Action Do(IStage stage)
     {
-        foreach (var node in Nodes.Named)
+        foreach (var node in stage.Targets(Nodes, Kind.Name))
         {
+            if (!stage.IsReachable(node, Kind.Name)) continue;
             stage.Tell(Kind.Name, node, Command.Told);
             stage.Acts.Command(node, Command.Message);
         }

@@ -17,7 +17,7 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
     internal static VerbKind Word { get; } = new(
         "config", VerbFamily.Operator,
         """
-        description: "An operator's command at run time: one of these keys."
+        description: "An operator's command at run time: one of these keys. Only disable and enable take for."
         type: object
         additionalProperties: false
         properties:
@@ -37,7 +37,21 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         examples:
           - {disable: vip}
         """,
-        Read);
+        Read)
+    {
+        For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "disable", "An operator disables a resource.", ChaosNeeds.ManagedGroups,
+                verb => verb is Config { Change: ConfigChange.Disable },
+                draw => new Config(ConfigChange.Disable, draw.ManagedGroup)),
+            KindOf("cleanup", "An operator clears the failures of a resource.", ConfigChange.Cleanup),
+            KindOf("refresh", "An operator has a resource probed on every node.", ConfigChange.Refresh),
+            KindOf("reload", "An operator reloads a resource.", ConfigChange.Reload),
+            KindOf("restart-resource", "An operator restarts a resource.", ConfigChange.Restart),
+        ],
+    };
 
     public override VerbKind Kind => Word;
 
@@ -60,8 +74,14 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
         };
         stage.Tell(kind, null, text);
         stage.Acts.Command(action, default, Subject);
-        return Nothing;
+        if (IsAboutResource(Change)) return Nothing;
+        var opposite = Change == ConfigChange.Disable ? ConfigChange.Enable : ConfigChange.Disable;
+        return () => new Config(opposite, Subject).Do(stage);
     }
+
+    private static ChaosKind KindOf(string name, string meaning, ConfigChange change) => ChaosKind.OfCommand(
+        name, meaning, ChaosNeeds.Resources, verb => verb is Config config && config.Change == change,
+        draw => new Config(change, draw.Resource), isUndone: false);
 
     private string SubjectIn(ClusterConfiguration cluster) =>
         IsAboutResource(Change) ? cluster.Resources[Subject].Id : cluster.Groups[Subject].Id;
@@ -82,6 +102,8 @@ public sealed record Config(ConfigChange Change, int Subject) : DirectVerb
             return null;
         }
 
+        if (reading.For is not null && key.Value is not ("disable" or "enable"))
+            reading.Error(key.Place, Codes.Contradiction, $"'{key.Value}' cannot be undone, so it takes no 'for'");
         foreach (var (word, change) in Changes)
             if (word == key.Value)
                 return (IsAboutResource(change) ? reading.Resource(about) : reading.Group(about)) is { } subject

@@ -5,22 +5,34 @@ namespace Ocf.Scenarios;
 /// <summary>An operator gives the cluster a ticket, for as long as <see cref="Step.For"/> says.</summary>
 public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 {
+    /// <summary>The step names no node.</summary>
+    internal static NodeSelector Anywhere { get; } = new([]);
+
     internal static VerbKind Word { get; } = new(
         "grant", VerbFamily.Operator,
         """
         description: An operator grants the cluster a ticket, and takes it back at the end of for.
         type: object
-        required: [ticket, node]
+        required: [ticket]
         additionalProperties: false
         properties:
           ticket: {$ref: "#/definitions/id", description: The ticket.}
-          node: {$ref: "#/definitions/nodes", description: The node at which the operator is.}
+          node:
+            $ref: "#/definitions/nodes"
+            description: >-
+              The node at which the operator tries once. Without it the operator retries at nodes with quorum.
         examples:
           - {ticket: site-a, node: n1}
         """,
-        Read)
+        (reading, value) => reading.Mapping(value) is { } given ? Read(reading, given) : null)
     {
         For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "grant", "An operator grants a ticket, and later revokes it.", ChaosNeeds.Tickets,
+                verb => verb is Grant, draw => new Grant(draw.Ticket, Anywhere)),
+        ],
     };
 
     public override VerbKind Kind => Word;
@@ -29,31 +41,61 @@ public sealed record Grant(string Ticket, NodeSelector Nodes) : DirectVerb
 
     internal override IReadOnlyList<Act> Needs => [Act.Command];
 
-    internal override YamlNode Write(StepWriter steps) =>
-        new MappingBuilder().Add("ticket", Ticket).Add("node", steps.Nodes.Write(Nodes)).Mapping;
+    public override bool IsEndedBy(Verb later) => later is Revoke revoke && revoke.Of.Ticket == Ticket;
 
-    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+    private bool IsAnywhere => ReferenceEquals(Nodes, Anywhere);
+
+    internal override YamlNode Write(StepWriter steps) => Describe(steps).Mapping;
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [Resolve(choose)];
 
     internal override Action Do(IStage stage)
     {
-        Say(stage, AttributeName.Granted, $"grants the ticket {Ticket}");
-        return () => Say(stage, null, $"revokes the ticket {Ticket}");
+        stage.Acts.Wishes.Grants.Add(Ticket);
+        Set(stage, AttributeName.Granted);
+        return () =>
+        {
+            stage.Acts.Wishes.Grants.Remove(Ticket);
+            // The grant of a swarm must not take away the ticket that another step has granted for longer.
+            if (!IsAnywhere || !stage.Acts.Wishes.Grants.Contains(Ticket)) Set(stage, null);
+        };
     }
 
-    private void Say(IStage stage, string? state, string text)
+    internal MappingBuilder Describe(StepWriter steps) =>
+        new MappingBuilder().Add("ticket", Ticket).Add("node", IsAnywhere ? null : steps.Nodes.Write(Nodes));
+
+    internal Grant Resolve(NodeChooser choose) => IsAnywhere ? this : this with { Nodes = choose.Up(Nodes) };
+
+    /// <param name="state">Null revokes the ticket.</param>
+    internal void Set(IStage stage, string? state)
     {
-        foreach (var node in Nodes.Named)
+        var (command, text) = state switch
+        {
+            null => ($"ticket revoke {Ticket}", $"revokes the ticket {Ticket}"),
+            AttributeName.Granted => ($"ticket grant {Ticket}", $"grants the ticket {Ticket}"),
+            _ => ($"ticket standby {Ticket}", $"puts the ticket {Ticket} in standby"),
+        };
+        var request = new AttributeRequest(
+            stage, command, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
+        if (IsAnywhere)
+        {
+            stage.Tell(Kind.Name, null, $"an operator {text}");
+            request.Insist();
+            return;
+        }
+
+        foreach (var node in stage.Targets(Nodes, command))
         {
             stage.Tell(Kind.Name, node, text);
-            stage.Acts.Command(node, new SetAttribute(AttributeName.Ticket(Ticket), state, TimeSpan.Zero));
+            request.GiveOnce(node);
         }
     }
 
-    private static Grant? Read(VerbReading reading, YamlNode value)
+    /// <summary>Takes <c>ticket</c> and <c>node</c>, as the last keys of the mapping.</summary>
+    internal static Grant? Read(VerbReading reading, MappingReader given)
     {
-        if (reading.Mapping(value) is not { } given) return null;
         var ticket = reading.Values.Scalar(given.Require("ticket"), "'ticket'")?.Value;
-        var nodes = reading.Nodes(given.Require("node"), "'node'");
+        var nodes = given.Take("node") is { } node ? reading.Nodes(node, "'node'") : Anywhere;
         given.Finish();
         return nodes is not null && ticket is not null ? new Grant(ticket, nodes) : null;
     }

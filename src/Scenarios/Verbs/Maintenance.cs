@@ -16,6 +16,12 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
         (reading, value) => reading.Nodes(value) is { } nodes ? new Maintenance(nodes) : null)
     {
         For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "maintenance", "An operator puts a node under maintenance.", ChaosNeeds.Nodes,
+                verb => verb is Maintenance, draw => new Maintenance(draw.Node)),
+        ],
     };
 
     public override VerbKind Kind => Word;
@@ -24,6 +30,8 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
 
     internal override IReadOnlyList<Act> Needs => [Act.Command];
 
+    public override bool IsEndedBy(Verb later) => later is Unmaintenance;
+
     internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Maintenance(choose.Up(Nodes))];
@@ -31,6 +39,6 @@ public sealed record Maintenance(NodeSelector Nodes) : DirectVerb
     internal override Action Do(IStage stage)
     {
         stage.Command(Nodes, OperatorAction.Maintenance, Word.Name, "is under maintenance");
-        return () => stage.Command(Nodes, OperatorAction.Unmaintenance, Word.Name, "is looked after again");
+        return () => new Unmaintenance(Nodes).Do(stage);
     }
 }

@@ -55,6 +55,9 @@ internal sealed class MixReader(VerbReading reading)
         ChaosNeeds.NoWatchdog => "a watchdog in the place of a power switch",
         ChaosNeeds.Resources => "no resource",
         ChaosNeeds.Networks => "one network or one node only",
+        ChaosNeeds.ManagedGroups => "no resource that is enabled and managed",
+        ChaosNeeds.Tickets => "no constraint with a ticket",
+        ChaosNeeds.HealthReports => "no resource that takes health reports",
         _ => "one node only",
     };
 }

@@ -61,7 +61,7 @@ public sealed record Move(int Group, NodeSelector To, TimeSpan Lifetime = defaul
 
     internal override Action Do(IStage stage)
     {
-        if (To.Named.IsEmpty) return Nothing;
+        if (stage.Targets(To, $"move {stage.Cluster.Groups[Group].Id}").IsEmpty) return Nothing;
         var to = To.Named.Lowest;
         stage.Tell("move", to, $"is preferred for {stage.Cluster.Groups[Group].Id}");
         stage.Acts.Command(OperatorAction.Move, to, Group, Lifetime);

@@ -60,7 +60,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
 
     public override VerbKind Kind => Word;
 
-    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+    internal override IReadOnlyList<Act> Needs => [Change.Absent.IsEmpty ? Act.Reconfigure : Act.RemoveNode];
 
     internal override YamlNode Write(StepWriter steps)
     {
@@ -81,11 +81,11 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     internal override Action Do(IStage stage)
     {
         stage.Tell(Kind.Name, null, "an operator applies another cluster file");
-        stage.Acts.Reconfigure(Change);
+        if (stage.IsRefused("config apply", stage.Acts.Editor.Apply(Change))) return Nothing;
         return () =>
         {
             stage.Tell(Kind.Name, null, "an operator applies the first cluster file again");
-            stage.Acts.Reconfigure(new ClusterChange());
+            stage.Acts.Editor.Apply(new ClusterChange());
         };
     }
 

@@ -45,5 +45,16 @@ public static class StandardVerbs
         Stop.Word,
         Attribute.Word,
         Reconfigure.Word,
-        FailNetwork.Word);
+        FailNetwork.Word,
+        Ban.Word,
+        Manage.Word,
+        Unmaintenance.Word,
+        UnlockNode.Word,
+        LeaveCluster.Word,
+        Revoke.Word,
+        FenceByOperator.Word,
+        FenceConfirm.Word,
+        HealthReport.Word,
+        MaintenanceMode.Word,
+        EditCluster.Word);
 }

@@ -19,6 +19,12 @@ public sealed record Unmanage(int Group) : DirectVerb
         (reading, value) => reading.Group(value) is { } group ? new Unmanage(group) : null)
     {
         For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "unmanage", "An operator unmanages a resource.", ChaosNeeds.ManagedGroups,
+                verb => verb is Unmanage, draw => new Unmanage(draw.ManagedGroup)),
+        ],
     };
 
     public override VerbKind Kind => Word;
@@ -27,17 +33,14 @@ public sealed record Unmanage(int Group) : DirectVerb
 
     internal override IReadOnlyList<Act> Needs => [Act.Command];
 
+    public override bool IsEndedBy(Verb later) => later is Manage manage && manage.Group == Group;
+
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(steps.Cluster.Groups[Group].Id);
 
     internal override Action Do(IStage stage)
     {
-        Say(stage, OperatorAction.Unmanage, "is unmanaged");
-        return () => Say(stage, OperatorAction.Manage, "is managed again");
-    }
-
-    private void Say(IStage stage, OperatorAction action, string text)
-    {
-        stage.Tell("unmanage", null, $"{stage.Cluster.Groups[Group].Id} {text}");
-        stage.Acts.Command(action, default, Group);
+        stage.Tell(Word.Name, null, $"{stage.Cluster.Groups[Group].Id} is unmanaged");
+        stage.Acts.Command(OperatorAction.Unmanage, default, Group);
+        return () => new Manage(Group).Do(stage);
     }
 }

@@ -9,7 +9,7 @@ public sealed record Unmove(int Group) : DirectVerb
     internal static VerbKind Word { get; } = new(
         "unmove", VerbFamily.Operator,
         """
-        description: An operator withdraws a move. The scores decide again where the resource runs.
+        description: An operator withdraws the move and the bans of a resource. The scores decide again.
         $ref: "#/definitions/id"
         examples:
           - vip

@@ -20,6 +20,7 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
 
     // The groups that this operator has disabled.
     private readonly SortedSet<int> _disabled = [];
+    private ClusterConfiguration _edited = world.Edited[0];
     private ClusterChange? _wanted;
     private bool _isAtWork;
 
@@ -31,8 +32,13 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
 
     private ulong Newest => (ulong)world.Files.Count - 1;
 
-    public void Apply(ClusterChange change)
+    /// <summary>Whether the group is removed, or is being stopped for that.</summary>
+    public bool Removes(int group) => _disabled.Contains(group);
+
+    public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
+        _edited = edited;
+        if (_wanted is not null) world.Tell(null, CommandStory.Superseded("config apply"));
         if (change is { Absent.IsEmpty: false, Removed: null } && world.Nodes.All(node => node.Steps == 0))
         {
             Install(change);
@@ -119,10 +125,10 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
     private void Begin(ClusterChange change)
     {
         _wanted = null;
-        var next = change.AppliedTo(world.Files[0]) with { Agreed = new AgreedText(Newest + 1, "a cluster file") };
+        var next = change.AppliedTo(_edited) with { Agreed = new AgreedText(Newest + 1, "a cluster file") };
         if (!next.Quorum.TwoNode && VoteChange.CanSplit(world.Files[^1], next))
         {
-            world.Tell(null, new Told("reconfigure", "the change is refused: two halves could have quorum at once"));
+            world.Tell(null, CommandStory.NoEffect("config apply", "two halves could have quorum at once"));
             return;
         }
 
@@ -136,7 +142,9 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
         if (change.Preferred is var (preferred, node)) world.Truth.Orders.Add(OperatorAction.Move, node, preferred);
         var last = world.Files[^1].AllNodes;
         foreach (var added in next.AllNodes - last) StartWith(next, world.Nodes[added.Index]);
+        world.Truth.Orders.Add(world.Edited[^1], _edited);
         world.Files.Add(next);
+        world.Edited.Add(_edited);
         if (!next.AllNodes.Contains(last)) DismissAgain(last - next.AllNodes, Newest);
         _isWriting = true;
     }

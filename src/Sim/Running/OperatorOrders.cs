@@ -1,5 +1,6 @@
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -15,50 +16,95 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
 
     public void Give(OperatorAction action, NodeId node, int subject = 0, TimeSpan lifetime = default)
     {
-        var kind = OperatorActionKind.Of(action);
-        NodeId? first = kind.Subject == OperatorSubject.Node ? node : null;
-        var about = (kind.Undoes, first?.Index ?? subject);
+        var about = OperatorWishes.MatterOf(action, node, subject);
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
-        matter.Open.RemoveAll(given => given.IsLost || given.Outcome is not null);
+        matter.Open.RemoveAll(given => given.IsOver);
         facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0);
         var until = lifetime == default ? 0 : world.Nodes[node.Index].Date + (long)Math.Ceiling(lifetime.TotalSeconds);
-        Give(new OperatorCommand(action, node, subject) { Until = until }, first, matter, ++matter.Turn);
+        var order = new Order(new OperatorCommand(action, node, subject) { Until = until }, matter);
+        foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))
+        {
+            matter.Wanted.Remove(earlier);
+            if (earlier.Last is null) world.Tell(null, CommandStory.Superseded(TextOf(earlier)));
+        }
+
+        matter.Wanted.Add(order);
+        if (FindListener(order.Command) is null) world.Tell(null, CommandStory.Waits(TextOf(order)));
+        Give(order);
     }
 
     /// <summary>Whether the last order to disable or enable the group is known to be done.</summary>
     public bool IsSwitched(int group) =>
         _matters[(OperatorAction.Disable, group)].Open is [.., { Outcome: OperatorOutcome.Done }];
 
-    private void Give(OperatorCommand order, NodeId? first, Matter matter, int turn) => script.When(
-        () => matter.Turn != turn || FindListener(first) is not null,
+    /// <summary>Bans add up, and only <c>unmove</c> ends them: a move does not do the work of either.</summary>
+    private static bool Supersedes(OperatorCommand later, OperatorCommand earlier) => later.Action switch
+    {
+        OperatorAction.Ban => earlier.Action == OperatorAction.Ban && earlier.Node == later.Node,
+        OperatorAction.Move => earlier.Action == OperatorAction.Move,
+        _ => true,
+    };
+
+    private void Give(Order order) => script.When(
+        () => !order.IsWanted || FindListener(order.Command) is not null,
         () =>
         {
-            if (matter.Turn != turn || FindListener(first) is not { } listener) return;
-            var given = world.Operators.Give(listener, order.Action, order.Node, order.Resource, order.Until);
+            var (command, matter) = (order.Command, order.Matter);
+            if (!order.IsWanted || FindListener(command) is not { } listener) return;
+            var overtaken = matter.Open.FindAll(each => !each.IsOver && each.Listener != listener);
+            var given = world.Operators.Give(listener, command.Action, command.Node, command.Resource, command.Until);
+            (given.IsRetry, order.Last) = (order.Last is not null, given);
             matter.Open.Add(given);
-            script.When(
-                () => matter.Turn != turn || given.IsLost || !listener.IsWell || given.Outcome is not null,
-                () =>
-                {
-                    if (matter.Turn != turn || given.Outcome == OperatorOutcome.Done) return;
-                    script.After(Pause, () => Give(order, first, matter, turn));
-                });
+            overtaken.RemoveAll(each => each.Command == given.Command);
+            foreach (var each in overtaken) each.IsAwaited = given.IsAwaited = true;
+            script.When(() => !order.IsWanted || given.IsOver || !listener.IsWell, () =>
+            {
+                if (!order.IsWanted || !ReferenceEquals(order.Last, given)) return;
+                if (given.Outcome != OperatorOutcome.Done) script.After(Pause, () => Repeat(order));
+                // What another node still holds may take effect later, and would undo this order.
+                else if (overtaken.Count > 0)
+                    script.When(() => overtaken.All(each => each.IsOver), () => Repeat(order));
+                else if (matter.Wanted[^1] == order)
+                    facts.Wishes.Add(command.Action, command.Node, command.Resource, overtakes: false);
+            });
         });
 
-    private SimNode? FindListener(NodeId? first)
+    /// <summary>A late <c>unmove</c> also ends the moves and bans that followed it.</summary>
+    private void Repeat(Order order)
     {
-        if (first is { } node && world.Nodes[node.Index].IsWell) return world.Nodes[node.Index];
+        var count = order.Command.Action == OperatorAction.Unmove ? int.MaxValue : 1;
+        foreach (var each in order.Matter.Wanted.SkipWhile(each => each != order).Take(count).ToArray()) Give(each);
+    }
+
+    private string TextOf(Order order) => CommandStory.TextOf(order.Command, world.Configuration);
+
+    private SimNode? FindListener(OperatorCommand command)
+    {
+        var isAboutNode = OperatorActionKind.Of(command.Action).Subject == OperatorSubject.Node;
+        if (isAboutNode && world.Nodes[command.Node.Index] is { IsWell: true } own) return own;
         foreach (var other in world.Nodes)
             if (other.IsWell && facts.Quorate(other.Id))
                 return other;
         return null;
     }
 
+    private sealed class Order(OperatorCommand command, Matter matter)
+    {
+        public OperatorCommand Command => command;
+
+        public Matter Matter => matter;
+
+        public bool IsWanted => matter.Wanted.Contains(this);
+
+        /// <summary>The last attempt; null before the first.</summary>
+        public GivenCommand? Last { get; set; }
+    }
+
     /// <summary>What orders may be about: whether a node is on standby, say.</summary>
     private sealed class Matter
     {
-        /// <summary>Orders so far; the last one counts.</summary>
-        public int Turn { get; set; }
+        /// <summary>The orders that no later one has superseded, the oldest first.</summary>
+        public List<Order> Wanted { get; } = [];
 
         /// <summary>Those that were not answered when the last one was given, and all since.</summary>
         public List<GivenCommand> Open { get; } = [];

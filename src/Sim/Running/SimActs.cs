@@ -8,9 +8,14 @@ namespace Ocf.Sim;
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
     private readonly OperatorOrders _orders = new(world, facts, script);
-    private ConfigurationOperator? _changes;
 
     public Cables Cables => world.Network.Cables;
+
+    public OperatorWishes Wishes => facts.Wishes;
+
+    public IClusterEditor Editor => field ??= new EditedCluster(world.Edited[0], Changes.Apply);
+
+    private ConfigurationOperator Changes => field ??= new ConfigurationOperator(world, _orders, script);
 
     public void Kill(NodeId node, string why) => Machine(node).StopDaemon(why);
 
@@ -100,6 +105,14 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
             return;
         }
 
+        // An enable would start what no node can stop once the file lacks it.
+        if (action is OperatorAction.Enable or OperatorAction.Disable && Changes.Removes(subject))
+        {
+            var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
+            world.Tell(null, CommandStory.NoEffect(command, "another operator removes it"));
+            return;
+        }
+
         _orders.Give(action, node, subject, lifetime);
     }
 
@@ -108,8 +121,13 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public void Upgrade(NodeId node) => Machine(node).Program.Installed = LevelRange.Ours;
 
-    public void Reconfigure(ClusterChange change) =>
-        (_changes ??= new ConfigurationOperator(world, _orders, script)).Apply(change);
+    public void Ask(NodeId node, ClientRequest request, Action<ClientAnswer?> then)
+    {
+        if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
+            NoteFencing(target, isConfirmation: fence.IsOff);
+        // The answer comes within a step of the node, which a verb must not disturb.
+        new SimCall(Machine(node), answer => script.After(0, () => then(answer))).Ask(request);
+    }
 
     public int LifeOf(NodeId node) => Machine(node).Life;
 
@@ -118,6 +136,19 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
     public bool HasBooted(NodeId node) => Machine(node).HasBooted;
 
     public bool IsStoreDamaged(NodeId node) => Machine(node).Disk.IsDamaged;
+
+    private void NoteFencing(NodeId target, bool isConfirmation)
+    {
+        world.Truth.Changed |= Aspect.Fencing;
+        if (isConfirmation)
+        {
+            if (!Machine(target).HasPower) world.Truth.Fencing.Confirm(target);
+            return;
+        }
+
+        world.Truth.Orders.Fenced.Add((target, LifeOf(target)));
+        world.Truth.Orders.Add(OperatorAction.Leave, target, 0);
+    }
 
     private SimNode Machine(NodeId node) => world.Nodes[node.Index];
 }

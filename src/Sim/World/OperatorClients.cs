@@ -61,7 +61,8 @@ internal sealed class OperatorClients(World world) : IWorldPart
 
         given.Outcome = answer.Outcome;
         Confirmed.OnAnswered(given);
-        if (answer.Outcome != OperatorOutcome.Done) world.Truth.Changed |= Aspect.Operators;
+        Tell(given, answer);
+        if (answer.Outcome != OperatorOutcome.Done || given.IsAwaited) world.Truth.Changed |= Aspect.Operators;
     }
 
     /// <summary>An answer may be overdue: the clock of the node decides, by which it was to answer.</summary>
@@ -95,6 +96,36 @@ internal sealed class OperatorClients(World world) : IWorldPart
         }
     }
 
+    /// <summary>Of the retries of a command the story has only the one that succeeds.</summary>
+    private void Tell(GivenCommand given, OperatorAnswer answer)
+    {
+        var (command, outcome, why, wasSoAlready) = answer;
+        var text = CommandStory.TextOf(command, world.Configuration);
+        var told = !given.IsRetry ? CommandStory.Of(text, outcome, why, wasSoAlready, Shortfall(command))
+            : outcome == OperatorOutcome.Done ? new Told("command", $"'{text}' is done after a retry")
+            : null;
+        if (told is not null) world.Tell(null, told);
+    }
+
+    private string? Shortfall(OperatorCommand command)
+    {
+        var about = OperatorActionKind.Of(command.Action).Subject;
+        if (about == OperatorSubject.Node) return null;
+        var resource = about == OperatorSubject.Resource
+            ? world.Configuration.Resources[command.Resource]
+            : world.Configuration.Groups[command.Resource].Members[0];
+        var active = world.Truth.Resource(resource.Index).ActiveOn;
+        return command.Action switch
+        {
+            OperatorAction.Move when !active.Contains(command.Node) => $"{resource.Id} does not run there",
+            OperatorAction.Ban when active.Contains(command.Node) => $"{resource.Id} still runs there",
+            OperatorAction.Disable when !active.IsEmpty => $"{resource.Id} still runs",
+            OperatorAction.Enable or OperatorAction.Restart or OperatorAction.Reload when active.IsEmpty =>
+                $"{resource.Id} does not run",
+            _ => null,
+        };
+    }
+
     /// <summary>The time for an answer begins when the node can hear the command, which a frozen node cannot.</summary>
     private void ExpectHearing(GivenCommand given)
     {
@@ -124,6 +155,13 @@ internal sealed record GivenCommand(OperatorCommand Command, SimNode Listener, i
 
     /// <summary>The daemon has ended: no answer will come.</summary>
     public bool IsLost => Listener.Life != Life;
+
+    public bool IsOver => IsLost || Outcome is not null;
+
+    public bool IsRetry { get; set; }
+
+    /// <summary>Its operator goes on as soon as it is answered.</summary>
+    public bool IsAwaited { get; set; }
 
     public bool WasHampered { get; set; }
 }

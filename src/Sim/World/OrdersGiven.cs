@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -10,7 +11,20 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
     private readonly NodeSet[] _off = new NodeSet[cluster.Groups.Count];
     private NodeSet _emptied;
 
+    /// <summary>The incarnations that operators wanted fenced.</summary>
+    public HashSet<(NodeId Node, int Life)> Fenced { get; } = [];
+
     public NodeSet Off(int group) => _off[group] | _emptied;
+
+    /// <summary>An edit of the configuration may move the groups whose place it bears on.</summary>
+    public void Add(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        foreach (var (one, other) in now.Groups.Zip(next.Groups))
+            if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
+                || one.Stickiness != other.Stickiness || !one.Scores.SequenceEqual(other.Scores)
+                || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next)))
+                _off[one.Index] = cluster.AllNodes;
+    }
 
     /// <param name="subject">The index of a group or of a resource, as the action has it.</param>
     public void Add(OperatorAction action, NodeId node, int subject)
@@ -33,4 +47,12 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
                 break;
         }
     }
+
+    private static IEnumerable<string> ConstraintsOn(ResourceGroup group, ClusterConfiguration file) =>
+    [
+        .. from each in file.Locations where each.Resources.Any(@group.Has) select each.Id,
+        .. from each in file.Tickets where @group.Has(each.Resource) select each.Id,
+        .. from each in file.Colocations where @group.Has(each.Dependent) || @group.Has(each.Primary) select each.Id,
+        .. Placers.OrdersBefore(group, file).Select(each => each.Id),
+    ];
 }

@@ -24,7 +24,7 @@ internal sealed class World : IHostObserver
         WorldOptions options,
         ITraceWindow? window = null)
     {
-        (Configuration, Files) = (configuration, [configuration]);
+        (Configuration, Files, Edited) = (configuration, [configuration], [configuration]);
         Locks = new LockLedger(configuration);
         _buildStack = buildStack;
         (Format, Records) = (format, new DecodedRecords(format));
@@ -42,7 +42,7 @@ internal sealed class World : IHostObserver
     }
 
     /// <summary>
-    /// That of the scenario, with the votes and timeouts that were agreed on last. The truth knows resources and
+    /// That of the scenario, with the edits, votes and timeouts agreed on last. The truth knows resources and
     /// devices by their index in it, whichever file a node runs.
     /// </summary>
     public ClusterConfiguration Configuration { get; private set; }
@@ -55,6 +55,9 @@ internal sealed class World : IHostObserver
 
     /// <summary>The cluster files of the run, by the number of their change.</summary>
     public List<ClusterConfiguration> Files { get; }
+
+    /// <summary>For each of the <see cref="Files"/>: the cluster of the scenario with the edits in that file.</summary>
+    public List<ClusterConfiguration> Edited { get; }
 
     public IWireFormat Format { get; }
 
@@ -123,7 +126,8 @@ internal sealed class World : IHostObserver
         (Added, Removed) = (Added | (Removed & agreed.AllNodes), Configuration.AllNodes - agreed.AllNodes);
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
-        Configuration = Configuration with { Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing };
+        var edited = Edited[(int)agreed.Agreed.Number];
+        Configuration = edited with { Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing };
     }
 
     /// <summary>The index in the truth of a resource that a node knows by another file.</summary>

@@ -129,6 +129,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutForGood(left, right);
 
+    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
+
     public bool IsWanted(int group) => Wishes.IsWanted(group);
 
     /// <summary>
@@ -159,6 +161,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public IReadOnlySet<string> OrdersDone => world.OrdersDone;
 
     public NodeSet OrderedOff(int group) => world.Truth.Orders.Off(group);
+
+    public bool IsOrderedFenced(NodeId node) => world.Truth.Orders.Fenced.Contains((node, LifeOf(node)));
 
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 

@@ -19,6 +19,26 @@ public sealed partial class RunCommandTests
     }
 
     [Fact]
+    public async Task The_story_is_that_of_the_first_seed_that_fails()
+    {
+        var folder = Directory.CreateTempSubdirectory("ocf-story");
+        var file = Path.Combine(folder.FullName, "rare.yaml");
+        File.WriteAllText(file, """
+            ocf: 1
+            name: rare
+            seeds: 1..40
+            cluster: {nodes: [n1], properties: {fencing-enabled: false}}
+            steps: [{at: 5s, chance: 10%, standby: n1}]
+            expect: {never: [{that: standby(n1)}]}
+            """);
+        var run = await ProgramRun.Of("sim", "run", file);
+        folder.Delete(recursive: true);
+        var seed = run.Output.Split("safety, seed ")[1].Split(' ')[0];
+        Assert.NotEqual("1", seed);
+        Assert.Contains("goes on standby", run.Output.Split($"What happened with seed {seed}\n")[1].Split("Claims")[0]);
+    }
+
+    [Fact]
     public async Task The_same_again_is_the_same_and_another_seed_is_not()
     {
         var one = await ProgramRun.Of("sim", "run", SplitBrain, "--seeds", "1..20", "--jobs", "1");

@@ -50,7 +50,7 @@ public sealed class ShrinkCommandTests : IDisposable
     public async Task Without_a_file_to_write_the_scenario_is_the_output()
     {
         var run = await ProgramRun.Of(
-            "sim", "shrink", Write("fragile.yaml", Fragile), "--seed", "1", "--runs", "20");
+            "sim", "shrink", Write("fragile.yaml", Fragile), "--seed", "1", "--runs", "5");
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.StartsWith("# Breaks", run.Output);
         Assert.Contains("the bound was reached", run.Error);

@@ -11,8 +11,13 @@ public sealed class LabVerbTests(ITestOutputHelper output)
     /// <summary>
     /// With 'upgrade' all nodes would begin with an earlier release; a test of its own does that. The example of
     /// 'chaos' leaves a part of the cluster broken, and at the end all of it is wanted. So does 'lock-node'.
+    /// Commands that need a cluster with quorum for several seconds are in <see cref="LabOperatorTests"/>.
     /// </summary>
-    private static readonly string[] NotAmongThem = ["upgrade", "chaos", "lock-node", "wait", "stop"];
+    private static readonly string[] NotAmongThem =
+    [
+        "upgrade", "chaos", "lock-node", "wait", "stop", "leave", "fence", "fence-confirm", "reconfigure", "edit",
+        "maintenance-mode",
+    ];
 
     [Fact]
     public async Task The_lab_does_every_verb_or_says_why_not()
@@ -29,7 +34,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
             steps.Add($"after: 1s, {lasts}{example}");
         }
 
-        Assert.InRange(steps.Count, 15, 30);
+        Assert.InRange(steps.Count, 15, 40);
         steps.Add("after: 1s, disk: {node: n2, how: replaced}");
         steps.Add("after: 1s, id: chaos, chaos: {for: 15s, mean-gap: 3s, mix: [crash, partition]}");
         // A node that is on again may still be cut off by an order that was given before.

@@ -46,7 +46,8 @@ public sealed class FaultKindTests
 
     private static IEnumerable<ChaosDeed> Draw(ChaosKind kind)
     {
-        var cluster = Sample.Read(Sample.Text(cluster: "networks: [lan, backup]")).Cluster;
+        var text = Sample.Text(cluster: "networks: [lan, backup]\n  constraints: [{ticket: vip needs site}]");
+        var cluster = Sample.Read(text.Replace("id: vip,", "id: vip, watch: {reports: true},")).Cluster;
         var state = 1UL;
         for (var i = 0; i < Draws; i++) yield return kind.Draw(new ChaosDraw(cluster, Below, Left));
 

@@ -51,6 +51,18 @@ public sealed class ScenarioWriterTests
         - {after: 1s, maintenance: [alice, bob], for: 9s}
         - {after: 1s, unmanage: web, for: 9s}
         - {after: 1s, grant: {ticket: site-a, node: any}, for: 9s}
+        - {after: 1s, ban: {resource: web, node: any, lifetime: 3s}, for: 9s}
+        - {after: 1s, manage: web}
+        - {after: 1s, unmaintenance: any}
+        - {after: 1s, lock-node: {node: bob, then-start: true}, for: 9s}
+        - {after: 1s, unlock-node: any}
+        - {after: 1s, leave: bob}
+        - {after: 1s, revoke: {ticket: site-a, standby: true}}
+        - {after: 1s, report: {resource: vip, node: any, health: failed-here}}
+        - {after: 1s, edit: property set batch-limit=1}
+        - {after: 1s, maintenance-mode: false}
+        - {after: 1s, fence: dc}
+        - {after: 1s, fence-confirm: {node: any, how: lie}}
         - {after: 1s, upgrade: any}
         - {after: 1s, reconfigure: {prefer: {resource: web, node: bob}, reversed: true, monitor: 1s}, for: 9s}
         - {after: 1s, reconfigure: {token: 3s, votes: [2, 1, 1]}}

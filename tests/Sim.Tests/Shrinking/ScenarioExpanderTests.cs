@@ -56,6 +56,17 @@ public sealed class ScenarioExpanderTests
           - {at: 216s, reconfigure: {prefer: {resource: vip, node: n2}, token: 2s}, for: 1s..2s}
           - {at: 220s, rolling: {nodes: [n2, n1], each: [{restart: {node: $node, down-for: 1s..2s}}]}}
           - {after: 1s..2s, wait: {until: "members == all", for: 1s}}
+          - {at: 270s, ban: {resource: vip, node: any}, for: 1s..2s}
+          - {at: 271s, manage: vip}
+          - {at: 272s, unmaintenance: any}
+          - {at: 273s, unlock-node: any}
+          - {at: 274s, revoke: {ticket: site-a, standby: true}, for: 1s..2s}
+          - {at: 275s, report: {resource: vip, node: any}}
+          - {at: 276s, edit: property set batch-limit=1, for: 1s..2s}
+          - {at: 277s, maintenance-mode: true, for: 1s..2s}
+          - {at: 278s, leave: any, for: 1s..2s}
+          - {at: 279s, fence: any, for: 1s..2s}
+          - {at: 280s, fence-confirm: {node: any, how: power-off}, for: 1s..2s}
           - {at: 300s, chaos: {mean-gap: 5s}, for: 10s}
           - {at: 400s, stop: {}}
         expect:

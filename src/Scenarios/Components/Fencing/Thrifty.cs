@@ -66,6 +66,7 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
             return $"{by} has {target} cut off again and again, though it was told that {target} is off";
         if (_heardOff[entry.By.Index].Contains(entry.Target)) _repeating[entry.By.Index] += entry.Target;
 
+        if (truth.IsOrderedFenced(entry.Target)) return null;
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
         if (fencesItself && !truth.Quorate(entry.By)) return null;
         if (!HasLasted(truth.WellSince(entry.Target)) || truth.HasFailedAction(entry.Target)) return null;

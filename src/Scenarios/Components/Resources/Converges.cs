@@ -265,7 +265,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     private bool MayRunOn(ResourceGroup group, NodeId node)
     {
         foreach (var member in group.Members)
-            if (truth.MayRun(member.Index, node) != true)
+            if (truth.MayRun(member.Index, node) != true || truth.MayBeBanned(member.Index, node))
                 return false;
         return true;
     }

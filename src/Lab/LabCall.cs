@@ -1,0 +1,25 @@
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>One request of a client to a real node, with its one answer.</summary>
+/// <param name="then">Gets null if no answer will come.</param>
+internal sealed class LabCall(Action<ClientAnswer?> then) : IProgram
+{
+    private IProgramLink? _link;
+
+    public void Ask(LabPrograms programs, NodeId node, ClientRequest request)
+    {
+        _link = programs.Connect(node, this);
+        _link.Ask(1, request);
+    }
+
+    public void Told(ClientAnswer answer, bool isLast)
+    {
+        _link?.Close();
+        then(answer);
+    }
+
+    public void Ended() => then(null);
+}

@@ -1,0 +1,80 @@
+using Ocf.Configuration;
+using Ocf.Real;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>
+/// An operator who runs <c>ocf config apply</c> at a node with quorum. As in the simulator, one change is made at a
+/// time, and of those that wait only the newest.
+/// </summary>
+internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
+{
+    private const string Command = "config apply";
+    private const int MaxAttempts = 10;
+
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(2);
+
+    private Wish? _wanted;
+    private bool _isAtWork;
+    private int? _removed;
+
+    public void Apply(ClusterConfiguration edited, ClusterChange change)
+    {
+        if (_wanted is { Attempts: 0 }) lab.Tell(null, CommandStory.Superseded(Command));
+        _wanted = new Wish(edited, change, 0);
+        if (!_isAtWork) GoOn();
+    }
+
+    private void GoOn()
+    {
+        _isAtWork = _wanted is not null;
+        if (_isAtWork) lab.Loop.When(() => FindSpeaker() is not null, Run);
+    }
+
+    private LabNode? FindSpeaker() => lab.Nodes.FirstOrDefault(
+        node => lab.Cluster.MemberNodes.Contains(node.Id) && lab.Truth.OwesAnswers(node.Id));
+
+    private void Run()
+    {
+        if (_wanted is not { } wish || FindSpeaker() is not { } speaker) return;
+        _wanted = null;
+        var file = Path.Combine(folder, "next.yaml");
+        File.WriteAllText(file, LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited)));
+        shell.Start(
+            $"exec {LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}",
+            result => lab.Loop.Post(() => OnEnded(wish, result)));
+    }
+
+    private void OnEnded(Wish wish, ChildResult result)
+    {
+        if (result is { End: ChildEnd.Exited, Code: 0 })
+        {
+            JudgeBy(wish);
+            lab.Tell(null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));
+            GoOn();
+            return;
+        }
+
+        var why = $"{LastLine(result.Output)}; {LastLine(result.Error)}";
+        var isRefused = result.Error.Contains("nothing was changed", StringComparison.Ordinal);
+        lab.Tell(null, isRefused ? CommandStory.NoEffect(Command, why) : CommandStory.InDoubt(Command, why));
+        if (wish.Attempts + 1 < MaxAttempts) _wanted ??= wish with { Attempts = wish.Attempts + 1 };
+        lab.Loop.After(RetryDelay, GoOn);
+    }
+
+    /// <summary>The truth keeps the indexes of the scenario, so a removed group counts as disabled.</summary>
+    private void JudgeBy(Wish wish)
+    {
+        lab.Cluster = (wish.Change with { Removed = null, IsReversed = false }).AppliedTo(wish.Edited);
+        if (_removed is { } back && lab.Cluster.Groups[back].Started)
+            lab.Truth.Wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
+        _removed = wish.Change.Removed;
+        if (_removed is { } gone) lab.Truth.Wishes.Add(OperatorAction.Disable, default, gone, overtakes: false);
+    }
+
+    private static string LastLine(string text) => text.Trim().Split('\n')[^1];
+
+    private sealed record Wish(ClusterConfiguration Edited, ClusterChange Change, int Attempts);
+}

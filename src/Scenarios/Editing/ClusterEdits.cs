@@ -1,0 +1,71 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The commands that edit a cluster file, applied to the cluster of a scenario.</summary>
+/// <param name="file">The cluster as a file has it.</param>
+internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping file)
+{
+    private const string Usage = "an edit is 'property set NAME=VALUE', 'constraint add CONSTRAINT', "
+        + "'constraint remove CONSTRAINT' or 'resource update ID SETTING'; 'reconfigure' deletes and creates resources";
+
+    private readonly List<string> _checked = [];
+
+    /// <summary>What is wrong with an edit, both alone and after those checked before; null if nothing is.</summary>
+    public string? Check(string command)
+    {
+        if (Apply([.. _checked, command], out var why) is null) Apply([command], out why);
+        else _checked.Add(command);
+        return why;
+    }
+
+    /// <summary>Null with a reason. Nodes, resources and devices keep their indexes.</summary>
+    /// <param name="commands">Each the arguments of <c>ocf</c>.</param>
+    public ClusterConfiguration? Apply(IReadOnlyList<string> commands, out string? why)
+    {
+        var edited = file.Put("plugins", null).Put("components", null);
+        foreach (var command in commands)
+            if ((why = Parse(command) is { } edit ? edit.Change(ref edited)?.Text : Usage) is not null)
+                return null;
+        var read = FileReader.Read(
+            YamlWriter.Write(edited), "",
+            (root, values) => values.Mapping(root, "the cluster") is { } mapping
+                ? new ClusterReader(values, []).Read(mapping, cluster.Name, addressesNeeded: false)?.Configuration
+                : null);
+        if (read.Value is not { } next)
+        {
+            why = read.Diagnostics.First(each => each.Severity == Severity.Error).Message;
+            return null;
+        }
+
+        why = Objection(cluster, next);
+        return why is null ? next with { Plugins = cluster.Plugins, Components = cluster.Components } : null;
+    }
+
+    private static FileEdit? Parse(string command) => command.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
+    {
+        ["property", "set", .. [_, ..] words] => new SetProperties(words),
+        ["constraint", "add", .. [_, ..] words] => new AddConstraint(words),
+        ["constraint", "remove", .. [_, ..] words] => new RemoveConstraint(words),
+        ["resource", "update", var id, .. [_, ..] words] => new UpdateResource(id, words),
+        _ => null,
+    };
+
+    /// <summary>The checkers could not follow these while some nodes have the change and others lack it.</summary>
+    private static string? Objection(ClusterConfiguration now, ClusterConfiguration next)
+    {
+        if (now.Properties.FencingEnabled != next.Properties.FencingEnabled)
+            return "'fencing-enabled' cannot change within a scenario; set it under 'cluster'";
+        if (!now.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
+            return "parameters and clone options cannot change within a scenario; 'config: {reload}' models the former";
+        return now.Groups.Select(CareOf).SequenceEqual(next.Groups.Select(CareOf))
+            ? null
+            : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
+    }
+
+    private static (string, CloneOptions?, string) IdentityOf(Resource resource) =>
+        (resource.Id, resource.CloneOptions, string.Join(' ', resource.Parameters));
+
+    private static (bool, bool) CareOf(ResourceGroup group) => (group.Started, group.IsLookedAfter);
+}

@@ -1,0 +1,13 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Changes the cluster file of a run. Each method returns why nothing is applied, or null.</summary>
+internal interface IClusterEditor
+{
+    /// <summary>Takes the place of the last change. The edits stay.</summary>
+    string? Apply(ClusterChange change);
+
+    /// <param name="edit">Arguments of <c>ocf</c>, such as <c>property set batch-limit=1</c>.</param>
+    string? Add(string edit);
+
+    string? Remove(string edit);
+}

@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the story says of an operator's command that did not simply take effect.</summary>
+internal static class CommandStory
+{
+    public static Told NoEffect(string command, string why) => new("no-effect", $"'{command}' has no effect: {why}");
+
+    public static Told InDoubt(string command, string why) =>
+        new("in-doubt", $"'{command}' is not known to be done: {why}");
+
+    public static Told Superseded(string command) =>
+        new("no-effect", $"an earlier '{command}' has no effect: a later command came before it could be given");
+
+    public static Told Waits(string command) =>
+        new("no-effect", $"'{command}' has no effect yet: no healthy node has quorum");
+
+    /// <summary>Null if the command did what it was to do.</summary>
+    /// <param name="shortfall">What is not as ordered, although the cluster has done all that it can.</param>
+    public static Told? Of(string command, OperatorOutcome outcome, string why, bool wasSoAlready, string? shortfall) =>
+        outcome == OperatorOutcome.Unknown ? InDoubt(command, why)
+        : outcome != OperatorOutcome.Done ? NoEffect(command, why)
+        : wasSoAlready ? NoEffect(command, "it was so already")
+        : shortfall is null ? null
+        : new Told("no-effect", $"'{command}' is done, but {shortfall}");
+
+    /// <summary>As an operator types it, such as <c>move vip bob</c>.</summary>
+    public static string TextOf(OperatorCommand command, ClusterConfiguration cluster)
+    {
+        var kind = OperatorActionKind.Of(command.Action);
+        return kind.Subject switch
+        {
+            OperatorSubject.Node => $"{kind.Word} {cluster.NameOf(command.Node)}",
+            OperatorSubject.Resource => $"{kind.Word} {cluster.Resources[command.Resource].Id}",
+            OperatorSubject.Group => $"{kind.Word} {cluster.Groups[command.Resource].Id}",
+            _ => $"{kind.Word} {cluster.Groups[command.Resource].Id} {cluster.NameOf(command.Node)}",
+        };
+    }
+}

@@ -1,0 +1,60 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>One change of a node attribute or ticket. It ends the retries of earlier changes of the same one.</summary>
+/// <param name="command">For the story.</param>
+internal sealed class AttributeRequest(IStage stage, string command, SetAttribute request)
+{
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
+    private readonly Func<bool> _isNewest = stage.Acts.Wishes.NoteChangeOf(request.Name.Key);
+    private Told? _lastTold;
+
+    public void GiveOnce(NodeId node)
+    {
+        if (stage.IsReachable(node, command)) stage.Acts.Ask(node, request, answer => Tell(node, answer));
+    }
+
+    /// <summary>Gives it to a node with quorum, again and again until it is committed.</summary>
+    /// <param name="first">The node that is asked whenever it is up.</param>
+    public void Insist(NodeId? first = null)
+    {
+        if (!_isNewest()) return;
+        var listener = first is { } own && stage.Facts.IsUp(own) ? own : stage.FindQuorate(_ => true);
+        if (listener is not { } node)
+        {
+            Tell(CommandStory.Waits(command));
+            stage.After(RetryDelay, () => Insist(first));
+            return;
+        }
+
+        stage.Acts.Ask(node, request, answer =>
+        {
+            Tell(node, answer);
+            if (answer is AttributeSet { Outcome: StateOutcome.Done or StateOutcome.Invalid }) return;
+            stage.After(RetryDelay, () => Insist(first));
+        });
+    }
+
+    private void Tell(NodeId node, ClientAnswer? answer)
+    {
+        var name = stage.Cluster.NameOf(node);
+        Tell((answer as AttributeSet)?.Outcome switch
+        {
+            StateOutcome.Done => null,
+            null => CommandStory.InDoubt(command, $"{name} ended before it answered"),
+            StateOutcome.Unknown => CommandStory.InDoubt(command, $"{name} could not commit it in time"),
+            StateOutcome.Unavailable when request.Name.Owner == name =>
+                CommandStory.InDoubt(command, $"{name} keeps it until it can be committed"),
+            StateOutcome.Unavailable => CommandStory.NoEffect(command, $"{name} reaches no quorum"),
+            var other => CommandStory.NoEffect(command, $"{name} answers '{other}'"),
+        });
+    }
+
+    private void Tell(Told? told)
+    {
+        if (told is not null && told != _lastTold) stage.Tell(null, _lastTold = told);
+    }
+}

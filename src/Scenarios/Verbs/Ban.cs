@@ -1,0 +1,66 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>An operator keeps a group off these nodes, until <see cref="Unmove"/>.</summary>
+internal sealed record Ban(int Group, NodeSelector Nodes, TimeSpan Lifetime) : DirectVerb
+{
+    internal static VerbKind Word { get; } = new(
+        "ban", VerbFamily.Operator,
+        """
+        description: >-
+          An operator keeps a resource or group off the nodes, until unmove. The end of for is an unmove.
+        type: object
+        required: [resource, node]
+        additionalProperties: false
+        properties:
+          resource: {$ref: "#/definitions/id", description: "A group, or a resource that belongs to no group."}
+          node: {$ref: "#/definitions/nodes", description: The nodes.}
+          lifetime:
+            $ref: "#/definitions/duration"
+            description: The cluster takes the ban back after this time, which counts in whole seconds.
+        examples:
+          - {resource: vip, node: n1}
+        """,
+        Read)
+    {
+        For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "ban", "An operator bans a resource from a node.", ChaosNeeds.Resources,
+                verb => verb is Ban, draw => new Ban(draw.Group, draw.Node, TimeSpan.FromSeconds(draw.OneOf(0, 0, 3)))),
+        ],
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => Lasting.UntilEnded;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Command];
+
+    public override bool IsEndedBy(Verb later) => later is Unmove unmove && unmove.Group == Group;
+
+    internal override YamlNode Write(StepWriter steps) =>
+        steps.Node(Nodes).Add("resource", steps.Cluster.Groups[Group].Id).AddTime("lifetime", Lifetime).Mapping;
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [this with { Nodes = choose.Up(Nodes) }];
+
+    internal override Action Do(IStage stage)
+    {
+        var id = stage.Cluster.Groups[Group].Id;
+        foreach (var node in stage.Targets(Nodes, $"ban {id}"))
+        {
+            stage.Tell(Word.Name, node, $"is banned for {id}");
+            stage.Acts.Command(OperatorAction.Ban, node, Group, Lifetime);
+        }
+
+        return Nodes.Named.IsEmpty ? Nothing : () => new Unmove(Group).Do(stage);
+    }
+
+    private static Verb? Read(VerbReading reading, YamlNode value) => reading.Mapped(value, (nodes, given) =>
+    {
+        var lifetime = reading.Values.Time(given.Take("lifetime"), "'lifetime'", TimeSpan.Zero);
+        return reading.Group(given.Require("resource")) is { } group ? new Ban(group, nodes, lifetime) : null;
+    });
+}

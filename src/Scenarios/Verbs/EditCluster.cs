@@ -1,0 +1,63 @@
+namespace Ocf.Scenarios;
+
+/// <summary>An <c>ocf</c> command that edits the cluster file, carried out by the code of that command.</summary>
+internal sealed record EditCluster(string Command) : DirectVerb
+{
+    internal static VerbKind Word { get; } = new(
+        "edit", VerbFamily.Operator,
+        """
+        description: >-
+          An operator edits the configuration with these arguments of ocf: property set, constraint add, constraint
+          remove or resource update. Edits add up, and the end of for takes one back.
+        type: string
+        examples:
+          - constraint add location vip avoids n1
+        """,
+        Read)
+    {
+        For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "edit", "An operator changes a property, a constraint or a resource.", ChaosNeeds.Resources,
+                verb => verb is EditCluster, Draw),
+        ],
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => Lasting.UntilEnded;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Command);
+
+    internal override Action Do(IStage stage)
+    {
+        stage.Tell(Word.Name, null, $"an operator runs '{Command}'");
+        if (stage.IsRefused(Command, stage.Acts.Editor.Add(Command))) return Nothing;
+        return () =>
+        {
+            stage.Tell(Word.Name, null, $"an operator takes back '{Command}'");
+            stage.IsRefused("config apply", stage.Acts.Editor.Remove(Command));
+        };
+    }
+
+    private static EditCluster Draw(ChaosDraw draw)
+    {
+        var (group, node) = (draw.Cluster.Groups[draw.Group], draw.OneOf<string>([.. draw.Cluster.Names]));
+        var property = draw.OneOf("stop-all-resources=true", "batch-limit=1", "node-action-limit=1");
+        // The file has no entry for one instance of a globally unique clone.
+        return new EditCluster(group.Instance is not null ? $"property set {property}" : draw.OneOf(
+            $"property set {property}",
+            $"constraint add location {group.Id} on {node} score={draw.OneOf("-INFINITY", "200")}",
+            $"resource update {group.Members[0].Id} op monitor timeout=30s"));
+    }
+
+    private static EditCluster? Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.Values.Scalar(value, "'edit'") is not { } command) return null;
+        if (reading.Context.CheckEdit(command.Value) is { } why) reading.Error(value.Place, Codes.BadCluster, why);
+        return new EditCluster(command.Value);
+    }
+}

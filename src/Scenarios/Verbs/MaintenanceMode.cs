@@ -1,0 +1,38 @@
+namespace Ocf.Scenarios;
+
+/// <summary><c>ocf property set maintenance-mode=true</c>, or <c>false</c>.</summary>
+internal sealed record MaintenanceMode(bool IsOn) : DirectVerb
+{
+    internal static VerbKind Word { get; } = new(
+        "maintenance-mode", VerbFamily.Operator,
+        """
+        description: An operator sets the property. While it is true, no resource is started, stopped or monitored.
+        type: boolean
+        examples:
+          - true
+        """,
+        (reading, value) => new MaintenanceMode(reading.Values.Flag(value, "'maintenance-mode'", true)))
+    {
+        For = UseOfFor.Allowed,
+        Faults =
+        [
+            ChaosKind.OfCommand(
+                "maintenance-mode", "An operator puts the whole cluster under maintenance.", ChaosNeeds.Nodes,
+                verb => verb is MaintenanceMode { IsOn: true }, _ => new MaintenanceMode(true)),
+        ],
+    };
+
+    public override VerbKind Kind => Word;
+
+    public override Lasting Lasts => IsOn ? Lasting.UntilEnded : Lasting.AtOnce;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+
+    private string Value => IsOn ? "true" : "false";
+
+    public override bool IsEndedBy(Verb later) => later is MaintenanceMode { IsOn: false };
+
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Value);
+
+    internal override Action Do(IStage stage) => new EditCluster($"property set maintenance-mode={Value}").Do(stage);
+}

@@ -1,0 +1,36 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The cluster file that operators want, in either world: that of the scenario, with the edits that are in force, and
+/// then with the last <see cref="ClusterChange"/>.
+/// </summary>
+/// <param name="apply">Has the world apply a change to an edited cluster.</param>
+internal sealed class EditedCluster(ClusterConfiguration first, Action<ClusterConfiguration, ClusterChange> apply)
+    : IClusterEditor
+{
+    private List<string> _edits = [];
+    private ClusterChange _change = new();
+
+    private ClusterEdits Edits => field ??= new ClusterEdits(first, SimulatedCluster.Tree(first));
+
+    public string? Apply(ClusterChange change) => TryApply(_edits, change);
+
+    public string? Add(string edit) => TryApply([.. _edits, edit], _change);
+
+    public string? Remove(string edit) =>
+        TryApply([.. _edits.Where((_, i) => i != _edits.LastIndexOf(edit))], _change);
+
+    private string? TryApply(List<string> edits, ClusterChange change)
+    {
+        string? why = null;
+        if ((edits.Count == 0 ? first : Edits.Apply(edits, out why)) is not { } edited) return why;
+        if ((change.Removed is { } group && !ClusterChange.CanRemove(edited, group))
+            || (!change.Absent.IsEmpty && edited.Locations.Count > 0))
+            return "a scenario cannot have an added constraint while a resource or node is removed";
+        (_edits, _change) = (edits, change);
+        apply(edited, change);
+        return null;
+    }
+}

@@ -1,0 +1,19 @@
+namespace Ocf.Tests;
+
+/// <summary>The commands of operators do on real nodes what the same scenario claims in the simulator.</summary>
+[Long]
+public sealed class LabOperatorTests(ITestOutputHelper output)
+{
+    [Theory]
+    [InlineData("an-operator-fences-a-node-and-confirms-another", "'fence confirm n1' is done")]
+    [InlineData("an-edit-outlives-a-new-cluster-file", "change 3 is in force")]
+    [InlineData("bans-tickets-and-reports-place-a-resource", "'ticket grant site' has no effect yet")]
+    public async Task The_claims_hold_for_real(string name, string line)
+    {
+        var scenario = LabRuns.Scenario($"../../../scenarios/operators/{name}.yaml");
+        using var run = await OcfProgram.RunAsync(300, "real", "run", scenario);
+        output.WriteLine(run.ToString());
+        Assert.Equal(0, await run.EndAsync(0));
+        Assert.Contains(line, run.Output);
+    }
+}
