@@ -22,7 +22,7 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
-        if (_wanted is { Attempts: 0 }) lab.Tell(null, CommandStory.Superseded(Command));
+        if (_wanted is { Attempts: 0 }) lab.Tell(null, CommandStory.FileReplaced);
         _wanted = new Wish(edited, change, 0);
         if (!_isAtWork) GoOn();
     }

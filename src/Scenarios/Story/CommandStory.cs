@@ -6,6 +6,9 @@ namespace Ocf.Scenarios;
 /// <summary>What the story says of an operator's command that did not simply take effect.</summary>
 internal static class CommandStory
 {
+    public static Told FileReplaced { get; } =
+        new("no-effect", "the cluster file that waited is skipped; this one has all edits that still stand");
+
     public static Told NoEffect(string command, string why) => new("no-effect", $"'{command}' has no effect: {why}");
 
     public static Told InDoubt(string command, string why) =>

@@ -38,7 +38,7 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
         _edited = edited;
-        if (_wanted is not null) world.Tell(null, CommandStory.Superseded("config apply"));
+        if (_wanted is not null) world.Tell(null, CommandStory.FileReplaced);
         if (change is { Absent.IsEmpty: false, Removed: null } && world.Nodes.All(node => node.Steps == 0))
         {
             Install(change);
