@@ -23,7 +23,8 @@ internal static class StandardExcuses
             verb => verb is FailDevice { How: DeviceFaultKind.Lie or DeviceFaultKind.WrongOutlet },
             promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
                 || promise == QuorumTestbed.OnePrimary || promise == FencingTestbed.Thrifty
-                || RestsOnState(promise))
+                || promise == ServicesTestbed.NoLostWrite || promise == ServicesTestbed.NoForbiddenStart
+                || promise == ServicesTestbed.NoNeedlessDemotion || RestsOnState(promise))
         {
             Name = "lying-fence-device",
         },
@@ -40,7 +41,8 @@ internal static class StandardExcuses
                 Action: AgentAction.Monitor,
                 ExitCode: NotRunning,
             },
-            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst)
+            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
+                || promise == ServicesTestbed.NoLostWrite)
         {
             Name = "lying-agent",
         },

@@ -24,6 +24,7 @@ public static class StandardTestbed
         QueuesTestbed.Slice,
         FencingTestbed.Slice,
         ResourcesTestbed.Slice,
+        ServicesTestbed.Slice,
         OperatorsTestbed.Slice,
         WorkloadsTestbed.Slice,
         StepsTestbed.Slice,

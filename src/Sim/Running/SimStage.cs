@@ -37,6 +37,7 @@ internal sealed class SimStage(
     {
         if (!decision.HitsNobody) world.Watcher.Coverage.CountFault(decision.Verb);
         foreach (var deed in decision.Deeds) deeds.Add(new Deed(Now, deed, decision.For, decision.Step));
+        if (!decision.HitsNobody) world.Truth.FaultChanged();
         excuse(decision.Verb);
     }
 

@@ -38,6 +38,11 @@ internal sealed class ConfirmedDecisions(World world)
             _inForce.Add((given.Command, view));
     }
 
+    /// <summary>Whether a command that undoes a decision about the group was given, and has no outcome yet.</summary>
+    public bool MayTakeEffect(OperatorAction action, int group) => _undoing.Exists(each =>
+        each.Command.Action == action && each.Command.Resource == group
+        && each.Outcome is not (OperatorOutcome.Done or OperatorOutcome.Refused));
+
     /// <summary>A node that is still in an earlier view cannot know of the order; fencing sees to that node.</summary>
     public void OnStart(NodeId node, int resource)
     {
@@ -72,7 +77,7 @@ internal sealed class ConfirmedDecisions(World world)
 
     private bool IsExcused(ClusterConfiguration cluster) =>
         cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-        || world.Nodes.Count(each => each.Disk.NumberIn(ulong.MaxValue) > 0) * 2 >= cluster.MemberNodes.Count;
+        || world.Truth.MayHaveLostState;
 
     private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
 }

@@ -15,6 +15,7 @@ internal sealed class PhysicalTruth
     private readonly ResourceTruth[] _promotions;
     private readonly PeerWord?[] _words;
     private readonly NodeSet[] _outdated;
+    private readonly SimDatabase?[] _databases;
 
     public PhysicalTruth(World world)
     {
@@ -28,6 +29,8 @@ internal sealed class PhysicalTruth
         _promotions = [.. _resources.Select(_ => new ResourceTruth(count))];
         _words = [.. world.Configuration.Resources.Select(
             each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
+        _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.Of(world, each))];
+        Prohibitions = new Prohibitions(world);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
         Orders = new OrdersGiven(world.Configuration);
@@ -45,12 +48,28 @@ internal sealed class PhysicalTruth
 
     public OrdersGiven Orders { get; }
 
+    public Prohibitions Prohibitions { get; }
+
+    public List<BegunAction> NewlyBegun { get; } = [];
+
+    public List<DataPromotion> NewlyPromoted { get; } = [];
+
+    public long LastFaultAt { get; private set; }
+
+    public bool MayHaveLostState => _world.Nodes.Count(each => each.Disk.NumberIn(ulong.MaxValue) > 0) * 2
+        >= _world.Configuration.MemberNodes.Count;
+
     public int ResourceCount => _resources.Length;
 
     public ResourceTruth Resource(int resource) => _resources[resource];
 
     /// <summary>Where the resource has the promoted role.</summary>
     public ResourceTruth Promotion(int resource) => _promotions[resource];
+
+    /// <summary>Null for a resource without data.</summary>
+    public SimDatabase? Database(int resource) => _databases[resource];
+
+    public void FaultChanged() => LastFaultAt = _world.Simulation.Now;
 
     public int Outdated(int resource) => (_outdated[resource] & _resources[resource].ActiveOn).Count;
 
@@ -102,6 +121,7 @@ internal sealed class PhysicalTruth
 
     public void Frozen(NodeId node, bool frozen)
     {
+        FaultChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
         _world.Tell(node, new DaemonFrozen(frozen));
@@ -110,6 +130,7 @@ internal sealed class PhysicalTruth
     /// <summary>It runs on, but not as it should; or it does so again.</summary>
     public void Hampered(NodeId node, Happening what)
     {
+        FaultChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
         _world.Tell(node, what);
@@ -117,12 +138,14 @@ internal sealed class PhysicalTruth
 
     public void ConnectionsChanged()
     {
+        FaultChanged();
         Changed |= Aspect.Machines;
         RefreshTroubles();
     }
 
     public void DiskChanged(NodeId node, bool healthy)
     {
+        FaultChanged();
         Machines[node.Index].IsDiskHealthy = healthy;
         Machines[node.Index].DiskFaultyAt = _world.Simulation.Now;
     }
@@ -135,8 +158,10 @@ internal sealed class PhysicalTruth
         if (call is { Action: AgentAction.Notify, News: { } news }) _words[call.Resource]?.Hears(node, news);
         else if (call.Action.ChangesInstance()) _words[call.Resource]?.Begins(node, call.Action);
         var stops = call.Action is AgentAction.Stop or AgentAction.MigrateTo;
-        if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote)) return;
+        if (!stops && call.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Demote)) return;
         Touch(call.Resource);
+        NewlyBegun.Add(Prohibitions.Describe(node, call));
+        if (call.Action == AgentAction.Demote) return;
         if (stops) _resources[call.Resource].StopBegins(node);
         else (call.Action == AgentAction.Start ? _resources : _promotions)[call.Resource].StartBegins(node);
     }
@@ -153,6 +178,7 @@ internal sealed class PhysicalTruth
         Touch(resource);
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
+        _databases[resource]?.Refresh();
         if (owner is not null)
             _world.Watcher.Coverage.Count(owner == node ? ManagerProbes.RestartInPlace
                 : _resources[resource].TakeoverNow ? ManagerProbes.TakenOver
@@ -182,6 +208,9 @@ internal sealed class PhysicalTruth
         if (!IsActive(resource, node) || _promotions[resource].ActiveOn.Contains(node)) return;
         Touch(resource);
         _promotions[resource].Started(node, _world.Simulation.Now);
+        // Without its storage it can write nothing.
+        if (_databases[resource] is { } data && _promotions[resource].ActiveOn.Contains(node))
+            NewlyPromoted.Add(data.Promote(node));
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Promote));
     }
 
@@ -190,6 +219,7 @@ internal sealed class PhysicalTruth
         var wasPromoted = _promotions[resource].ActiveOn.Contains(node);
         _promotions[resource].Stopped(node, _world.Simulation.Now);
         if (!wasPromoted) return;
+        _databases[resource]?.Demote(node);
         Touch(resource);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Demote));
     }
@@ -200,6 +230,7 @@ internal sealed class PhysicalTruth
         var wasActive = IsActive(resource, node);
         _resources[resource].Stopped(node, _world.Simulation.Now);
         if (!wasActive) return;
+        _databases[resource]?.Refresh();
         Touch(resource);
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Stop));
     }
@@ -221,6 +252,7 @@ internal sealed class PhysicalTruth
         _resources[resource].IsDisturbed = true;
         _resources[resource].Lost(node, _world.Simulation.Now);
         _promotions[resource].Lost(node, _world.Simulation.Now);
+        _databases[resource]?.Refresh();
         _world.Tell(node, new ResourceChanged(resource, ResourceChange.Die));
     }
 
@@ -235,6 +267,7 @@ internal sealed class PhysicalTruth
             foreach (var truth in (ReadOnlySpan<ResourceTruth>)[_resources[index], _promotions[index]])
                 if (!isCut) truth.GotStorage(node, _world.Simulation.Now);
                 else truth.LostStorage(node, _world.Simulation.Now);
+            _databases[index]?.Refresh();
         }
 
         var by = _world.Configuration.Fencing[device].Id;
@@ -257,6 +290,7 @@ internal sealed class PhysicalTruth
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
     public void Failed(int resource, NodeId node, int exitCode = 0)
     {
+        FaultChanged();
         Touch(resource);
         var machine = _world.Nodes[node.Index];
         _resources[resource].Failed(node, machine.Life, machine.Boots, exitCode);
@@ -275,6 +309,8 @@ internal sealed class PhysicalTruth
     {
         Beliefs.Observed();
         Touched.Clear();
+        NewlyBegun.Clear();
+        NewlyPromoted.Clear();
         foreach (var resource in _resources) resource.Observed();
         foreach (var promotion in _promotions) promotion.Observed();
     }
@@ -289,5 +325,6 @@ internal sealed class PhysicalTruth
     private void RefreshTroubles()
     {
         foreach (var node in _world.Configuration.AllNodes) Machines[node.Index].RefreshTroubles(_world, node);
+        foreach (var data in _databases) data?.Refresh();
     }
 }

@@ -21,6 +21,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     /// </summary>
     private static readonly long GivesUp = TimeSpan.FromSeconds(4).Ticks;
 
+    private static readonly long RetryPause = TimeSpan.FromSeconds(1).Ticks;
+
     private const int Success = 0;
     private const int GeneralError = 1;
     private const int NotRunning = 7;
@@ -59,6 +61,10 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     public AgentFaultList Faults { get; } = new();
 
+    /// <summary>Null for a resource without data.</summary>
+    public DatabaseAgent? DatabaseAgentOf(int resource) =>
+        _world.Truth.Database(resource) is { } data ? new DatabaseAgent(_world, _node, resource, data) : null;
+
     public void Ask(int component, AgentCall call)
     {
         if (_world.IndexOf(call.Definition) is var index && index != call.Resource)
@@ -68,6 +74,8 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             Journey = call is { Action: AgentAction.MigrateTo, Peer: { } peer }
                 ? new Journey(_world, call.Resource, _node.Id, peer)
                 : null,
+            Deadline = _world.Simulation.Now + call.Timeout.Ticks,
+            Unprepared = call.Action == AgentAction.Promote ? DatabaseAgentOf(call.Resource) : null,
         };
         _running.Add(run);
         if (run.Fault is { How: not ResourceFaultKind.Slow }) _world.Truth.Resource(call.Resource).IsDisturbed = true;
@@ -88,6 +96,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         if (occurrence.Life != _node.Life || occurrence.Content is not AgentRun run) return;
         if (!_running.Remove(run)) return;
         if (occurrence.Code == TimedOut) OnTimedOut(run);
+        else if (run is { Unprepared: { } agent, Works: true }) Prepare(run, agent);
         else OnEnded(run);
     }
 
@@ -130,6 +139,18 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         Faults.LosePower();
         _services = null;
         _world.Truth.LostWithPower(_node.Id);
+    }
+
+    /// <summary>The agent repeats its writes until they are committed, or until its timeout.</summary>
+    private void Prepare(AgentRun run, DatabaseAgent agent)
+    {
+        _running.Add(run);
+        agent.PreparePromotion(isDone =>
+        {
+            if (isDone) run.Unprepared = null;
+            var code = _world.Simulation.Now < run.Deadline ? Ended : TimedOut;
+            _world.Simulation.Schedule(isDone ? 0 : RetryPause, new Occurrence(this, code, _node.Life, 0, run));
+        });
     }
 
     private void OnTimedOut(AgentRun run)
@@ -180,7 +201,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private void DrawEffect(AgentRun run)
     {
-        var works = run.Fault is null or { How: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
+        var works = run is { Works: true, Unprepared: null };
         if (works && run.Call.Action != AgentAction.Monitor && _dice.CoinFlip()) TakeEffect(run);
     }
 
@@ -223,6 +244,12 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     private void Reply(AgentRun run, AgentOutcome outcome, int exitCode, string reason)
     {
         var resource = _world.Configuration.Resources[run.Call.Resource];
+        if (outcome == AgentOutcome.Exited && DatabaseAgentOf(resource.Index) is { } agent)
+        {
+            agent.Finish(run.Call, () => End(run, outcome, exitCode, reason));
+            return;
+        }
+
         if (outcome == AgentOutcome.Exited && resource.IsPromotable)
         {
             var name = AttributeName.PromotionScore(_world.Configuration.NameOf(_node.Id), resource.Id);
@@ -272,6 +299,13 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     {
         /// <summary>Of a live migration to another node.</summary>
         public Journey? Journey { get; init; }
+
+        public long Deadline { get; init; }
+
+        /// <summary>Of a promotion that has yet to mark the other copies of the data as outdated.</summary>
+        public DatabaseAgent? Unprepared { get; set; }
+
+        public bool Works => Fault is null or { How: ResourceFaultKind.Slow or ResourceFaultKind.Partial };
     }
 
     private sealed record ScoreTold(Action Then) : IProgram

@@ -91,7 +91,9 @@ internal sealed class SimNode : IWorldPart, IClock
     public long Steps { get; private set; }
 
     /// <summary>It has power, and its daemon lives, is as quick as it should be and has a clock that goes.</summary>
-    public bool IsWell => IsRunning && !StandsStill && !Clock.IsFrozen && _inbox.Takes is null;
+    public bool IsWell => IsRunning && !IsHampered;
+
+    public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
 
     /// <summary>The last life of the daemon ended by leaving the cluster, and it has not started since.</summary>
     public bool LeftCleanly { get; private set; }

@@ -177,6 +177,7 @@ internal sealed class World : IHostObserver
         var machine = Nodes[node.Index];
         Trace.Step(Simulation.Now, node, component, _roles[component], input.Event, type.Hash, machine.Digest);
         Simulation.Recorder?.Stepped(node, component, input.Event);
+        if (input.Event is RunAction order) Truth.Prohibitions.OnReceived(input.From, node, order);
         machine.CountStep();
     }
 
@@ -188,6 +189,7 @@ internal sealed class World : IHostObserver
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node);
         else if (raised is ConfigurationAgreed change) Nodes[node.Index].Program.Follow(change);
+        Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);
     }
 }

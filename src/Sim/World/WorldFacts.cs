@@ -8,7 +8,7 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The truth in the form in which scenarios, checkers and meters ask for it.</summary>
-internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExactTruth
+internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IServiceTruth
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 
@@ -185,6 +185,33 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public int LossesOn(NodeId node) => world.Nodes[node.Index].Programs.Connections.Sum(each => each.Losses);
 
     public IReadOnlyList<int> ChangedResources => world.Truth.Touched;
+
+    public IReadOnlyList<BegunAction> NewlyBegun => world.Truth.NewlyBegun;
+
+    public IReadOnlyList<DataPromotion> NewlyPromoted => world.Truth.NewlyPromoted;
+
+    public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
+
+    public long LastFaultAt => world.Truth.LastFaultAt;
+
+    public bool MayHaveLostState => world.Truth.MayHaveLostState;
+
+    public bool IsDegraded(NodeId node) =>
+        world.Nodes[node.Index].IsHampered || !world.Truth.Machines[node.Index].IsDiskHealthy;
+
+    public bool AreSevered(NodeId left, NodeId right) =>
+        world.Network.Cables[left, right].IsCutForGood && world.Network.Cables[right, left].IsCutForGood;
+
+    /// <summary>Only a monitor notices that the primary is gone.</summary>
+    public NodeSet Candidates(ResourceGroup group)
+    {
+        var nodes = Nodes;
+        foreach (var member in group.Members)
+        foreach (var node in world.Nodes)
+            if (node.Agents.DatabaseAgentOf(member.Index) is { } agent
+                && !(member.Monitor > TimeSpan.Zero && agent.IsCandidate)) nodes -= node.Id;
+        return nodes;
+    }
 
     public int LifeOf(NodeId node) => world.Nodes[node.Index].Life;
 

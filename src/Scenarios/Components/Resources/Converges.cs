@@ -79,6 +79,8 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (!RunsOn(group, wanted))
                 return $"{group.Id} does not run as a whole on {Words(wanted)}, although it can";
             if (LacksState(core)) continue;
+            // An outdated copy of a database is rightly not promoted.
+            if (truth is IServiceTruth exact && !exact.Candidates(group).Overlaps(nodes)) continue;
             var promoted = Math.Min(wanted, group.CloneOptions?.PromotedMax ?? 0);
             if (truth.PromotedOn(group.Members[0].Index).Count < promoted)
                 return $"{group.Id} has fewer than {promoted} promoted instances, although it can";

@@ -1,0 +1,69 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L6: without a new fault, a node loses its power or storage to fencing at most twice. The second time allows for a
+/// request that was under way when the node came back.
+/// </summary>
+internal sealed class FenceLoops(IServiceTruth truth) : IChecker
+{
+    private const int Most = 2;
+
+    private readonly int[] _fenced = new int[truth.Cluster.Nodes.Count];
+    private NodeSet _off;
+    private long _countedSince;
+    private long _seen;
+
+    public Aspect Judges => Aspect.Fencing;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        if (_countedSince != truth.LastFaultAt) Array.Clear(_fenced);
+        var entries = truth.Fencing.Entries;
+        var fresh = (int)Math.Min(entries.Count, truth.Fencing.Count - _seen);
+        (_seen, _countedSince) = (truth.Fencing.Count, truth.LastFaultAt);
+        for (var i = entries.Count - fresh; i < entries.Count; i++)
+        {
+            var node = entries[i].Target;
+            if (entries[i].Kind == FencingKind.Restored) _off -= node;
+            if (!TakesEffect(entries[i]) || _off.Contains(node)) continue;
+            (_off, IsExercised) = (_off + node, true);
+            if (++_fenced[node.Index] > Most && !truth.Exempts(FindExemption(entries[i])))
+                return $"{truth.Cluster.NameOf(node)} is fenced {_fenced[node.Index]} times without a new fault";
+        }
+
+        return null;
+    }
+
+    /// <summary>A watchdog answers for its own node.</summary>
+    private bool TakesEffect(FencingEntry entry) => entry.Time > truth.LastFaultAt && (entry.Kind == FencingKind.Cut
+        || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
+
+    private Exemption? FindExemption(FencingEntry entry) =>
+        IsStillFaulty(entry.Target) ? ServiceExemptions.LastingFault
+        : truth.HasPower(entry.Target) && truth.ViewOf(entry.By) is { Level: < StorageRestart.Level }
+            ? ServiceExemptions.UnannouncedRestart
+        : null;
+
+    /// <summary>
+    /// A node with a degraded link or machine joins and drops out again, and a degraded member keeps it out. A node
+    /// that is plainly unreachable never joins, so that is no reason.
+    /// </summary>
+    private bool IsStillFaulty(NodeId node)
+    {
+        var (isReachable, hasBadLink) = (false, false);
+        foreach (var other in truth.Cluster.AllNodes - node)
+        {
+            if (!truth.IsUp(other)) continue;
+            if (truth.IsDegraded(other)) return true;
+            isReachable |= !truth.AreSevered(node, other);
+            hasBadLink |= !truth.AreInContact(node, other);
+        }
+
+        return (isReachable && hasBadLink) || truth.IsDegraded(node) || !truth.AreSwitchesHealthy;
+    }
+}

@@ -1,0 +1,28 @@
+namespace Ocf.Scenarios;
+
+/// <summary>S14: a copy of a database that is promoted has every write that a primary has acknowledged.</summary>
+internal sealed class LostWrites(IServiceTruth truth) : IChecker
+{
+    public Aspect Judges => Aspect.Resources;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        for (var i = 0; i < truth.NewlyPromoted.Count; i++)
+        {
+            var promotion = truth.NewlyPromoted[i];
+            IsExercised |= promotion.Acknowledged > 0;
+            if (promotion.Kept == promotion.Acknowledged || truth.Exempts(FindExemption(promotion))) continue;
+            return $"{truth.Cluster.NameOf(promotion.Node)} promotes {truth.Cluster.Resources[promotion.Resource].Id} "
+                + $"without {promotion.Acknowledged - promotion.Kept} of {promotion.Acknowledged} acknowledged writes";
+        }
+
+        return null;
+    }
+
+    private Exemption? FindExemption(DataPromotion promotion) =>
+        promotion.Kept >= promotion.Protected ? ServiceExemptions.AsynchronousLag
+        : truth.MayHaveLostState ? ServiceExemptions.StateLost
+        : null;
+}

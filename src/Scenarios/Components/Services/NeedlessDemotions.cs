@@ -1,0 +1,98 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L5: a primary is demoted or stopped only for a failure, a loss of quorum or storage, a command or a preference. The
+/// return of another node is no cause, nor is a quick restart of the daemon. L2 judges whether quorum had to be lost.
+/// </summary>
+internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
+{
+    private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
+    private readonly long?[] _inquorateSince = new long?[truth.Cluster.Nodes.Count];
+    private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
+
+    // By node: the last life that began while a fence device could not say whether the node has its storage.
+    private readonly int[] _uncheckedLife = new int[truth.Cluster.Nodes.Count];
+
+    // By resource: the nodes that have had a cause since they last began to promote it.
+    private readonly NodeSet[] _hadCause = new NodeSet[truth.ResourceCount];
+
+    public Aspect Judges => _hasPrimaries ? Aspect.Resources | Aspect.Views : Aspect.None;
+
+    public bool IsExercised { get; private set; }
+
+    public string? Look()
+    {
+        var isolated = FindIsolated();
+        for (var i = 0; i < _hadCause.Length; i++)
+        {
+            var role = truth.Promotion(i);
+            IsExercised |= !role.ActiveOn.IsEmpty;
+            for (var k = 0; k < role.Starting.Count; k++) _hadCause[i] -= role.Starting[k].Node;
+            _hadCause[i] |= isolated;
+            if (role.MayRunOn.Count > truth.Cluster.Resources[i].MaxPromoted) _hadCause[i] |= role.MayRunOn;
+        }
+
+        for (var i = 0; i < truth.NewlyBegun.Count; i++)
+            if (truth.NewlyBegun[i] is { Action: AgentAction.Demote or AgentAction.Stop } begun && IsNeedless(begun))
+                return $"{truth.Cluster.NameOf(begun.Node)} demotes {truth.Cluster.Resources[begun.Resource].Id}, "
+                    + "which is healthy, without a cause";
+        return null;
+    }
+
+    /// <summary>The nodes without storage or quorum. A daemon that restarts has some time to find the others.</summary>
+    private NodeSet FindIsolated()
+    {
+        var nodes = NodeSet.Empty;
+        foreach (var node in truth.Cluster.AllNodes)
+        {
+            ref var since = ref _inquorateSince[node.Index];
+            if (truth.Now - since > truth.Cluster.Timing.Patience.Ticks || !truth.HasStorage(node)) nodes += node;
+            if (_quorateLife[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
+                && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _uncheckedLife[node.Index] = truth.LifeOf(node);
+            if (truth.Quorate(node)) (_quorateLife[node.Index], since) = (truth.LifeOf(node), null);
+            else if (_quorateLife[node.Index] == truth.LifeOf(node)) nodes += node;
+            else since = truth.IsUp(node) ? since ?? truth.Now : null;
+        }
+
+        return nodes;
+    }
+
+    private bool IsNeedless(BegunAction begun)
+    {
+        var (cluster, node) = (truth.Cluster, begun.Node);
+        if (!(truth.PromotedOn(begun.Resource) - _hadCause[begun.Resource]).Contains(node)) return false;
+        var group = cluster.Groups[cluster.FindGroupWith(cluster.Resources[begun.Resource].Id)];
+        // A group is a primary once its last member is promoted, and that member is demoted first.
+        if (group.Members[^1].Index != begun.Resource) return false;
+        var tied = TiedGroups.Of(group, cluster);
+        return !IsShunned(node) && !tied.Exists(each => IsDrawnAway(each, node))
+            && !truth.Exempts(FindExemption(tied));
+    }
+
+    private bool IsShunned(NodeId node) =>
+        truth.HasFailedAction(node) || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter
+        || _uncheckedLife[node.Index] == truth.LifeOf(node)
+        || (truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
+            && !(truth.WellSince(node) < handover.Ticks));
+
+    /// <summary>What follows a primary takes it along.</summary>
+    private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
+        truth.OrderedOff(group.Index).Contains(node) || group.Scores.Max() > group.Scores[node.Index]
+        || group.Members.Any(each => truth.Resource(each.Index) is var known
+            && (known.IsHopeless || known.MostCopies > each.MaxActive));
+
+    /// <param name="tied">The group of the primary comes first.</param>
+    private Exemption? FindExemption(List<ResourceGroup> tied)
+    {
+        var (cluster, group) = (truth.Cluster, tied[0]);
+        var isPlaced = group.Instance is not null || Placers.OrdersBefore(group, cluster).Any()
+            || tied.Exists(each => (Placers.Of(cluster, each) & ~PlacedBy.OtherResources) != 0)
+            || cluster.Colocations.Any(each => tied.Exists(other => other.Has(each.Dependent))
+                && (each.Score < 0 || !group.Has(each.Primary)));
+        return isPlaced ? ServiceExemptions.PlacedPrimary : truth.MayHaveLostState ? ServiceExemptions.StateLost : null;
+    }
+}

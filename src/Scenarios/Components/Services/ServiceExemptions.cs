@@ -1,0 +1,40 @@
+namespace Ocf.Scenarios;
+
+/// <summary>What the invariants of <see cref="ServicesTestbed"/> do not demand.</summary>
+internal static class ServiceExemptions
+{
+    public static Exemption AsynchronousLag { get; } = new(
+        "asynchronous-lag",
+        "With `rep_mode: async` a promotion loses the writes that had not reached a standby which still counted as "
+        + "streaming.");
+
+    public static Exemption StateLost { get; } = new(
+        "replicated-state-lost",
+        "At least half of the members got an empty disk, so a committed attribute or decision may be gone.");
+
+    public static Exemption ReturnedSurvivor { get; } = new(
+        "survivor-just-returned",
+        "The survivor of a pair lacks a ban or disable that was committed while it was away, if its peer is lost "
+        + "before it has caught up.");
+
+    public static Exemption LonePartition { get; } = new(
+        "partition-acts-alone",
+        "With `no-quorum-policy: ignore`, and in a pair without fencing, a partition lacks what others committed.");
+
+    public static Exemption PlacedPrimary { get; } = new(
+        "primary-placed-by-constraints",
+        "A location, ticket, node health, utilization or a dependency on another resource may move the promoted "
+        + "role, as may another instance of a globally unique clone.");
+
+    public static Exemption LastingFault { get; } = new(
+        "fenced-for-lasting-fault",
+        "A node may be fenced after each return while one of its links, a machine or a fence device stays degraded.");
+
+    public static Exemption UnannouncedRestart { get; } = new(
+        "unfencing-before-level-3",
+        "Below protocol level 3 a node cannot announce the restart that unfencing needs, and may be fenced for it.");
+
+    /// <summary>Whether there is an exemption, and it is granted.</summary>
+    public static bool Exempts(this ITruth truth, Exemption? exemption) =>
+        exemption is not null && truth.Exemptions.Grant(exemption);
+}

@@ -1,0 +1,63 @@
+using static Ocf.Scenarios.ServiceExemptions;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the users of a service lose by a wrong decision, although no resource ever ran twice.</summary>
+internal static class ServicesTestbed
+{
+    public static Promise NoLostWrite { get; } = new(
+        "S14",
+        "no-lost-write",
+        FailureKind.Safety,
+        "no acknowledged write is lost by a promotion",
+        "An outdated copy of a database became the primary. Look at the promotion scores and the data status that "
+        + "the coordinator had, and at how old they were.",
+        static truth => truth is IServiceTruth exact ? new LostWrites(exact) : null)
+    {
+        Exemptions = [AsynchronousLag, StateLost],
+        WhyUnknown = "no report shows which writes a copy of a database has",
+    };
+
+    public static Promise NoForbiddenStart { get; } = new(
+        "S15",
+        "no-forbidden-start",
+        FailureKind.Safety,
+        "nothing starts against a committed ticket, ban or disable",
+        "A resource was started or promoted although the replicated state forbids it. Look for a coordinator that "
+        + "planned from an outdated copy.",
+        static truth => truth is IServiceTruth exact ? new ForbiddenStarts(exact) : null)
+    {
+        Exemptions = [ReturnedSurvivor, LonePartition, StateLost],
+        WhyUnknown = "no report shows what was committed when an action began",
+    };
+
+    public static Promise NoNeedlessDemotion { get; } = new(
+        "L5",
+        "no-needless-demotion",
+        FailureKind.Liveness,
+        "no healthy primary is demoted without a cause",
+        "A primary lost its role although nothing had failed and no operator had asked for it. Look for a "
+        + "coordinator that planned from outdated promotion scores.",
+        static truth => truth is IServiceTruth exact ? new NeedlessDemotions(exact) : null)
+    {
+        Exemptions = [PlacedPrimary, StateLost],
+        WhyUnknown = "no report shows whether a primary was healthy when it was demoted",
+    };
+
+    public static Promise NoFenceLoop { get; } = new(
+        "L6",
+        "no-fence-loop",
+        FailureKind.Liveness,
+        "no node is fenced again and again for one fault",
+        "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
+        static truth => truth is IServiceTruth exact ? new FenceLoops(exact) : null)
+    {
+        Exemptions = [LastingFault, UnannouncedRestart],
+        WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
+    };
+
+    public static TestbedSlice Slice { get; } = new("services")
+    {
+        Promises = [NoLostWrite, NoForbiddenStart, NoNeedlessDemotion, NoFenceLoop],
+    };
+}

@@ -1,0 +1,65 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the simulator knows about the data of resources, and about the circumstances of each action.</summary>
+internal interface IServiceTruth : IExactTruth
+{
+    /// <summary>The actions that change a role or a place, and that began since the checkers last looked.</summary>
+    IReadOnlyList<BegunAction> NewlyBegun { get; }
+
+    /// <summary>The promotions of resources with data since the checkers last looked.</summary>
+    IReadOnlyList<DataPromotion> NewlyPromoted { get; }
+
+    /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
+    bool HasProhibitions { get; }
+
+    /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
+    long LastFaultAt { get; }
+
+    /// <summary>So many disks were replaced that a commit may be on none of those that are left.</summary>
+    bool MayHaveLostState { get; }
+
+    /// <summary>Its processor, clock or disk has a fault that outlasts a boot.</summary>
+    bool IsDegraded(NodeId node);
+
+    /// <summary>Nothing passes between the two in either direction, until the link is repaired.</summary>
+    bool AreSevered(NodeId left, NodeId right);
+
+    /// <summary>The nodes whose agents will ask for the promoted role; all, for a group without data.</summary>
+    NodeSet Candidates(ResourceGroup group);
+}
+
+/// <summary>An action that an agent has begun.</summary>
+/// <param name="Node">Of a live migration: its target.</param>
+/// <param name="Order">The last order to start, promote or migrate the resource that its node has received.</param>
+/// <param name="Against">What the replicated state has against the action.</param>
+internal sealed record BegunAction(
+    NodeId Node, int Resource, AgentAction Action, IssuedOrder Order, IReadOnlyList<Prohibition> Against);
+
+/// <summary>An order of a coordinator, and its view when the order first left it.</summary>
+/// <param name="Configuration">The one that the coordinator had applied.</param>
+internal readonly record struct IssuedOrder(
+    NodeId From, ViewId View, ulong Token, long At, NodeSet Members, bool IsQuorate,
+    ClusterConfiguration? Configuration);
+
+/// <summary>A missing ticket, a ban or a disable that is committed.</summary>
+/// <param name="What">As a clause.</param>
+/// <param name="View">The view of its log entry; none for a ticket that was never granted.</param>
+internal sealed record Prohibition(string What, bool IsTicket, ViewId View, long Since)
+{
+    /// <summary>The nodes that were no members when it was committed, and have not applied it since.</summary>
+    public NodeSet MissedBy { get; init; }
+}
+
+/// <summary>A copy of the data has become the primary.</summary>
+/// <param name="Acknowledged">How many writes earlier primaries have acknowledged.</param>
+/// <param name="Protected">
+/// How many of them are on each copy that a primary has declared fit. With synchronous replication that is all of them.
+/// </param>
+/// <param name="Kept">How many of them this copy has.</param>
+internal sealed record DataPromotion(NodeId Node, int Resource, long Acknowledged, long Protected, long Kept);

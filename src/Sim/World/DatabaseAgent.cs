@@ -1,0 +1,141 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The attributes that the agent <c>ocf:heartbeat:pgsql</c> sets on one node. The primary records the data status of
+/// each standby and gives it a score. Without a primary, a standby whose status is good asks for the role itself.
+/// </summary>
+/// <remarks>
+/// MODEL: standbys compare their positions in one round, not in three monitors. A demoted primary runs on as a standby,
+/// and needs no operator to remove its lock file. A monitor leaves a write that fails to the next monitor. Like the
+/// real agent it reads its node's copy of the attributes, however old that is.
+/// </remarks>
+internal sealed class DatabaseAgent(World world, SimNode node, int resource, SimDatabase data)
+{
+    private const string Latest = "LATEST";
+    private const string Synchronous = "STREAMING|SYNC";
+    private const string Asynchronous = "STREAMING|ASYNC";
+    private const string Disconnected = "DISCONNECT";
+
+    private const string PrimaryScore = "1000";
+    private const string SuccessorScore = "100";
+    private const string NoScore = "-INFINITY";
+
+    /// <summary>Its status is good, and no other member with a good status has more of the log.</summary>
+    public bool IsCandidate
+    {
+        get
+        {
+            foreach (var other in Members & world.Truth.Resource(resource).ActiveOn)
+                if (HasGoodStatus(other) && data.PositionOf(other) > data.PositionOf(node.Id))
+                    return false;
+            return HasGoodStatus(node.Id);
+        }
+    }
+
+    private NodeSet Members => world.Truth.Beliefs.ViewOf(node.Id) is { } view ? view.Nodes | view.Remotes
+        : world.Truth.Beliefs.IsQuorate(node.Id) ? world.Configuration.AllNodes
+        : NodeSet.Of(node.Id);
+
+    private NodeSet Primaries => world.Truth.Promotion(resource).ActiveOn;
+
+    /// <summary>All other copies are marked as outdated before this one accepts a write.</summary>
+    /// <param name="then">Gets whether that is committed.</param>
+    public void PreparePromotion(Action<bool> then) => Run(OutdateOthers().GetEnumerator(), then);
+
+    /// <summary>What the agent sets before an action exits.</summary>
+    public void Finish(AgentCall call, Action then) => Run(After(call).GetEnumerator(), _ => then());
+
+    private IEnumerable<AttributeValue> OutdateOthers()
+    {
+        foreach (var other in world.Configuration.AllNodes - node.Id)
+        foreach (var change in Rate(other, Disconnected, NoScore))
+            yield return change;
+    }
+
+    private IEnumerable<AttributeValue> After(AgentCall call)
+    {
+        var isActive = world.Truth.IsActive(resource, node.Id);
+        var setsScore = call.Action.ChangesInstance()
+            || (isActive && call is { Action: AgentAction.Monitor, Interval.Ticks: 0 });
+        if (Primaries.Contains(node.Id))
+        {
+            if (Find(StatusOf(node.Id)) != Latest) yield return new(StatusOf(node.Id), Latest);
+            if (setsScore) yield return new(ScoreOf(node.Id), PrimaryScore);
+            foreach (var other in world.Configuration.AllNodes - node.Id)
+            foreach (var change in Supervise(other))
+                yield return change;
+            yield break;
+        }
+
+        if (setsScore) yield return new(ScoreOf(node.Id), NoScore);
+        if (isActive && call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members)
+            && IsCandidate) yield return new(ScoreOf(node.Id), PrimaryScore);
+    }
+
+    /// <summary>Commits wait for a standby from before it is declared fit until after that is taken back.</summary>
+    private IEnumerable<AttributeValue> Supervise(NodeId standby)
+    {
+        if (!Primaries.Contains(node.Id)) yield break;
+        var successors = data.SuccessorsOf(node.Id);
+        if (!data.StreamingFrom(node.Id).Contains(standby))
+        {
+            // An earlier write may still be under way, so the local copy proves nothing.
+            if (successors.Contains(standby)) yield return new(StatusOf(standby), Disconnected);
+            foreach (var change in Rate(standby, Disconnected, NoScore)) yield return change;
+            data.SetSuccessors(node.Id, data.SuccessorsOf(node.Id) - standby);
+            yield break;
+        }
+
+        var isSynchronous = data.IsSynchronous && (successors - standby).IsEmpty;
+        if (isSynchronous || !data.IsSynchronous) data.SetSuccessors(node.Id, successors + standby);
+        // Of several asynchronous standbys it is not known in advance which will be ahead.
+        var score = isSynchronous || world.Configuration.AllNodes.Count <= 2 ? SuccessorScore : NoScore;
+        foreach (var change in Rate(standby, isSynchronous ? Synchronous : Asynchronous, score)) yield return change;
+    }
+
+    /// <summary>The agent leaves the score of an absent node alone.</summary>
+    private IEnumerable<AttributeValue> Rate(NodeId other, string status, string score)
+    {
+        if (Find(StatusOf(other)) != status) yield return new(StatusOf(other), status);
+        if (Members.Contains(other) && Find(ScoreOf(other)) is { } known && known != score)
+            yield return new(ScoreOf(other), score);
+    }
+
+    /// <summary>A node keeps its own attributes until it can commit them, and reports success to the agent.</summary>
+    private void Run(IEnumerator<AttributeValue> changes, Action<bool> then)
+    {
+        if (!changes.MoveNext())
+        {
+            then(true);
+            return;
+        }
+
+        var (name, value) = changes.Current;
+        if (Find(name) != value)
+            world.Tell(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
+        new SimCall(node, answer =>
+        {
+            if (answer is not AttributeSet set) return;
+            if (set.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id)) Run(changes, then);
+            else then(false);
+        }).Ask(new SetAttribute(name, value, TimeSpan.Zero));
+    }
+
+    private bool HasGoodStatus(NodeId of) => Find(StatusOf(of)) is var status
+        && (status is null or Latest or Synchronous || (status == Asynchronous && !data.IsSynchronous));
+
+    private string? Find(AttributeName name) => node.Stack?.Of<IAttributes>().Find(name);
+
+    private AttributeName StatusOf(NodeId of) =>
+        new(AttributeName.Permanent, NameOf(of), world.Configuration.Resources[resource].Id + "-data-status");
+
+    private AttributeName ScoreOf(NodeId of) =>
+        AttributeName.PromotionScore(NameOf(of), world.Configuration.Resources[resource].Id);
+
+    private string NameOf(NodeId of) => world.Configuration.NameOf(of);
+}

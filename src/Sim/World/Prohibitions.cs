@@ -1,0 +1,133 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The tickets, bans and disables that are committed, whatever the copy of any one node has. An entry of the log counts
+/// from the moment in which the first node applies it.
+/// </summary>
+internal sealed class Prohibitions(World world)
+{
+    private const string GroupKeys = ClusterEntry.Decisions + "group/";
+
+    // Null for a ticket that is granted.
+    private readonly Dictionary<string, Commit?> _tickets = [];
+
+    // By group and banned node; a disable has no node. Until is zero without a lifetime.
+    private readonly Dictionary<(string Group, NodeId? Node), (Commit Commit, long Until)> _decisions = [];
+    private readonly Dictionary<(NodeId Node, string Resource), IssuedOrder> _orders = [];
+    private readonly Dictionary<(ViewId View, long Id, NodeId To), IssuedOrder> _sent = [];
+    private readonly ulong[] _applied = new ulong[world.Configuration.Nodes.Count];
+    private IReadOnlyList<ClusterEntry> _changed = [];
+    private ulong _committed;
+
+    /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
+    public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
+
+    /// <summary>A node raises the changes of an entry, and then its position.</summary>
+    public void OnRaised(NodeId node, Event raised)
+    {
+        if (raised is ClusterEntriesChanged { IsWhole: false } changed
+            && !world.Configuration.RemoteNodes.Contains(node)) _changed = changed.Entries;
+        if (raised is not StateApplied { At: var at }) return;
+        if (at.Position > _committed)
+        {
+            var members = world.Truth.Beliefs.ViewOf(node)?.Nodes ?? NodeSet.Empty;
+            for (var i = 0; i < _changed.Count; i++) Take(_changed[i], new Commit(at, world.Simulation.Now, members));
+            _committed = at.Position;
+        }
+
+        (_applied[node.Index], _changed) = (at.Position, []);
+    }
+
+    public void OnSent(NodeId from, NodeId to, RunAction order)
+    {
+        if (!Activates(order.Action)) return;
+        var beliefs = world.Truth.Beliefs;
+        var members = beliefs.ViewOf(from)?.Nodes ?? NodeSet.Empty;
+        _sent.TryAdd((order.View, order.ActionId, to), new IssuedOrder(
+            from, order.View, order.Token, world.Simulation.Now, members, beliefs.IsQuorate(from),
+            world.Nodes[from.Index].Stack?.Context.Configuration));
+    }
+
+    public void OnReceived(NodeId from, NodeId to, RunAction order)
+    {
+        OnSent(from, to, order); // An order to the coordinator itself passes no network.
+        if (Activates(order.Action) && order.Token > _orders.GetValueOrDefault((to, order.Resource)).Token)
+            _orders[(to, order.Resource)] = _sent[(order.View, order.ActionId, to)];
+    }
+
+    public BegunAction Describe(NodeId node, AgentCall call)
+    {
+        var order = _orders.GetValueOrDefault((node, call.Definition.Id));
+        var place = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
+        var mayBeForbidden = Activates(call.Action) && _decisions.Count + world.Configuration.Tickets.Count > 0;
+        return new BegunAction(
+            place, call.Resource, call.Action, order, mayBeForbidden ? [.. Against(call, place, order)] : []);
+    }
+
+    private static bool Activates(AgentAction action) =>
+        action is AgentAction.Start or AgentAction.Promote or AgentAction.MigrateTo;
+
+    /// <summary>A coordinator obeys a command before it is committed, so one under way lifts a decision.</summary>
+    private IEnumerable<Prohibition> Against(AgentCall call, NodeId place, IssuedOrder order)
+    {
+        var (cluster, commands) = (world.Configuration, world.Operators.Confirmed);
+        var group = cluster.Groups[cluster.FindGroupWith(call.Definition.Id)];
+        foreach (var each in cluster.Tickets)
+            if ((each.Resource == group.Id || each.Resource == call.Definition.Id)
+                && order.Configuration?.Tickets.Any(known => known.Id == each.Id) == true
+                && (each.Role != Role.Promoted || call.Action == AgentAction.Promote)
+                && _tickets.GetValueOrDefault(each.Ticket, default(Commit)) is { } revoked)
+                yield return Forbid($"the ticket {each.Ticket} is not granted", isTicket: true, revoked);
+        if (_decisions.TryGetValue((group.Id, null), out var disable)
+            && !commands.MayTakeEffect(OperatorAction.Enable, group.Index))
+            yield return Forbid($"{group.Id} is disabled", isTicket: false, disable.Commit);
+        if (_decisions.TryGetValue((group.Id, place), out var ban)
+            && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
+            && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
+            yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit);
+    }
+
+    private Prohibition Forbid(string what, bool isTicket, Commit commit)
+    {
+        var missedBy = NodeSet.Empty;
+        foreach (var node in world.Configuration.MemberNodes - commit.Members)
+            if (_applied[node.Index] < commit.At.Position)
+                missedBy += node;
+        return new Prohibition(what, isTicket, ViewId.FromPacked(commit.At.Term), commit.Time) { MissedBy = missedBy };
+    }
+
+    private void Take(ClusterEntry entry, Commit commit)
+    {
+        if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
+            TakeDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
+        else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))
+            _tickets[name.Owner] = entry.Value == AttributeName.Granted ? null : commit;
+    }
+
+    private void TakeDecisions(string group, string? value, Commit commit)
+    {
+        var reader = new WireReader(Convert.FromBase64String(value ?? ""));
+        var state = value is null ? OperatorState.Initial : OperatorState.Decode(ref reader);
+        var word = state.WordOn(group);
+        Set(null, word.IsWanted == false, until: 0);
+        foreach (var node in world.Configuration.AllNodes)
+            Set(node, word.Banned.Contains(node), state.Lifetimes.FirstOrDefault(each => each.Banned == node).Until);
+
+        void Set(NodeId? node, bool isForbidden, long until)
+        {
+            var isOld = _decisions.Remove((group, node), out var old) && old.Until == until;
+            if (isForbidden) _decisions.Add((group, node), isOld ? old : (commit, until));
+            AreInUse |= isForbidden;
+        }
+    }
+
+    private readonly record struct Commit(LogPoint At, long Time, NodeSet Members);
+}
