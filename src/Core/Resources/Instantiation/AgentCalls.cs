@@ -117,7 +117,11 @@ internal sealed class AgentCalls(LocalResources resources)
                 OnRoleChanged(resource, reply, effects);
                 break;
             case AgentAction.Monitor or AgentAction.Notify or AgentAction.Reload when resource.State.IsChanging():
-                CallChange(resource, effects);
+                // A promotion that has waited for this call does not outlive the view that ordered it.
+                var isVoid = resource.State == ResourceState.Promoting
+                    && (!resources.IsQuorate || resource.ActionView != resources.View?.Id);
+                if (isVoid) resources.Enter(resource, ResourceState.Started, effects);
+                else CallChange(resource, effects);
                 break;
             case AgentAction.Notify or AgentAction.Reload:
                 break;
