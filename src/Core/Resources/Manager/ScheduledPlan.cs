@@ -71,6 +71,8 @@ internal sealed class ScheduledPlan
         if (LiveMigration.IsOfClone(resource, _situation)) return false;
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
+        // The schedule was made without the promotion score of an instance that had yet to start.
+        if (now.State == ResourceState.Started && _steps.Contain(AgentAction.Promote, resource, node)) return false;
         if (MayFreeSteps(resource, before.State, now.State)) AddNext();
         else _plan.Actions.RemoveAll(_isUnderWay);
         foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);

@@ -139,7 +139,7 @@ internal static class SchedulerStatus
         !situation.Flapping.IsEmpty && NeedsPlace(situation, group) ? situation.Flapping : NodeSet.Empty;
 
     private static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
-        group.CloneOptions is null && !IsActive(situation, group)
+        group.CloneOptions is null && !IsActive(situation, group) && PrimariesFollowedBy(situation, group).IsEmpty
         && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
@@ -147,7 +147,23 @@ internal static class SchedulerStatus
     {
         Invariant.That(group.CloneOptions is null);
         var running = situation.Table.RunningOn(group.Members[0].Index) & situation.Members;
-        return running.IsEmpty ? situation.LastTargets[group.Index] : running.Lowest;
+        if (!running.IsEmpty) return running.Lowest;
+        var (last, primaries) = (situation.LastTargets[group.Index], PrimariesFollowedBy(situation, group));
+        return last is { } node && (primaries.IsEmpty || primaries.Contains(node)) ? last : null;
+    }
+
+    /// <summary>
+    /// The scores of a follower count for the promoted role, so a mere hint for its place must not point elsewhere
+    /// (a-stopped-follower-does-not-move-a-primary-that-returns).
+    /// </summary>
+    private static NodeSet PrimariesFollowedBy(in Situation situation, ResourceGroup group)
+    {
+        var (cluster, nodes) = (situation.Configuration, NodeSet.Empty);
+        for (var i = 0; i < cluster.Colocations.Count; i++)
+            if (cluster.Colocations[i] is { PrimaryRole: Role.Promoted, Score: > 0 } each && group.Has(each.Dependent)
+                && cluster.Groups[cluster.FindGroupWith(each.Primary)] is { CloneOptions: not null } primary)
+                nodes |= situation.HomesOf(primary);
+        return nodes & situation.Members;
     }
 
     /// <summary>Whether the scheduler is told that something of the group is active.</summary>
@@ -179,12 +195,13 @@ internal static class SchedulerStatus
         for (var i = 0; i < resources.Count; i++)
         {
             var (resource, status) = (resources[i], situation.Table[node, i]);
-            // What was said of an instance that has ended says nothing of the next one.
+            // What was said of an instance that has ended says nothing for the next one. A refusal stands, or the
+            // primary would be demoted for an instance that then cannot take over.
             var isOver = status.State is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
             var known = situation.IsStale && resource.IsPromotable
                 ? StalePolicy.ScoreOf(status.State)
                 : situation.PromotionScores?[resource.Index, node.Index];
-            if (!isOver && known is { } score)
+            if (known is { } score && (!isOver || score == Score.MinusInfinity))
                 (attributes ??= []).Add(($"master-{resource.Id}", SchedulerModel.Text(score)));
             // What cannot be stopped ends with its node.
             var operations = isToFence && status.State == ResourceState.StopFailed
