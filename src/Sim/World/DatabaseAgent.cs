@@ -25,7 +25,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
     private const string SuccessorScore = "100";
     private const string NoScore = "-INFINITY";
 
-    /// <summary>Its status is good, and no other member with a good status has more of the log.</summary>
+    /// <summary>It runs with a good status, and no other such member has more of the log.</summary>
     public bool IsCandidate
     {
         get
@@ -33,7 +33,7 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
             foreach (var other in Members & world.Truth.Resource(resource).ActiveOn)
                 if (HasGoodStatus(other) && data.PositionOf(other) > data.PositionOf(node.Id))
                     return false;
-            return HasGoodStatus(node.Id);
+            return world.Truth.IsActive(resource, node.Id) && HasGoodStatus(node.Id);
         }
     }
 
@@ -73,8 +73,8 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
         }
 
         if (setsScore) yield return new(ScoreOf(node.Id), NoScore);
-        if (isActive && call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members)
-            && IsCandidate) yield return new(ScoreOf(node.Id), PrimaryScore);
+        if (call.Action is AgentAction.Start or AgentAction.Monitor && !Primaries.Overlaps(Members) && IsCandidate)
+            yield return new(ScoreOf(node.Id), PrimaryScore);
     }
 
     /// <summary>Commits wait for a standby from before it is declared fit until after that is taken back.</summary>
