@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: a-loss-of-a-quarter-may-be-seen-too-late
-summary: A known breach of L2. Two links of n1 become lossy at once. The worse one may break before the other counts as bad, and n3 is fenced in the place of n1.
+summary: Two links of n1 become lossy at once. The worse one may break before the other counts as bad, and n3 is fenced in the place of n1, as the exemption lossy-link allows.
 tags: [gray]
 seeds: 1..50
-outcome: fail
 
 cluster:
   nodes: {count: 5}

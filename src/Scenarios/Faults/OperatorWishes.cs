@@ -49,6 +49,10 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
             _isWanted[each.Index] = _state.IsWanted(each) && _state.IsManaged(each);
     }
 
+    public bool IsInMaintenance(NodeId node) => _state.Maintenance.Contains(node);
+
+    public bool IsWantedInDoubt(int group) => _isWanted[group] && !IsWanted(group);
+
     public bool IsStandby(NodeId node) => _state.Emptied.Contains(node);
 
     /// <summary>

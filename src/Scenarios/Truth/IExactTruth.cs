@@ -1,3 +1,4 @@
+using Ocf.Groups;
 using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
@@ -52,6 +53,32 @@ public interface IExactTruth : IProgramTruth
     /// <summary>Whether an operator has ordered that the present incarnation of the node be fenced.</summary>
     bool IsOrderedFenced(NodeId node) => false;
 
+    /// <summary>The attributes and tickets in the node's copy of the replicated state; null if unknown.</summary>
+    IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) => null;
+
+    /// <summary>The last command wants the group to run, but an earlier one may take effect after it.</summary>
+    bool IsWantedInDoubt(int group) => false;
+
+    /// <summary>The node's date, in seconds since 1970; null if unknown.</summary>
+    long? DateOn(NodeId node) => null;
+
+    bool IsInMaintenance(NodeId node) => false;
+
+    /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>
+    bool IsBarred(int resource, NodeId node) => MayRun(resource, node) != true;
+
+    /// <summary>Whether a fault of its agent is in force on some node.</summary>
+    bool IsAgentBroken(int resource) => false;
+
+    /// <summary>Whether a stop has ever failed there.</summary>
+    bool HasFailedStop(NodeId node) => HasFailedAction(node);
+
+    /// <summary>
+    /// When the link between the two was last faulty while only a loss below 50 % on its other links showed that
+    /// <paramref name="peer"/> was at fault; null for never.
+    /// </summary>
+    long? LookedAlikeAt(NodeId node, NodeId peer) => null;
+
     /// <summary>How many times its daemon was started.</summary>
     int LifeOf(NodeId node);
 
@@ -66,7 +93,7 @@ public interface IExactTruth : IProgramTruth
     /// </summary>
     long? WellSince(NodeId node);
 
-    /// <summary>Did an action of a resource agent fail there? That alone is a reason to fence it.</summary>
+    /// <summary>Did an action of a resource agent fail there?</summary>
     bool HasFailedAction(NodeId node);
 
     bool IProgramTruth.OwesAnswers(NodeId node) => WellSince(node) is not null;

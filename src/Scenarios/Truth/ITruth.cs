@@ -44,6 +44,8 @@ public interface ITruth : IFacts
     /// </summary>
     string? WrongAnswer { get; }
 
+    bool IsDeviceHealthy(int device) => AreSwitchesHealthy;
+
     ResourceTruth Resource(int resource);
 
     /// <summary>Where it is promoted, as a thing that begins and ends like a resource.</summary>

@@ -22,6 +22,8 @@ public sealed class ResourceTruth(int nodes)
     private readonly List<ActiveInterval> _intervals = [];
     private readonly int[] _failedIn = new int[nodes];
     private readonly int[] _failedSince = new int[nodes];
+    private readonly int[] _failuresSince = new int[nodes];
+    private readonly int[] _barredSince = new int[nodes];
     private readonly List<BegunStart> _starting = [];
     private long _lostAt = -1;
     private long _unavailable;
@@ -56,6 +58,12 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>The most nodes on which it has run at one time.</summary>
     public int MostCopies { get; private set; }
 
+    /// <summary>The nodes on which it has ever begun to start, or has run.</summary>
+    internal NodeSet StartedOn { get; private set; }
+
+    /// <summary>The nodes on which it has ever failed.</summary>
+    internal NodeSet FailedOn { get; private set; }
+
     public NodeId? Owner { get; private set; }
 
     public NodeId? PreviousOwner { get; private set; }
@@ -81,8 +89,19 @@ public sealed class ResourceTruth(int nodes)
     /// <summary>The same since a boot of its machine.</summary>
     public bool HasFailedSince(NodeId node, int boot) => _failedSince[node.Index] == boot;
 
+    /// <summary>A failure has banned it from the node until the next boot.</summary>
+    internal void Bar(NodeId node, int boot) => _barredSince[node.Index] = boot;
+
+    /// <param name="threshold">So many failures ban it too; zero for no limit.</param>
+    internal bool IsBarred(NodeId node, int boot, int threshold) => IsHopeless || _barredSince[node.Index] == boot
+        || (threshold > 0 && HasFailedSince(node, boot) && _failuresSince[node.Index] >= threshold);
+
     public void Failed(NodeId node, int life, int boot, int exitCode)
     {
+        _failuresSince[node.Index] = HasFailedSince(node, boot) ? _failuresSince[node.Index] + 1 : 1;
+        // OCF's hard errors: invalid arguments, no permission, not installed.
+        if (exitCode is 2 or 4 or 5) Bar(node, boot);
+        FailedOn += node;
         _failedSince[node.Index] = boot;
         Failures++;
         IsDisturbed = true;
@@ -93,6 +112,7 @@ public sealed class ResourceTruth(int nodes)
     public void StartBegins(NodeId node)
     {
         if (!_withoutStorage.Contains(node)) _starting.Add(new BegunStart(node, MayRunOn - node));
+        StartedOn += node;
         _mayRunOn += node;
     }
 
@@ -109,6 +129,7 @@ public sealed class ResourceTruth(int nodes)
     public void Started(NodeId node, long now)
     {
         PresentOn += node;
+        StartedOn += node;
         MostCopies = Math.Max(MostCopies, PresentOn.Count);
         _mayRunOn += node;
         if (!_withoutStorage.Contains(node)) Activate(node, now);

@@ -6,6 +6,9 @@ namespace Ocf.Sim;
 /// <summary>What is wrong with one machine, and since when.</summary>
 internal sealed class MachineTruth
 {
+    private readonly Dictionary<NodeId, long> _alikeUntil = [];
+    private NodeSet _alike;
+
     /// <summary>
     /// When it lost its power, its daemon, its breath or a connection, and has not had all of them since; -1 if it is
     /// well. A failover is measured from here, as its users do (<see cref="Scenarios.FailoverWatch"/>).
@@ -40,6 +43,10 @@ internal sealed class MachineTruth
     /// <summary>The last life in which a stop failed here, or 0.</summary>
     public int StopFailedIn { get; set; }
 
+    /// <inheritdoc cref="IExactTruth.LookedAlikeAt"/>
+    public long? LookedAlikeAt(NodeId peer, long now) =>
+        _alike.Contains(peer) ? now : _alikeUntil.TryGetValue(peer, out var until) ? until : null;
+
     public void RefreshTroubles(World world, NodeId node)
     {
         var now = world.Simulation.Now;
@@ -52,6 +59,8 @@ internal sealed class MachineTruth
         var isGood = world.Network.HasGoodLinks(node);
         if (!isGood || !HasGoodLinks) LinksFaultyAt = now;
         HasGoodLinks = isGood;
+        foreach (var peer in _alike) _alikeUntil[peer] = now;
+        _alike = isGood ? world.Network.EndsThatLookAlike(node) : NodeSet.Empty;
         var isUntroubled = world.IsUntroubled(node);
         if (isUntroubled == TroubledSince < 0) return;
         TroubledSince = isUntroubled ? -1 : now;

@@ -300,6 +300,9 @@ internal sealed class PhysicalTruth
     public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
     {
         Failed(call.Resource, node, exitCode);
+        if (call.Action == AgentAction.Stop
+            || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal))
+            _resources[call.Resource].Bar(node, _world.Nodes[node.Index].Boots);
         if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].Life;
         _world.Tell(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }

@@ -120,6 +120,13 @@ internal sealed class SimNetwork
         return true;
     }
 
+    /// <summary>The other ends of a node's bad links that are worse than the node only by losses below 50 %.</summary>
+    public NodeSet EndsThatLookAlike(NodeId node)
+    {
+        var bad = BadLinks(node);
+        return bad.Those(end => (BadLinks(end) - node).Those(other => IsPoor(end, other, 500_000)).Count < bad.Count);
+    }
+
     private void OnCablesChanged()
     {
         var before = _unplugged;
@@ -148,12 +155,16 @@ internal sealed class SimNetwork
         var shared = Math.Max(Cables[node, peer].Quality.Missing, Cables[peer, node].Quality.Missing);
         var (many, count) = (Math.Clamp(shared, 100_000, 250_000), 0);
         foreach (var other in BadLinks(node))
-            if (IsPoor(Cables[node, other]) || IsPoor(Cables[other, node]))
+            if (IsPoor(node, other, many))
                 count++;
         return count;
-
-        bool IsPoor(LinkState link) => link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token, many);
     }
+
+    private bool IsPoor(NodeId one, NodeId other, int many) =>
+        IsPoor(Cables[one, other], many) || IsPoor(Cables[other, one], many);
+
+    private bool IsPoor(LinkState link, int many) =>
+        link.IsCut || link.Quality.IsPoor(_world.Configuration.Timing.Token, many);
 
     private Travelling Encode(int level, Message message)
     {

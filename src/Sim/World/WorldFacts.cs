@@ -18,8 +18,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public ExemptionLog Exemptions => world.Exemptions;
 
-    public NodeSet Booting =>
-        world.Nodes.Where(node => node.IsBooting).Aggregate(NodeSet.Empty, (all, node) => all + node.Id);
+    public NodeSet Booting => Nodes.Those(node => world.Nodes[node.Index].IsBooting);
 
     public bool HasWorkloads { get; init; }
 
@@ -148,6 +147,26 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
         return !truth.IsHopeless && !truth.HasFailedSince(node, machine.Boots)
             && world.Truth.Machines[node.Index].StopFailedIn != machine.Life;
     }
+
+    public bool IsBarred(int resource, NodeId node) => Resource(resource)
+        .IsBarred(node, world.Nodes[node.Index].Boots, Cluster.Resources[resource].MigrationThreshold);
+
+    public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource));
+
+    public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
+
+    public bool IsWantedInDoubt(int group) => Wishes.IsWantedInDoubt(group);
+
+    public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
+
+    public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
+
+    public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
+        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes;
+
+    public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].StopFailedIn > 0;
+
+    public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
 
     public bool MayBeStuck(int resource, NodeId node)
     {

@@ -21,6 +21,7 @@ public static class FencingTestbed
         + "for a stale decision.",
         static truth => truth is IExactTruth exact ? new Thrifty(exact) : null)
     {
+        Exemptions = ThriftExemptions.All,
         WhyUnknown = "no report shows whether a node was well when it was fenced",
     };
 

@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Resources.Scheduling;
 
 namespace Ocf.Scenarios;
 
@@ -27,14 +26,19 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
 
     // By asker and target: the last life of the target in the view of the asker, when it asked last.
     private readonly ulong[,] _askedFor = new ulong[truth.Cluster.Nodes.Count, truth.Cluster.Nodes.Count];
+    private readonly StopCauses _causes = new(truth);
     private long _seen;
 
-    public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views | Aspect.Machines;
+    // The last node that was fenced under 'lossy-link', the other ends of its links, and when.
+    private (NodeId Target, NodeSet OtherEnds, long At) _lossy;
 
-    private NeedlessStops Stops => field ??= new NeedlessStops(truth, HasLasted);
+    public Aspect Judges => Aspect.Fencing | Aspect.Resources | Aspect.Views | Aspect.Machines | Aspect.Raised;
+
+    private NeedlessStops Stops => field ??= new NeedlessStops(truth, _causes, HasLasted);
 
     public string? Look()
     {
+        _causes.Look();
         var entries = truth.Fencing.Entries;
         var fresh = (int)Math.Min(entries.Count, truth.Fencing.Count - _seen);
         _seen = truth.Fencing.Count;
@@ -62,22 +66,38 @@ internal sealed class Thrifty(IExactTruth truth) : IChecker
         var life = truth.ViewOf(entry.By)?.LastLifeOf(entry.Target) ?? 0;
         if (life > askedFor) _repeated[entry.By.Index] -= entry.Target;
         askedFor = Math.Max(askedFor, life);
-        if (_repeated[entry.By.Index].Contains(entry.Target))
+        var isRepeated = _heardOff[entry.By.Index].Contains(entry.Target);
+        if (_repeated[entry.By.Index].Contains(entry.Target)
+            || (isRepeated && !truth.Exemptions.Grant(ThriftExemptions.FencedOnceMore)))
             return $"{by} has {target} cut off again and again, though it was told that {target} is off";
-        if (_heardOff[entry.By.Index].Contains(entry.Target)) _repeating[entry.By.Index] += entry.Target;
+        if (isRepeated) _repeating[entry.By.Index] += entry.Target;
 
         if (truth.IsOrderedFenced(entry.Target)) return null;
         var fencesItself = entry.By == entry.Target && truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Fence;
-        if (fencesItself && !truth.Quorate(entry.By)) return null;
-        if (!HasLasted(truth.WellSince(entry.Target)) || truth.HasFailedAction(entry.Target)) return null;
-        // An operator that takes such a ticket away wants just that.
-        if (truth.Cluster.Tickets.Any(ticket => ticket.LossPolicy == TicketConstraint.Fences)) return null;
-        // A member that stands still, or has a disk that does, can keep another node out of the view.
+        if ((fencesItself && !truth.Quorate(entry.By)) || _causes.CallsForFencing(entry.Target)) return null;
+        if (IsSecondEnd(entry.Target))
+            return $"{by} fences {target}, although {truth.Cluster.NameOf(_lossy.Target)} at the other end of the "
+                + "lossy link is fenced already";
+        if (!HasLasted(truth.WellSince(entry.Target)) || IsEitherEnd(entry.Target)) return null;
         foreach (var member in (truth.ViewOf(entry.By)?.Nodes ?? NodeSet.Empty) + entry.By)
-            if (!HasLasted(truth.SoundSince(member)))
+            if (!HasLasted(truth.SoundSince(member)) && truth.Exemptions.Grant(ThriftExemptions.DegradedMember))
                 return null;
         return $"{by} has {target} cut off, which is well and has good links, and had nothing failed";
     }
+
+    private bool IsEitherEnd(NodeId target)
+    {
+        var ends = truth.Cluster.AllNodes.Those(other => truth.LookedAlikeAt(target, other) is { } at && !HasLasted(at)
+            && !truth.Fencing.Entries.Any(
+                each => each.Kind == FencingKind.Asked && each.Target == other && !HasLasted(each.Time)));
+        if (ends.IsEmpty || !truth.Exemptions.Grant(ThriftExemptions.LossyLink)) return false;
+        _lossy = (target, ends, truth.Now);
+        return true;
+    }
+
+    /// <summary>After a token, its other lossy link may have broken too, which is a fault of its own.</summary>
+    private bool IsSecondEnd(NodeId target) => _lossy.OtherEnds.Contains(target)
+        && truth.Now - _lossy.At <= truth.Cluster.Timing.Token.Ticks && HasLasted(truth.SoundSince(target));
 
     private string? OnCut(FencingEntry entry)
     {

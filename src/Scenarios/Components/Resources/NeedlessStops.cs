@@ -7,14 +7,10 @@ namespace Ocf.Scenarios;
 
 /// <summary>
 /// The part of L2 about resources: a resource that is well is not stopped or migrated without a reason in the history
-/// of the run. A reason counts for the rest of the run, because a node may act on it much later.
+/// of the run: of its node, of its own (<see cref="StopCauses"/>), or of a resource that has a say in its placement.
 /// </summary>
-/// <remarks>
-/// Groups that constraints, rules or capacities place are not judged: only a second scheduler could say where they
-/// belong.
-/// </remarks>
 /// <param name="hasLasted">Whether a time is so long ago that no decision from before it can be under way.</param>
-internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLasted)
+internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<long?, bool> hasLasted)
 {
     private readonly long?[] _unquorateSince = new long?[truth.Cluster.Nodes.Count];
 
@@ -27,8 +23,14 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     // By node: when it was last seen at one end of a broken link, whose other end was not well.
     private readonly long?[] _cutAt = new long?[truth.Cluster.Nodes.Count];
 
+    // By node: the exemption under which it lost its quorum. It is counted once that causes a stop.
+    private readonly Exemption?[] _lostQuorumBy = new Exemption?[truth.Cluster.Nodes.Count];
+
     // Nodes that had a reason to stop everything.
     private NodeSet _troubled;
+
+    // Nodes that have been lost or degraded, so that what ran there may have been recovered elsewhere.
+    private NodeSet _disturbed;
 
     public string? Look()
     {
@@ -38,15 +40,51 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
         var well = FindWell();
         NoteCuts(well);
         foreach (var node in truth.Cluster.AllNodes - _troubled)
-            if ((HasLostQuorum(node) && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
-                || truth.HasFailedAction(node) || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter)
-                _troubled += node;
+        {
+            var hasLostQuorum = HasLostQuorum(node);
+            if ((hasLostQuorum && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
+                || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter) _troubled += node;
+            else if (hasLostQuorum)
+                _lostQuorumBy[node.Index] ??= QuorumDoubts(node, well).FirstOrDefault(truth.Exemptions.Allows);
+        }
+
+        foreach (var node in truth.Cluster.AllNodes)
+            if (truth.LifeOf(node) > 1 || truth.FenceAttempts(node) > 0 || truth.IsLetGo(node)
+                || (_quorateLife[node.Index] > 0 && truth.WellSince(node) is null))
+                _disturbed += node;
         for (var i = 0; i < truth.ResourceCount; i++)
             foreach (var node in truth.Resource(i).Stopping - _troubled)
-                if (truth.Cluster.Resources[i] is var resource && !HasReason(GroupOf(resource), node))
+                if (truth.Cluster.Resources[i] is var resource && !MayStop(GroupOf(resource), node))
                     return $"{truth.Cluster.NameOf(node)} stops {resource.Id}, which is well, without a reason";
         return null;
     }
+
+    private bool MayStop(ResourceGroup group, NodeId node)
+    {
+        if (causes.HasReason(group, node)) return true;
+        var placers = Placers.Of(truth.Cluster, group);
+        IReadOnlyList<ResourceGroup> others = placers.HasFlag(PlacedBy.Load) ? truth.Cluster.Groups
+            : placers.HasFlag(PlacedBy.OtherResources) ? TiedGroups.Of(group, truth.Cluster)
+            : [];
+        if (others.Any(each => each.Index != group.Index && HasHadToMove(each))) return true;
+        var places = others.Aggregate(NodeSet.Of(node), (all, each) => all | causes.PlacesOf(each));
+        foreach (var place in places)
+            if (_lostQuorumBy[place.Index] is { } why && truth.Exemptions.Grant(why))
+                return true;
+        return others.Append(group).Any(IsWeighed) && truth.Exemptions.Grant(ThriftExemptions.WeighedPlacement);
+    }
+
+    /// <summary>It has had a reason to stop, or has run on a node that was in trouble.</summary>
+    private bool HasHadToMove(ResourceGroup group) => causes.PlacesOf(group) is var places
+        && (places.Overlaps(_troubled | _disturbed) || !places.Those(node => causes.HasReason(group, node)).IsEmpty);
+
+    /// <summary>Its node follows from a sum of scores, which only a second scheduler could check.</summary>
+    private bool IsWeighed(ResourceGroup group) =>
+        Placers.Of(truth.Cluster, group).HasFlag(PlacedBy.Load)
+        || truth.Cluster.Locations.Any(each => each.Resources.Any(group.Has) && !NamedNodes.IsPlain(each, group))
+        || truth.Cluster.Colocations.Any(each => (group.Has(each.Dependent) || group.Has(each.Primary))
+            && (each.Score < Score.Infinity || group.CloneOptions is not null || group.Scores.Any(score => score != 0)
+                || Placers.Of(truth.Cluster, group) != PlacedBy.OtherResources));
 
     private NodeSet FindWell()
     {
@@ -89,24 +127,21 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
 
-    /// <summary>
-    /// A node that is well keeps its quorum while the nodes that are well have most votes. With wait-for-all
-    /// a new life needs all nodes (a-restarted-node-waits-for-a-stalled-disk-without-quorum).
-    /// </summary>
+    /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority.</summary>
     private bool MayLoseQuorum(NodeId node, NodeSet well)
     {
-        // Until all its members have new votes, a view counts by the old ones.
+        var counted = well.Those(each => DiskOf(each) == _countedDisk[each.Index]);
+        return !well.Contains(node) || !MostVotes.Have(counted, truth.Cluster) || IsBeingFenced(node);
+    }
+
+    private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet well)
+    {
         if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
-            && view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))) return true;
-        var uncounted = NodeSet.Empty;
-        foreach (var each in truth.Cluster.AllNodes)
-            if (DiskOf(each) != _countedDisk[each.Index])
-                uncounted += each;
+            && view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster)))
+            yield return ThriftExemptions.OldVotes;
         if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
-            && !well.Contains(truth.Cluster.MemberNodes)) return true;
-        if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) return true;
-        if (IsBeingFenced(node)) return true;
-        return !well.Contains(node) || !MostVotes.Have(well - uncounted, truth.Cluster);
+            && !well.Contains(truth.Cluster.MemberNodes)) yield return ThriftExemptions.RestartWaitsForAll;
+        if (_cutAt[node.Index] is { } cutAt && !hasLasted(cutAt)) yield return ThriftExemptions.EndOfBrokenLink;
     }
 
     /// <summary>
@@ -116,25 +151,4 @@ internal sealed class NeedlessStops(IExactTruth truth, Func<long?, bool> hasLast
     private bool IsBeingFenced(NodeId node) =>
         truth.Fencing.Entries.LastOrDefault(entry => entry.Target == node) is { } last
         && (last.Kind == FencingKind.Asked || !hasLasted(last.Time));
-
-    private bool HasReason(ResourceGroup group, NodeId node) =>
-        Placers.Of(truth.Cluster, group) != PlacedBy.None || MayCountAsSick(node) || HasRival(group, node)
-        || truth.OrderedOff(group.Index).Contains(node)
-        || group.Members.Any(member => truth.Resource(member.Index) is var known
-            && (known.IsDisturbed || known.MostCopies > member.MaxActive));
-
-    /// <summary>The node has not been well at some time after the handover could first be due.</summary>
-    private bool MayCountAsSick(NodeId node) => truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
-        && !(truth.WellSince(node) < handover.Ticks);
-
-    /// <summary>Whether another node may score as much as this node with its stickiness.</summary>
-    private bool HasRival(ResourceGroup group, NodeId node)
-    {
-        if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
-        var kept = Math.Min((long)group.Scores[node.Index] + Math.Max(1, group.Stickiness), Score.Infinity);
-        foreach (var other in truth.Cluster.AllNodes - node)
-            if (group.Scores[other.Index] >= kept)
-                return true;
-        return false;
-    }
 }

@@ -18,14 +18,11 @@ internal enum PlacedBy
     Attributes = 2,
     Ticket = 4,
 
-    /// <summary>The group needs room on its node.</summary>
-    OwnNeeds = 8,
-
     /// <summary>A strategy that weighs the load of the nodes.</summary>
-    Load = 16,
+    Load = 8,
 
     /// <summary>Colocations and orders.</summary>
-    OtherResources = 32,
+    OtherResources = 16,
 }
 
 /// <summary>The one list of what may place a group, for the checkers that judge where groups run.</summary>
@@ -41,8 +38,7 @@ internal static class Placers
             || cluster.Colocations.Any(each => each.NodeAttribute is not null && group.Has(each.Dependent)))
             found |= PlacedBy.Attributes;
         if (cluster.Tickets.Any(each => group.Has(each.Resource))) found |= PlacedBy.Ticket;
-        if (properties.PlacementStrategy != PlacementStrategy.Default)
-            found |= PlacedBy.Load | (group.Members.Any(each => each.Utilization.Count > 0) ? PlacedBy.OwnNeeds : 0);
+        if (properties.PlacementStrategy != PlacementStrategy.Default) found |= PlacedBy.Load;
         if (cluster.Colocations.Any(each => group.Has(each.Dependent) || group.Has(each.Primary))
             || OrdersBefore(group, cluster).Any())
             found |= PlacedBy.OtherResources;

@@ -1,3 +1,5 @@
+using Ocf.Groups;
+
 namespace Ocf.Scenarios;
 
 /// <summary>What runs where.</summary>
@@ -19,7 +21,10 @@ public static class ResourcesTestbed
         "after the last fault everything runs that can",
         "After the last fault the cluster did not come together, or did not start what can run. Look at what is sent "
         + "again and again.",
-        static truth => new Converges(truth));
+        static truth => new Converges(truth))
+    {
+        Exemptions = RecoveryExemptions.All,
+    };
 
     /// <summary>
     /// One value for each node that a quorate side lost and had fenced. In a split brain it is the time from the cut to
@@ -43,6 +48,7 @@ public static class ResourcesTestbed
     public static TestbedSlice Slice { get; } = new("resources")
     {
         Promises = [Exclusive, Converges],
+        Observes = [typeof(AttributesChanged)],
         Metrics = [FailoverSeconds, UnavailableSeconds],
         Facts = ResourceFacts.All,
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],

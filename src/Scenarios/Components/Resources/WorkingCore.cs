@@ -5,6 +5,16 @@ namespace Ocf.Scenarios;
 /// <summary>The nodes of which <see cref="Converges"/> demands that they work together.</summary>
 internal sealed class WorkingCore(ITruth truth)
 {
+    /// <summary>Whether some running node, with those from which it is not cut off, has a majority.</summary>
+    public bool IsPossible()
+    {
+        var up = (truth.Cluster.MemberNodes - truth.RemovedNodes).Those(truth.IsUp);
+        foreach (var node in up)
+            if (HasMostVotes(up.Those(other => other == node || !truth.AreCutForGood(node, other))))
+                return true;
+        return !Find().IsEmpty;
+    }
+
     /// <summary>Empty if there is none, or more than one could be.</summary>
     public NodeSet Find()
     {

@@ -1,0 +1,112 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using RuleCondition = Ocf.Resources.Scheduling.Condition;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// What tickets, node health and locations forbid. Evaluated here and not by the scheduler, which must not judge
+/// itself. Each answer is null where the checker cannot tell.
+/// </summary>
+/// <param name="attributes">Those in the replicated state; null if the world does not see them.</param>
+/// <param name="now">The coordinator's date, in seconds since 1970.</param>
+internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList<AttributeValue>? attributes, long? now)
+{
+    public const string Health = "#health";
+
+    /// <summary>The time that the cluster has to start what a date has forbidden until now.</summary>
+    private const int GraceSeconds = 10;
+
+    public bool? Lacks(TicketConstraint ticket) =>
+        !attributes?.Contains(new AttributeValue(AttributeName.Ticket(ticket.Ticket), AttributeName.Granted));
+
+    /// <summary>Any negative score counts, although another score may outweigh it.</summary>
+    public bool? Forbid(ResourceGroup group, NodeId node, Role role)
+    {
+        var isForbidden = IsUnhealthy(node);
+        foreach (var ticket in cluster.Tickets.Where(each => group.Has(each.Resource) && Covers(each.Role)))
+            isForbidden |= Lacks(ticket);
+        foreach (var location in cluster.Locations.Where(each => each.Resources.Any(group.Has) && Covers(each.Role)))
+        {
+            isForbidden |= location.Node == cluster.NameOf(node) && location.Score < 0;
+            foreach (var rule in location.Rules.Where(each => Covers(each.Role)))
+                isForbidden |= Fits(rule, node) & (rule.ScoreAttribute is null ? rule.Score < 0 : null);
+        }
+
+        var isByAttribute = cluster.Colocations.Any(
+            each => each.NodeAttribute is not null && group.Has(each.Dependent));
+        return isByAttribute && isForbidden == false ? null : isForbidden;
+
+        bool Covers(Role named) => named != Role.Promoted || role == Role.Promoted;
+    }
+
+    /// <summary>The tests of a rule and of the rules inside it.</summary>
+    public static IEnumerable<RuleCondition> ConditionsOf(Rule rule) =>
+        rule.Conditions.SelectMany(each => each is NestedCondition nested ? ConditionsOf(nested.Rule) : [each]);
+
+    private bool? IsUnhealthy(NodeId node) => cluster.Properties.NodeHealthStrategy == NodeHealthStrategy.None
+        ? false
+        : Of(node)?.Any(each => each.Name.Name.StartsWith(Health, StringComparison.Ordinal) && each.Value != "green");
+
+    private bool? Fits(Rule rule, NodeId node) => rule.Conditions
+        .Select(each => each switch
+        {
+            NestedCondition nested => Fits(nested.Rule, node),
+            AttributeCondition asked => Fits(asked, node),
+            DateCondition date when now is { } second => Fits(date, second) | Fits(date, second - GraceSeconds),
+            _ => null,
+        })
+        .Aggregate((bool?)!rule.Any, (all, each) => rule.Any ? all | each : all & each);
+
+    private static bool? Fits(DateCondition date, long second)
+    {
+        if (date.Specification is not { } parts) return !(second < date.Start) && !(second > date.End);
+        var time = DateTimeOffset.FromUnixTimeSeconds(second);
+        return parts.Ranges.Aggregate((bool?)true, (all, each) =>
+            all & (PartOf(time, each.Key) is { } part ? part >= each.Value.Least && part <= each.Value.Most : null));
+    }
+
+    private static int? PartOf(DateTimeOffset time, string name) => name switch
+    {
+        "years" => time.Year,
+        "months" => time.Month,
+        "monthdays" => time.Day,
+        "yeardays" => time.DayOfYear,
+        "weekdays" => ((int)time.DayOfWeek + 6) % 7 + 1,
+        "hours" => time.Hour,
+        "minutes" => time.Minute,
+        "seconds" => time.Second,
+        _ => null,
+    };
+
+    private bool? Fits(AttributeCondition asked, NodeId node)
+    {
+        if (Of(node) is not { } known || asked.Attribute is "#id" or "#kind") return null;
+        var value = asked.Attribute == "#uname"
+            ? cluster.NameOf(node)
+            : known.FirstOrDefault(each => each.Name.Name == asked.Attribute).Value;
+        if (asked.Operation is "defined" or "not_defined") return value is null == (asked.Operation != "defined");
+        if (value is null) return asked.Operation == "ne";
+        if (asked.Type == "version" || asked.Source is "param" or "meta") return null;
+        if (asked.Operation is "eq" or "ne")
+            return string.Equals(value, asked.Value, StringComparison.OrdinalIgnoreCase) == (asked.Operation == "eq");
+        if (asked.Type == "string" || !long.TryParse(value, out var left) || !long.TryParse(asked.Value, out var right))
+            return null;
+        return asked.Operation switch
+        {
+            "lt" => left < right,
+            "lte" => left <= right,
+            "gt" => left > right,
+            "gte" => left >= right,
+            _ => null,
+        };
+    }
+
+    /// <summary>Permanent attributes first, because they win.</summary>
+    private IEnumerable<AttributeValue>? Of(NodeId node) => attributes
+        ?.Where(each => each.Name.Owner == cluster.NameOf(node))
+        .OrderBy(each => each.Name.Scope != AttributeName.Permanent);
+}

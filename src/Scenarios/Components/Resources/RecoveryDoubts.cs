@@ -1,0 +1,135 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using static Ocf.Scenarios.RecoveryExemptions;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Which of the <see cref="RecoveryExemptions"/> apply to a group that does not run as it could.</summary>
+/// <param name="mayHoldLock">The nodes that may have left under <c>shutdown-lock</c>.</param>
+internal sealed class RecoveryDoubts(
+    ITruth truth, NodeSet core, AttributeRules rules, RunnableNodes runnable, NodeSet mayHoldLock)
+{
+    private readonly ConfiguredRecovery _recovery = new(truth);
+
+    private NodeId Member => (core - truth.RemoteNodes).Lowest;
+
+    /// <summary>Each exemption with the nodes on which it leaves the role undemanded.</summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> About(ResourceGroup group, NodeSet nodes, Role role)
+    {
+        foreach (var why in HoldingUp(group)) yield return (why, nodes);
+        if (role == Role.Promoted && LacksState()) yield return (StateNotCurrent, nodes);
+        if (!FailedOn(group.Members, OnFail.Stop).IsEmpty) yield return (AwaitsCleanup, nodes);
+        // A dead instance that passes for running keeps its place on the node, and its role.
+        if (group.SiblingsIn(truth.Cluster.Groups).Any(_recovery.MayPassForRunning))
+            yield return (UnnoticedDeath, nodes);
+        if (group.Members.Any(IsAgentBroken)) yield return (BrokenAgent, nodes);
+        if (group.CloneOptions is null && group.Members.Any(MayBeLocked)) yield return (ShutdownLock, nodes);
+        if (!truth.IsWanted(group.Index)) yield return (CommandInDoubt, nodes);
+        if (FollowsOneThatWaits(group) || MayWaitElsewhere(group)) yield return (WaitsInPlace, nodes);
+        yield return (AwaitsCleanup, FailedOn(truth.Cluster.Resources, OnFail.Standby));
+        yield return (FailedStop, StuckWithoutFencing());
+        yield return (UnevaluatedRule, nodes.Those(node => rules.Forbid(group, node, role) is null));
+        yield return (ReservedCapacity, nodes.Those(node => !runnable.HasRoom(node, group, each =>
+            truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));
+        yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
+    }
+
+    /// <summary>Why the cluster may be unable to touch the group, or a group that is tied to it.</summary>
+    public IEnumerable<Exemption> HoldingUp(ResourceGroup group)
+    {
+        var tied = TiedGroups.Of(group, truth.Cluster);
+        var resources = tied.SelectMany(each => each.Members).ToList();
+        var hasFencing = truth.Cluster.Properties.FencingEnabled;
+        if (hasFencing && LacksFenceDevice()) yield return FencingUnavailable;
+        if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
+            yield return UnfencedCopy;
+        if (LacksState() && tied.Exists(NeedsState)) yield return StateNotCurrent;
+        if (StuckWith(resources).Overlaps(StuckWithoutFencing())) yield return FailedStop;
+        if (!FailedOn(resources, OnFail.Block).IsEmpty) yield return AwaitsCleanup;
+        if (tied.Exists(_recovery.MayPassForRunning)) yield return UnnoticedDeath;
+        if (tied.Exists(IsFrozen)) yield return FrozenByTicket;
+    }
+
+    private bool LacksFenceDevice()
+    {
+        var resources = truth.Cluster.Resources;
+        var due = (truth.Cluster.AllNodes - truth.RemovedNodes - core) | StuckWith(resources)
+            | FailedOn(resources.Where(StopCauses.FencesOnFailure), OnFail.Fence);
+        var targets = NodeSet.Empty;
+        foreach (var device in truth.Cluster.Fencing)
+        {
+            if (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
+                return true;
+            targets |= device.Targets;
+        }
+
+        return !targets.Contains(due);
+    }
+
+    /// <summary>The lab knows only that an agent was broken at some time, and not where it failed.</summary>
+    private NodeSet FailedOn(IEnumerable<Resource> resources, OnFail response) => resources
+        .Where(each => each.OnFail.Has(response) && truth.FailCount(each.Index) > 0)
+        .Aggregate(NodeSet.Empty, (all, each) =>
+            all | (truth is IExactTruth ? truth.Resource(each.Index).FailedOn : core));
+
+    private bool IsAgentBroken(Resource resource) =>
+        (truth as IExactTruth)?.IsAgentBroken(resource.Index) ?? truth.MayRun(resource.Index, Member) != true;
+
+    private bool MayBeLocked(Resource resource) =>
+        truth.Resource(resource.Index).StartedOn.Overlaps(mayHoldLock - core);
+
+    /// <summary>
+    /// Of two nodes the last one may lack what the other one agreed on alone, and then says so
+    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks).
+    /// </summary>
+    private bool LacksState() => truth.Cluster.Quorum.TwoNode && !core.Contains(truth.Cluster.MemberNodes)
+        && truth.StatusOf(Member, "state") is { Warnings.Count: > 0 };
+
+    private bool NeedsState(ResourceGroup group) =>
+        group.MultipleActive == MultipleActivePolicy.StopOnly || truth.Cluster.Properties.ShutdownLock
+        || (Placers.Of(truth.Cluster, group) & (PlacedBy.Ticket | PlacedBy.Attributes)) != 0;
+
+    private bool FollowsOneThatWaits(ResourceGroup group) => truth.Cluster.Colocations.Any(each =>
+        group.Has(each.Dependent) && Math.Abs(each.Score) >= Score.Infinity
+        && MayWaitInPlace(truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)]));
+
+    /// <summary>An interleaved instance may be given a node on which the other clone does not run.</summary>
+    private bool MayWaitElsewhere(ResourceGroup group) =>
+        group.CloneOptions is { IsInterleaved: true } && group.Members[0].MaxActive < core.Count
+        && Placers.OrdersBefore(group, truth.Cluster)
+            .Any(order => order.Kind == OrderKind.Mandatory && !runnable.PlacesOfFirst(order).Contains(core));
+
+    /// <summary>
+    /// A group gets its node before orders are looked at, as in Pacemaker. So a group that waits for another one keeps
+    /// its rivals from a node on which it does not run, and draws its followers there
+    /// (a-resource-that-waits-for-an-order-keeps-its-node).
+    /// </summary>
+    /// <param name="followers">The groups on the way here, because colocations may form a circle.</param>
+    private bool MayWaitInPlace(ResourceGroup group, params int[] followers) =>
+        !followers.Contains(group.Index) && truth.ActiveOn(group.Members[0].Index).Count < group.Members[0].MaxActive
+        && (Placers.OrdersBefore(group, truth.Cluster).Any(order => order.Kind == OrderKind.Mandatory)
+            || truth.Cluster.Colocations.Any(each => each.Score >= Score.Infinity && group.Has(each.Dependent)
+                && MayWaitInPlace(
+                    truth.Cluster.Groups[truth.Cluster.FindGroupWith(each.Primary)], [.. followers, group.Index])));
+
+    /// <summary>
+    /// A group that a lost ticket has frozen goes on running. Nothing starts that depends on it, nothing stops on
+    /// which it depends, and its rivals keep off its node.
+    /// </summary>
+    private bool IsFrozen(ResourceGroup group) =>
+        group.Members.Any(each => !truth.Resource(each.Index).StartedOn.IsEmpty)
+        && truth.Cluster.Tickets.Any(
+            each => each.LossPolicy == "freeze" && group.Has(each.Resource) && rules.Lacks(each) != false);
+
+    /// <summary>A member that cannot stop a resource is fenced only if those that can are a majority.</summary>
+    private NodeSet StuckWithoutFencing()
+    {
+        var stuck = StuckWith(truth.Cluster.Resources);
+        var canFence = truth.Cluster.Properties.FencingEnabled && new WorkingCore(truth).HasMostVotes(core - stuck);
+        return canFence ? StuckWith(truth.Cluster.Resources.Where(each => each.OnFail.Stop != OnFail.Fence)) : stuck;
+    }
+
+    private NodeSet StuckWith(IEnumerable<Resource> resources) =>
+        core.Those(node => resources.Any(each => truth.MayBeStuck(each.Index, node)));
+}

@@ -1,0 +1,75 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The exemptions of L1. "Tied" means joined by a chain of colocations and orders.</summary>
+internal static class RecoveryExemptions
+{
+    public static Exemption UnclearCore { get; } = new(
+        "unclear-core",
+        "Lasting faults leave several views that could be right: broken links within each majority, two degraded "
+        + "nodes, or one that reaches only a part of the others.");
+
+    public static Exemption ChangeUnknown { get; } = new(
+        "node-change-unknown", "The core is a majority only by a list of nodes that none of its members has applied.");
+
+    public static Exemption WaitsForAll { get; } = new(
+        "waits-for-all", "With `wait-for-all` or `two-node`, a node is missing and no member of the core has quorum.");
+
+    public static Exemption EmptyDisks { get; } = new(
+        "empty-disks", "The core is a majority only with nodes on new disks, whose votes do not count yet.");
+
+    public static Exemption FencingUnavailable { get; } = new(
+        "fencing-unavailable", "A node that must be fenced or unfenced first has no fence device, or a broken one.");
+
+    public static Exemption UnfencedCopy { get; } = new(
+        "unfenced-copy", "Fencing is disabled, and the resource or a tied one is still active outside the core.");
+
+    public static Exemption StateNotCurrent { get; } = new(
+        "state-not-current",
+        "The last node of a pair reports that it lacks the replicated state. Covers promotions, and resources that "
+        + "need that state or are tied to one that does.");
+
+    public static Exemption AwaitsCleanup { get; } = new(
+        "awaits-cleanup",
+        "A resource has failed whose `on-fail` is `stop` (covers it), `block` (and tied ones) or `standby` (covers "
+        + "the node on which it failed).");
+
+    public static Exemption FailedStop { get; } = new(
+        "failed-stop",
+        "A stop has failed on a node that the others cannot fence. Covers that node, the resource and tied ones.");
+
+    public static Exemption UnnoticedDeath { get; } = new(
+        "unnoticed-death", "The resource or a tied one is dead, and has no monitor or one whose failures are ignored.");
+
+    public static Exemption BrokenAgent { get; } = new(
+        "broken-agent", "A fault of the resource's agent is still in force.");
+
+    public static Exemption FrozenByTicket { get; } = new(
+        "frozen-by-ticket", "A tied resource with `loss-policy: freeze` has run, and has lost its ticket.");
+
+    public static Exemption ShutdownLock { get; } = new(
+        "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that has left and is still away.");
+
+    public static Exemption CommandInDoubt { get; } = new(
+        "command-in-doubt",
+        "A command that takes back a standby or a disable may have been overtaken, or lost with its node.");
+
+    public static Exemption WaitsInPlace { get; } = new(
+        "waits-in-place",
+        "As in Pacemaker, a resource gets its node before orders count. One that waits for an order may so hold a "
+        + "node against a colocated resource, or against another instance of its interleaved clone.");
+
+    public static Exemption ReservedCapacity { get; } = new(
+        "reserved-capacity", "A node has room for the resource, but not beside others that are missing too.");
+
+    public static Exemption UnevaluatedRule { get; } = new(
+        "unevaluated-rule",
+        "A constraint may forbid the node or the role by something that the checker does not evaluate: a week, a "
+        + "version, a score attribute, or `node-attribute`.");
+
+    public static IReadOnlyList<Exemption> All { get; } =
+    [
+        UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
+        AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
+        WaitsInPlace, ReservedCapacity, UnevaluatedRule,
+    ];
+}
