@@ -300,7 +300,7 @@ internal sealed class PhysicalTruth
     public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
     {
         Failed(call.Resource, node, exitCode);
-        if (call.Action == AgentAction.Stop
+        if (call.Action is AgentAction.Stop or AgentAction.Promote
             || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal))
             _resources[call.Resource].Bar(node, _world.Nodes[node.Index].Boots);
         if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].Life;
