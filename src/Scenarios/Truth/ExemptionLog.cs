@@ -18,10 +18,13 @@ public sealed class ExemptionLog
     /// Ask this last, when the check fails otherwise: the run then counts as not judged for the invariant.
     /// </summary>
     /// <returns>False if the violation must be reported all the same.</returns>
-    public bool Grant(Exemption exemption)
+    public bool Grant(Exemption exemption) => GrantTo(Judging, exemption);
+
+    /// <param name="invariant">Null for each one that declares the exemption.</param>
+    internal bool GrantTo(string? invariant, Exemption exemption)
     {
         if (!Allows(exemption)) return false;
-        if (!IsProvisional && !_granted.Contains((Judging, exemption))) _granted.Add((Judging, exemption));
+        if (!IsProvisional && !_granted.Contains((invariant, exemption))) _granted.Add((invariant, exemption));
         return true;
     }
 

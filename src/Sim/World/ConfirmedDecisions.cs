@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Resources;
+using Ocf.Scenarios;
 
 namespace Ocf.Sim;
 
@@ -9,10 +10,6 @@ namespace Ocf.Sim;
 /// An operator that was told "done" relies on it: no agent starts a disabled resource, or one on a node that is in
 /// standby, locked or banned, until an operator asks for the opposite.
 /// </summary>
-/// <remarks>
-/// Nothing is demanded where a partition can act without a member that knows the order: in a two-node cluster, without
-/// quorum, and after half of the disks were lost.
-/// </remarks>
 internal sealed class ConfirmedDecisions(World world)
 {
     private readonly List<(OperatorCommand Command, ViewId View)> _inForce = [];
@@ -59,7 +56,7 @@ internal sealed class ConfirmedDecisions(World world)
                 OperatorAction.Ban => command.Node == node && command.Resource == group,
                 _ => false,
             };
-            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExcused(cluster))
+            if (isForbidden && ViewOf(node)?.CompareTo(view) >= 0 && !IsExempt(node, cluster))
                 world.BlameAnswer($"{cluster.NameOf(node)} starts {id}, although an operator was told that "
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
@@ -75,9 +72,18 @@ internal sealed class ConfirmedDecisions(World world)
         _ => false,
     };
 
-    private bool IsExcused(ClusterConfiguration cluster) =>
-        cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-        || world.Truth.MayHaveLostState;
+    /// <summary>Whether the node's partition can act without a member that knows the command.</summary>
+    private bool IsExempt(NodeId node, ClusterConfiguration cluster)
+    {
+        var (isPair, properties) = (cluster.Quorum.TwoNode, cluster.Properties);
+        var actsAlone = properties.NoQuorumPolicy == NoQuorumPolicy.Ignore || (isPair && !properties.FencingEnabled);
+        return (actsAlone && Grant(ServiceExemptions.LonePartition))
+            || (world.Truth.MayHaveLostState && Grant(ServiceExemptions.StateLost))
+            || (isPair && world.Truth.Beliefs.ViewOf(node) is { Nodes.Count: 1 }
+                && Grant(ServiceExemptions.ReturnedSurvivor));
+    }
+
+    private bool Grant(Exemption exemption) => world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, exemption);
 
     private ViewId? ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id;
 }

@@ -287,22 +287,23 @@ internal sealed class PhysicalTruth
         }
     }
 
+    /// <param name="bans">Whatever the exit code, the resource is not started there again.</param>
     /// <param name="exitCode">Zero if the node has noticed the failure without the agent.</param>
-    public void Failed(int resource, NodeId node, int exitCode = 0)
+    public void Failed(int resource, NodeId node, bool bans, int exitCode = 0)
     {
         FaultChanged();
         Touch(resource);
         var machine = _world.Nodes[node.Index];
         _resources[resource].Failed(node, machine.Life, machine.Boots, exitCode);
+        if (bans) _resources[resource].Bar(node, machine.Boots);
         Machines[node.Index].HasFailedAction = true;
     }
 
     public void ActionFailed(AgentCall call, NodeId node, AgentOutcome outcome, int exitCode)
     {
-        Failed(call.Resource, node, exitCode);
-        if (call.Action is AgentAction.Stop or AgentAction.Promote
-            || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal))
-            _resources[call.Resource].Bar(node, _world.Nodes[node.Index].Boots);
+        var bans = call.Action is AgentAction.Stop or AgentAction.Promote || outcome == AgentOutcome.CouldNotRun
+            || (call.Action == AgentAction.Start && _world.Configuration.Properties.StartFailureIsFatal);
+        Failed(call.Resource, node, bans, exitCode);
         if (call.Action == AgentAction.Stop) Machines[node.Index].StopFailedIn = _world.Nodes[node.Index].Life;
         _world.Tell(node, new AgentFailed(call.Resource, call.Action, outcome, exitCode));
     }

@@ -187,7 +187,7 @@ internal sealed class World : IHostObserver
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
-            Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node);
+            Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
         else if (raised is ConfigurationAgreed change) Nodes[node.Index].Program.Follow(change);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);

@@ -55,6 +55,27 @@ public sealed partial class ExploreCommandTests
     }
 
     [Theory]
+    [InlineData("p50: \"< 1s\"", ExitCode.ClaimFailed)]
+    [InlineData("mean: \"< 1s\"", ExitCode.ClaimFailed)]
+    [InlineData("min: \"> 1m\"", ExitCode.ClaimFailed)]
+    [InlineData("max: \"< 1m\"", ExitCode.Success)]
+    public async Task A_search_and_its_shards_judge_limits_as_a_sweep_does(string bound, int exitCode)
+    {
+        var folder = Directory.CreateTempSubdirectory("ocf-limits").FullName;
+        var path = Path.Combine(folder, "limits.yaml");
+        var text = File.ReadAllText(Path.Combine(ProgramRun.Root, SplitBrain));
+        File.WriteAllText(path, text.Replace("p50: \"< 12s\"", bound));
+        var sweep = await ProgramRun.Of("sim", "run", path, "--seeds", "1..4");
+        var whole = await ProgramRun.Of("sim", "explore", path, "--runs", "4", "-o", "json");
+        for (var shard = 1; shard <= 2; shard++)
+            await ProgramRun.Of("sim", "explore", path, "--runs", "4", "--shard", $"{shard}/2", "--results", folder);
+        var merged = await ProgramRun.Of("sim", "merge", folder, "-o", "json");
+        Directory.Delete(folder, recursive: true);
+        Assert.Equal((exitCode, exitCode, exitCode), (sweep.ExitCode, whole.ExitCode, merged.ExitCode));
+        Assert.Equal(Masked(whole.Output), Masked(merged.Output));
+    }
+
+    [Theory]
     [InlineData("--shard", "0/4", "is no shard; write 1/4")]
     [InlineData("--shard", "5/4", "is no shard; write 1/4")]
     [InlineData("--runs", "0", "--runs needs a number")]

@@ -20,7 +20,7 @@ public sealed class HealthyNodeTests
               nodes: {count: 5}
               fencing: [{id: pdu, agent: "sim:power-switch"}]
             steps:
-              - {at: 20s, link: {from: n1, to: n3, loss: 30%}, for: 3m}
+              - {at: 25s, link: {from: n1, to: n3, loss: 50%}, for: 3m}
               - {at: 30s, link: {from: n1, to: n2, loss: 70%}, for: 3m}
             expect:
               invariants: [no-needless-fencing]

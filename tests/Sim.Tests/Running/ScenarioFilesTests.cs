@@ -52,7 +52,7 @@ public sealed class ScenarioFilesTests
         }
     }
 
-    private static string RootOf(string folder)
+    internal static string RootOf(string folder)
     {
         while (!File.Exists(Path.Combine(folder, "Ocf.sln"))) folder = Path.GetDirectoryName(folder) ?? "";
         return folder;

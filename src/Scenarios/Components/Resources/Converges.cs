@@ -161,7 +161,7 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) remember += node;
         }
 
-        return !MostVotes.Have(remember, truth.Cluster);
+        return remember != core && !MostVotes.Have(remember, truth.Cluster);
     }
 
     /// <summary>The core may have most votes only by a list of nodes that is on no disk in the core.</summary>

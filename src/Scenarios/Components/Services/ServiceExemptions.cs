@@ -14,7 +14,7 @@ internal static class ServiceExemptions
 
     public static Exemption ReturnedSurvivor { get; } = new(
         "survivor-just-returned",
-        "The survivor of a pair lacks a ban or disable that was committed while it was away, if its peer is lost "
+        "The survivor of a pair lacks a command that was committed while it was away, if its peer is lost "
         + "before it has caught up.");
 
     public static Exemption LonePartition { get; } = new(

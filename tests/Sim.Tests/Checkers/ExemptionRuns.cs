@@ -1,0 +1,112 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>For each exemption a scenario that needs it: a file under <c>scenarios</c>, or a text.</summary>
+internal static class ExemptionRuns
+{
+    private const string Switch = "fencing: [{id: pdu, agent: 'sim:power-switch'}]";
+    private const string Unfenced = "properties: {fencing-enabled: false}";
+    private const string Pair = $"nodes: [n1, n2], quorum: {{two-node: true}}, {Switch}";
+    private const string Trio = $"nodes: [n1, n2, n3], {Switch}";
+    private const string Reckless =
+        "nodes: [n1, n2, n3], properties: {no-quorum-policy: ignore, fencing-enabled: false}";
+
+    private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";
+    private const string Later = "{at: 4m, heal: all}";
+    private const string Dies = "{at: 5s, fail-resource: {id: app, how: die}}";
+
+    public static Dictionary<string, string> All { get; } = new()
+    {
+        ["lying-disk"] = Text(Trio,
+            "{at: 0s, disk: {node: all, how: lose-sync}}, {when: members == all, crash: {node: all, down-for: 1s}}"),
+        ["lying-fence-device"] = Text(Trio, "{at: 5s, fail-device: {device: pdu, how: lie}}, {at: 6s, kill: n1}"),
+        ["lying-agent"] = Text(Trio,
+            "{at: 5s, fail-resource: {id: app, action: stop, how: lie}}, {at: 6s, standby: owner(app)}"),
+        ["pair-disk-replaced"] = Text(Pair,
+            "{at: 1s, power-off: n1}, {at: 5s, power-on: n1}, {at: 6s, disk: {node: n2, how: replaced}}"),
+        ["split-pair"] = "two-node-split-brain",
+        ["quorum-ignored"] = Text(Reckless, "{at: 0s, power-off: [n1, n2]}, " + Later),
+        ["no-decider"] = Text(Trio, "{at: 5s, power-off: [n1, n2]}",
+            workload: "{id: w, kind: transactions, clients: 6, think: 5ms, from: 4s, until: 6s}"),
+        ["client-of-degraded-node"] = Text(Trio, "{at: 5s, disk: {node: all, how: stall}}",
+            workload: "{id: w, kind: barrier-parties, clients: 6, keys: 1, think: 100ms, from: 4s, until: 6s}"),
+        ["asynchronous-lag"] = Text(Pair, "{at: 10s, power-off: primary(db)}",
+            more: "{id: db, agent: 'ocf:heartbeat:pgsql', params: {rep_mode: async}, monitor: 2s, "
+                + "clone: {promotable: true}}"),
+        ["replicated-state-lost"] = Text(Pair,
+            "{at: 3s, power-off: n2}, {at: 20s, config: {disable: app}}, {at: 25s, disk: {node: n1, how: replaced}}, "
+            + "{at: 30s, power-on: n2}"),
+        ["survivor-just-returned"] = Text(Pair,
+            "{at: 5s, id: away, restart: {node: n2, down-for: 10s}}, {at: 10s, config: {disable: app}}, "
+            + "{when: done(away) and members == all, power-off: n1}"),
+        ["partition-acts-alone"] = Text(Reckless,
+            "{at: 5s, power-off: n3}, {at: 20s, config: {disable: app}}, {at: 25s, power-off: [n1, n2]}, "
+            + "{at: 26s, power-on: n3}, {at: 45s, every: 5s, times: 4, kill: {node: n3, down-for: 1s}}, " + Later),
+        ["primary-placed-by-constraints"] = "a-database-on-a-remote-node-is-promoted-by-its-own-score",
+        ["fenced-for-lasting-fault"] = Text(
+            "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch', action: reboot}]",
+            "{at: 5s, link: {from: n3, loss: 60%}}, " + Later),
+        ["unfencing-before-level-3"] = Text(
+            "nodes: [n1, n2, n3], fencing: [{id: san, agent: 'sim:storage', off-takes: 1s..2s, status-takes: 2s}]",
+            "{at: 10s, kill: {node: n1, down-for: 10s}}, {at: 3m, upgrade: all}"),
+        ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
+        ["node-change-unknown"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+            "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "
+            + "{after: 1s, power-on: [n2, n3]}"),
+        ["waits-for-all"] = Text(Pair, "{at: 0s, power-off: n2}"),
+        ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
+        ["fencing-unavailable"] = Text(Trio,
+            "{at: 5s, fail-device: {device: pdu, how: error}}, {at: 6s, power-off: owner(app)}"),
+        ["unfenced-copy"] = Text($"nodes: [n1, n2, n3], {Unfenced}", "{at: 5s, kill: owner(app)}"),
+        ["state-not-current"] = "a-survivor-that-is-behind-trusts-no-attribute",
+        ["awaits-cleanup"] = Text(Trio, Dies, app: "monitor: 1s, on-fail: {monitor: stop}"),
+        ["failed-stop"] = "what-depends-on-a-resource-that-cannot-stop-stays-stopped",
+        ["unnoticed-death"] = Text(Trio, Dies, app: "monitor: 0s"),
+        ["broken-agent"] = Text(Trio,
+            "{at: 4s, fail-resource: {id: app, action: monitor, how: lie, rc: 0}}, " + Dies),
+        ["frozen-by-ticket"] = Text(
+            $"{Trio}, constraints: [{{ticket: app needs site, loss-policy: freeze}}, {{order: app then web}}]",
+            "{at: 3s, for: 5s, grant: {ticket: site, node: n1}}, {at: 10s, fail-resource: {id: web, how: die}}",
+            more: $"{{id: web, {Dummy}, monitor: 1s}}"),
+        ["shutdown-lock"] = Text($"{Trio}, properties: {{shutdown-lock: true}}", "{at: 5s, leave: owner(app)}"),
+        ["command-in-doubt"] = Text(Pair,
+            "{at: 3s, for: 17s, standby: n2}, {at: 8s, power-off: n2}, {at: 25s, disk: {node: n1, how: replaced}}, "
+            + "{at: 30s, power-on: n2}", app: "clone: {clone-max: 2}"),
+        ["waits-in-place"] = "a-resource-that-waits-for-an-order-keeps-its-node",
+        ["reserved-capacity"] = Text(
+            $"nodes: {{n1: {{utilization: {{cpu: 1}}}}}}, {Switch}, properties: {{placement-strategy: utilization}}, "
+            + "constraints: [{order: app then web}]",
+            "{at: 5s, heal: all}", app: "utilization: {cpu: 1}",
+            more: $"{{id: web, {Dummy}, utilization: {{cpu: 1}}, meta: {{priority: 10}}}}"),
+        ["unevaluated-rule"] = Text(
+            $"{Trio}, constraints: [{{location: app if date-spec weeks=1-53, score: -INFINITY}}]",
+            "{at: 5s, heal: all}"),
+        ["lossy-link"] = "a-loss-of-a-quarter-may-be-seen-too-late",
+        ["degraded-member"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
+        ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",
+        ["end-of-broken-link"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
+        ["restart-waits-for-all"] = "a-restarted-node-waits-for-a-stalled-disk-without-quorum",
+        ["old-votes"] = "changes-survive-random-faults",
+        ["weighed-placement"] = Text($"{Trio}, constraints: [{{colocation: web with app, score: -100}}]",
+            "{at: 0s, for: 20s, standby: [n2, n3]}", more: $"{{id: web, {Dummy}}}"),
+    };
+
+    public static Scenario Of(string name, string root) => All[name].Contains('\n')
+        ? ScenarioTexts.Read(All[name])
+        : ScenarioTexts.File(Directory
+            .GetFiles(Path.Combine(root, "scenarios"), $"{All[name]}.yaml", SearchOption.AllDirectories).Single());
+
+    /// <param name="app">Options of the resource that every cluster here has.</param>
+    /// <param name="more">Further resources.</param>
+    public static string Text(
+        string cluster, string steps, string app = "monitor: 5s", string more = "", string workload = "") => $$"""
+        ocf: 1
+        name: exempt
+        limit: 10m
+        cluster: { {{cluster}}, resources: [{id: app, {{Dummy}}, {{app}} }, {{more}}]}
+        {{(workload == "" ? "" : $"workload: [{workload}]")}}
+        steps: [{{steps}}]
+        expect: {sometimes: [{id: runs, that: active(app) > 0}]}
+        """;
+}

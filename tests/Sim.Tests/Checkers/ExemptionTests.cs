@@ -1,0 +1,58 @@
+using Ocf.Scenarios;
+using Ocf.Tests;
+
+namespace Ocf.Sim.Tests;
+
+/// <summary>Each exemption is needed and listed: without it, a run of correct code fails.</summary>
+public sealed class ExemptionTests
+{
+    private const string TableHead = "| exemption | of | what is not demanded |\n|---|---|---|\n";
+
+    // Most scenarios need their exemption with the first seed. For a race, a change of a protocol moves the seed.
+    private const ulong Seeds = 100;
+
+    private static readonly Testbed Testbed = StandardTestbed.Testbed;
+    private static readonly string Root = ScenarioFilesTests.RootOf(AppContext.BaseDirectory);
+
+    public static TheoryData<string> Names => [.. Declared.Select(each => each.Key.Name)];
+
+    private static IEnumerable<IGrouping<Exemption, string>> Declared => Testbed.Excuses
+        .SelectMany(excuse => Testbed.Promises.Where(promise => excuse.Excuses(promise))
+            .Select(promise => (new Exemption(excuse.Name, excuse.Lie), promise.Id)))
+        .Concat(Testbed.Promises.SelectMany(promise => promise.Exemptions, (promise, each) => (each, promise.Id)))
+        .GroupBy(each => each.Item1, each => each.Id);
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void A_run_fails_without_it(string name)
+    {
+        var scenario = ExemptionRuns.Of(name, Root) with { Limit = TimeSpan.FromMinutes(10) };
+        var options = new RunOptions { StopAtFailure = false };
+        var seen = new SortedSet<string>(StringComparer.Ordinal);
+        for (ulong seed = 1; seed <= Seeds; seed++)
+        {
+            var results = ScenarioRunner.Run(scenario, seed, options).Promises;
+            seen.UnionWith(results.SelectMany(each => each.Exemptions));
+            if (results.FirstOrDefault(each => each.Exemptions.Contains(name)) is not { } exempt) continue;
+            Assert.Equal((Verdict.Held, Judgement.NotJudged), (exempt.Verdict, exempt.Judgement));
+            var strict = ScenarioRunner.Run(scenario, seed, options with { DeniedExemption = name }).Promises;
+            if (strict.Single(each => each.Promise == exempt.Promise).Verdict == Verdict.Failed) return;
+        }
+
+        Assert.Fail($"no run fails without '{name}'; these were granted: {string.Join(", ", seen)}");
+    }
+
+    [Fact]
+    public void The_manual_lists_them_all()
+    {
+        var path = Path.Combine(Root, "docs", "VERDICTS.md");
+        var rows = Declared.Select(each => $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason} |\n");
+        Golden.VerifyFile(File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows), path);
+        Assert.Equal(Declared.Select(each => each.Key.Name).Order(), ExemptionRuns.All.Keys.Order());
+    }
+
+    private static string Invariants(IEnumerable<string> ids) =>
+        Testbed.Promises.Select(each => each.Id).Except(ids).ToList() is [var other]
+            ? $"all but {other}"
+            : string.Join(", ", ids);
+}
