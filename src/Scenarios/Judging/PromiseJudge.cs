@@ -47,12 +47,11 @@ public sealed class PromiseJudge
     /// </summary>
     public void Excuse(Verb fault)
     {
-        foreach (var excuse in _testbed.Excuses)
+        foreach (var promise in _testbed.ExcusedBy(fault, _truth.Cluster))
         {
-            if (!excuse.Fault(fault) || excuse.Where?.Invoke(_truth.Cluster) == false) continue;
-            foreach (var promise in _testbed.Promises)
-                if (excuse.Excuses(promise) && !_expect.Named.Contains(promise) && excuse.Name != _exemptions.Denied)
-                    _excused.TryAdd(promise, excuse.Name);
+            var name = _testbed.Excuses.First(
+                each => each.Fault(fault) && each.Excuses(promise) && each.Where?.Invoke(_truth.Cluster) != false).Name;
+            if (!_expect.Named.Contains(promise) && name != _exemptions.Denied) _excused.TryAdd(promise, name);
         }
     }
 

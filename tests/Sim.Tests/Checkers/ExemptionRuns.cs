@@ -46,7 +46,7 @@ internal static class ExemptionRuns
         ["primary-placed-by-constraints"] = "a-database-on-a-remote-node-is-promoted-by-its-own-score",
         ["fenced-for-lasting-fault"] = Text(
             "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch', action: reboot}]",
-            "{at: 5s, link: {from: n3, loss: 60%}}, " + Later),
+            "{at: 5s, link: {from: n3, loss: 35%}}, " + Later),
         ["unfencing-before-level-3"] = Text(
             "nodes: [n1, n2, n3], fencing: [{id: san, agent: 'sim:storage', off-takes: 1s..2s, status-takes: 2s}]",
             "{at: 10s, kill: {node: n1, down-for: 10s}}, {at: 3m, upgrade: all}"),
