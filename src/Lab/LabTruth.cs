@@ -54,6 +54,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public bool AreSwitchesHealthy => lab.Switches.AreHealthy;
 
+    public ExemptionLog Exemptions { get; } = new();
+
+    public NodeSet Booting { get; set; }
+
     public NodeSet Nodes => lab.Cluster.AllNodes;
 
     public NodeSet RemoteNodes => lab.Cluster.RemoteNodes;
@@ -124,6 +128,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
     public bool IsStandby(NodeId node) => Wishes.IsStandby(node);
 
     public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node);
+
+    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
 
     public bool IsWanted(int group) => Wishes.IsWanted(group);
 

@@ -67,7 +67,7 @@ internal sealed record ScenarioReport(
     public Testbed Testbed { get; init; } = StandardTestbed.Testbed;
 
     /// <summary>The seed of the run that is shown event by event: the first that failed, or else the first.</summary>
-    public ulong ShownSeed { get; init; }
+    public ulong ShownSeed { get; init; } = Seeds.All().FirstOrDefault();
 
     /// <summary>What the runs measured; empty if no results are wanted.</summary>
     public MetricTable Metrics { get; init; } = new(StandardTestbed.Testbed);
@@ -96,6 +96,11 @@ internal sealed record ClaimReport(
     IReadOnlyList<FailedRun> Failures)
 {
     public const string Sometimes = "sometimes";
+
+    public JudgementCounts Judgements { get; init; } = new();
+
+    /// <summary>An invariant that passes although no run has judged it.</summary>
+    public bool IsVacuous => Verdict == Verdict.Held && Judgements is { Runs: > 0, Judged: 0 };
 
     /// <summary>One seed that sees it would be enough; these did not, and others may.</summary>
     public bool IsUnseen => Kind == Sometimes && Verdict == Verdict.Undecided;

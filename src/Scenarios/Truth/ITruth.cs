@@ -18,6 +18,15 @@ public interface ITruth : IFacts
 
     FencingHistory Fencing { get; }
 
+    /// <summary>The same log throughout a run. A world that keeps none grants every exemption uncounted.</summary>
+    ExemptionLog Exemptions => new();
+
+    /// <summary>The nodes whose daemon is about to start without a further step.</summary>
+    NodeSet Booting => NodeSet.Empty;
+
+    /// <summary>Whether an operator has given a command, or a workload has connected a client.</summary>
+    bool HasRequests => true;
+
     /// <summary>
     /// What was installed since the checkers last looked: more than one view by one node, in a cascade.
     /// </summary>
@@ -34,6 +43,8 @@ public interface ITruth : IFacts
     /// there is none.
     /// </summary>
     string? WrongAnswer { get; }
+
+    bool IsDeviceHealthy(int device) => AreSwitchesHealthy;
 
     ResourceTruth Resource(int resource);
 
@@ -68,6 +79,9 @@ public interface ITruth : IFacts
     /// that both go on number what operators say each for itself, and one of the two words is lost when they meet.
     /// </summary>
     bool MayBeStandby(NodeId node);
+
+    /// <summary>Whether an operator has banned the group of the resource from the node, until <c>unmove</c>.</summary>
+    bool MayBeBanned(int resource, NodeId node) => false;
 
     /// <summary>
     /// Is there nothing that keeps a resource from running on a node: no fault of its agent, and no action that failed

@@ -17,6 +17,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private readonly NodeAlarms _alarms;
     private readonly Dice _dice;
     private int _departures;
+    private bool _isRestarting;
     private NodeHost? _host;
 
     public SimNode(World world, NodeId id)
@@ -70,6 +71,9 @@ internal sealed class SimNode : IWorldPart, IClock
     /// <summary>It has power and its boot is over, whatever became of the daemon.</summary>
     public bool HasBooted { get; private set; }
 
+    /// <summary>The machine boots, or the supervisor is about to start the daemon again.</summary>
+    public bool IsBooting => HasPower && !IsRunning && (!HasBooted || _isRestarting);
+
     public bool IsPaused { get; private set; }
 
     public bool IsSuspended => _sleep.Lasts;
@@ -87,7 +91,9 @@ internal sealed class SimNode : IWorldPart, IClock
     public long Steps { get; private set; }
 
     /// <summary>It has power, and its daemon lives, is as quick as it should be and has a clock that goes.</summary>
-    public bool IsWell => IsRunning && !StandsStill && !Clock.IsFrozen && _inbox.Takes is null;
+    public bool IsWell => IsRunning && !IsHampered;
+
+    public bool IsHampered => StandsStill || Clock.IsFrozen || _inbox.Takes is not null;
 
     /// <summary>The last life of the daemon ended by leaving the cluster, and it has not started since.</summary>
     public bool LeftCleanly { get; private set; }
@@ -112,7 +118,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (occurrence.Code == NodeInput.Boot)
         {
             if (occurrence.Life != PowerLife || !HasPower) return;
-            HasBooted = true;
+            (HasBooted, _isRestarting) = (true, false);
             StartDaemon();
             return;
         }
@@ -194,6 +200,7 @@ internal sealed class SimNode : IWorldPart, IClock
     public void BeginAnew(string why)
     {
         _host?.Halt(why);
+        _isRestarting = true;
         _world.Simulation.Schedule(TimeSpan.TicksPerSecond, new Occurrence(this, NodeInput.Boot, PowerLife));
     }
 

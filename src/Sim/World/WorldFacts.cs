@@ -8,13 +8,21 @@ using Ocf.Scenarios;
 namespace Ocf.Sim;
 
 /// <summary>The truth in the form in which scenarios, checkers and meters ask for it.</summary>
-internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExactTruth
+internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IServiceTruth
 {
     public OperatorWishes Wishes { get; } = new(world.Configuration);
 
     public ClusterConfiguration Cluster => world.Configuration;
 
     public long Now => world.Simulation.Now;
+
+    public ExemptionLog Exemptions => world.Exemptions;
+
+    public NodeSet Booting => Nodes.Those(node => world.Nodes[node.Index].IsBooting);
+
+    public bool HasWorkloads { get; init; }
+
+    public bool HasRequests => HasWorkloads || world.Operators.AnyGiven;
 
     public NodeSet Nodes => world.Configuration.AllNodes;
 
@@ -124,6 +132,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutForGood(left, right);
 
+    public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
+
     public bool IsWanted(int group) => Wishes.IsWanted(group);
 
     /// <summary>
@@ -142,6 +152,26 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
             && world.Truth.Machines[node.Index].StopFailedIn != machine.Life;
     }
 
+    public bool IsBarred(int resource, NodeId node) => Resource(resource)
+        .IsBarred(node, world.Nodes[node.Index].Boots, Cluster.Resources[resource].MigrationThreshold);
+
+    public bool IsAgentBroken(int resource) => world.Nodes.Any(node => node.Agents.Faults.IsBroken(resource));
+
+    public bool IsDeviceHealthy(int device) => world.Power[device].IsHealthy;
+
+    public bool IsWantedInDoubt(int group) => Wishes.IsWantedInDoubt(group);
+
+    public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
+
+    public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
+
+    public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>
+        world.Nodes[node.Index].Stack?.Of<IAttributes>().All.Changes;
+
+    public bool HasFailedStop(NodeId node) => world.Truth.Machines[node.Index].StopFailedIn > 0;
+
+    public long? LookedAlikeAt(NodeId node, NodeId peer) => world.Truth.Machines[node.Index].LookedAlikeAt(peer, Now);
+
     public bool MayBeStuck(int resource, NodeId node)
     {
         var life = world.Nodes[node.Index].Life;
@@ -154,6 +184,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public IReadOnlySet<string> OrdersDone => world.OrdersDone;
 
     public NodeSet OrderedOff(int group) => world.Truth.Orders.Off(group);
+
+    public bool IsOrderedFenced(NodeId node) => world.Truth.Orders.Fenced.Contains((node, LifeOf(node)));
 
     public int PreparedOn(NodeId node) => world.Nodes[node.Index].Stack?.Of<TransactionalStore>().Prepared ?? 0;
 
@@ -176,6 +208,33 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : IExa
     public int LossesOn(NodeId node) => world.Nodes[node.Index].Programs.Connections.Sum(each => each.Losses);
 
     public IReadOnlyList<int> ChangedResources => world.Truth.Touched;
+
+    public IReadOnlyList<BegunAction> NewlyBegun => world.Truth.NewlyBegun;
+
+    public IReadOnlyList<DataPromotion> NewlyPromoted => world.Truth.NewlyPromoted;
+
+    public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
+
+    public long LastFaultAt => world.Truth.LastFaultAt;
+
+    public bool MayHaveLostState => world.Truth.MayHaveLostState;
+
+    public bool IsDegraded(NodeId node) =>
+        world.Nodes[node.Index].IsHampered || !world.Truth.Machines[node.Index].IsDiskHealthy;
+
+    public bool AreSevered(NodeId left, NodeId right) =>
+        world.Network.Cables[left, right].IsCutForGood && world.Network.Cables[right, left].IsCutForGood;
+
+    /// <summary>Only a monitor notices that the primary is gone.</summary>
+    public NodeSet Candidates(ResourceGroup group)
+    {
+        var nodes = Nodes;
+        foreach (var member in group.Members)
+        foreach (var node in world.Nodes)
+            if (node.Agents.DatabaseAgentOf(member.Index) is { } agent
+                && !(member.Monitor > TimeSpan.Zero && agent.IsCandidate)) nodes -= node.Id;
+        return nodes;
+    }
 
     public int LifeOf(NodeId node) => world.Nodes[node.Index].Life;
 

@@ -56,6 +56,17 @@ public sealed class ScenarioExpanderTests
           - {at: 216s, reconfigure: {prefer: {resource: vip, node: n2}, token: 2s}, for: 1s..2s}
           - {at: 220s, rolling: {nodes: [n2, n1], each: [{restart: {node: $node, down-for: 1s..2s}}]}}
           - {after: 1s..2s, wait: {until: "members == all", for: 1s}}
+          - {at: 270s, ban: {resource: vip, node: any}, for: 1s..2s}
+          - {at: 271s, manage: vip}
+          - {at: 272s, unmaintenance: any}
+          - {at: 273s, unlock-node: any}
+          - {at: 274s, revoke: {ticket: site-a, standby: true}, for: 1s..2s}
+          - {at: 275s, report: {resource: vip, node: any}}
+          - {at: 276s, edit: property set batch-limit=1, for: 1s..2s}
+          - {at: 277s, maintenance-mode: true, for: 1s..2s}
+          - {at: 278s, leave: any, for: 1s..2s}
+          - {at: 279s, fence: any, for: 1s..2s}
+          - {at: 280s, fence-confirm: {node: any, how: power-off}, for: 1s..2s}
           - {at: 300s, chaos: {mean-gap: 5s}, for: 10s}
           - {at: 400s, stop: {}}
         expect:
@@ -88,6 +99,44 @@ public sealed class ScenarioExpanderTests
             var again = ScenarioRunner.Run(ScenarioTexts.Read(written), seed);
             Assert.Equal($"{run.TraceHash:x16}", $"{again.TraceHash:x16}");
         }
+    }
+
+    [Theory]
+    [InlineData("{drawn: {nodes: 2..3, dependencies: true, all-objects: true}}")]
+    [InlineData("""
+        {nodes: [n1, n2], quorum: {two-node: true}, fencing: [{id: pdu, agent: "sim:power-switch"}],
+          resources: [{id: db, agent: "ocf:heartbeat:pgsql", clone: {promotable: true}}]}
+        """)]
+    public void A_swarm_with_configuration_changes_has_the_same_story_as_its_steps(string cluster)
+    {
+        var swarm = ScenarioTexts.Read($$$"""
+            ocf: 1
+            name: swarm
+            limit: 50s
+            cluster: {{{cluster}}}
+            steps:
+              - {at: 6s, for: 20s, chaos: {mean-gap: 2s, then: heal-core}}
+              - {at: 6s, for: 20s, chaos: {mean-gap: 2s, mix: [reconfigure], then: nothing}}
+            expect:
+              invariants: [no-split-brain]
+            """);
+        Assert.All(Enumerable.Range(1, 10), seed =>
+        {
+            var scenario = swarm.For((ulong)seed);
+            var run = ScenarioRunner.Run(scenario, (ulong)seed);
+            var expanded = ScenarioExpander.Expand(scenario, run, AnyFailure, TimeSpan.FromTicks(1));
+            Assert.NotNull(expanded);
+            var written = YamlWriter.Write(ScenarioWriter.Tree(expanded));
+            var again = ScenarioRunner.Run(ScenarioTexts.Read(written), run.Seed);
+            Assert.Equal(StoryOfNodes(run), StoryOfNodes(again));
+        });
+
+        static string StoryOfNodes(RunResult run) => string.Join(
+            '\n',
+            from each in run.Story
+            where each.Node is not null && each.Time < TimeSpan.FromSeconds(30).Ticks
+            orderby each.Node?.Index
+            select each.Text);
     }
 
     [Fact]
