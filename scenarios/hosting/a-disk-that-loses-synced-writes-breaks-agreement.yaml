@@ -35,10 +35,14 @@ expect:
     - barrier-agreement
     - queue-delivery
     - at-most-once
+    - no-lost-write
+    - no-forbidden-start
     - converges
     - no-needless-fencing
     - operators-answered
     - group-quorum-told
+    - no-needless-demotion
+    - no-fence-loop
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:

@@ -18,3 +18,5 @@ steps:
 
 expect:
   sometimes: [{id: failover, that: "promoted(db) == 0", during: swarm}]
+  always: [{id: one-primary, that: "promoted(db) <= 1"}]
+  eventually: [{id: over, that: "done(swarm)", after: swarm, within: 2m}]

@@ -3,7 +3,7 @@ ocf: 1
 name: a-move-does-not-promote-an-instance-that-refuses-the-role
 summary: An operator moves the primary to a node that is off and misses writes. That node starts its instance while no primary runs, and is promoted only when it has caught up.
 tags: [clone, operator]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2]
@@ -21,3 +21,4 @@ steps:
 expect:
   never: [{id: outdated, that: "primary(db) == n2", during: resting}]
   eventually: [{id: moved, that: "primary(db) == n2", after: resting, within: 45s, hold: 5s}]
+  sometimes: [{id: no-primary, that: "active_on(n2, db) == 1 and promoted(db) == 0", during: resting}]

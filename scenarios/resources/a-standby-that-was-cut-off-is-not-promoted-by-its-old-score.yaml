@@ -3,7 +3,7 @@ ocf: 1
 name: a-standby-that-was-cut-off-is-not-promoted-by-its-old-score
 summary: The synchronous standby n2 is cut off and cannot be fenced, and n1 commits without it. n1 dies as n2 returns with a good score, so the database waits for n1.
 tags: [clone]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]
@@ -23,3 +23,4 @@ steps:
 expect:
   never: [{id: outdated, that: "primary(db) == n2", from: lost}]
   eventually: [{id: recovered, that: "primary(db) == n1", after: back, within: 30s, hold: 5s}]
+  sometimes: [{id: no-primary, that: "quorate(n2) and promoted(db) == 0", from: lost}]

@@ -11,6 +11,8 @@ internal sealed record LabProgram(string[] Command, int NewestLevel, string Rema
     /// <summary>This very program.</summary>
     public static LabProgram Ours { get; } = new(OwnCommand(), ProtocolLevel.Newest);
 
+    public string ForShell => string.Join(' ', Command.Select(LabShell.Quote));
+
     /// <summary>The program with which the nodes of a scenario begin.</summary>
     public static LabProgram FirstOf(Scenario scenario) => EarlierRelease.Of(scenario) is { } release
         ? new([release.Program], Upgrade.LevelsOf(scenario).Oldest, $", release {release.Name}")
@@ -18,7 +20,7 @@ internal sealed record LabProgram(string[] Command, int NewestLevel, string Rema
 
     /// <summary>The line for a shell that runs a node.</summary>
     public string NodeCommand(string arguments) =>
-        $"{string.Join(' ', Command.Select(LabShell.Quote))} {arguments}"
+        $"{ForShell} {arguments}"
         + (Command == Ours.Command && NewestLevel < Ours.NewestLevel ? $" --max-protocol-level {NewestLevel}" : "");
 
     private static string[] OwnCommand()

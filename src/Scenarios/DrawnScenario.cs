@@ -17,12 +17,28 @@ internal sealed class DrawnScenario(YamlMapping file, ClusterDraw draw, SourceTe
         return Read(new Bound(_ => 0), values) is { } smallest ? smallest with { Drawn = draw, DrawnBy = For } : null;
     }
 
+    private IReadOnlyList<Feature> Features => draw.HasEverything ? (testbed ?? StandardTestbed.Testbed).Features : [];
+
+    public Draft DraftOf(ulong seed)
+    {
+        var choices = new SeededChoices(seed);
+        return new Draft(file.With("cluster", draw.Draw(choices)), choices, Features);
+    }
+
     private Scenario For(ulong seed)
     {
-        var diagnostics = new Diagnostics(source);
-        var scenario = Read(new SeededChoices(seed), new ValueReader(source, diagnostics));
-        if (scenario is not null && !diagnostics.HasErrors) return scenario;
-        throw new InvariantViolation($"seed {seed} draws a bad cluster: {diagnostics.Report()[0].Message}");
+        var (draft, diagnostics) = (DraftOf(seed), new Diagnostics(source));
+        var scenario = ScenarioReader.ReadPlain(draft.File, new ValueReader(source, diagnostics), testbed);
+        if (scenario is null || diagnostics.HasErrors)
+        {
+            var error = diagnostics.Report().First(each => each.Severity == Severity.Error);
+            throw new InvariantViolation($"seed {seed} draws a bad cluster: {error.Message}");
+        }
+
+        var places = from each in Features.Index()
+            where each.Item.IsIn?.Invoke(scenario.Cluster) ?? draft.Has(each.Item)
+            select each.Index;
+        return scenario with { Features = [.. places] };
     }
 
     private Scenario? Read(IChoices choices, ValueReader values) =>

@@ -21,6 +21,13 @@ internal static class CoverageTable
             output.WriteLine($"  {row.Group,-7}  {row.Name,-56}  {"never",15}");
         var reached = rows.Count(row => row.Count > 0);
         output.WriteLine($"{reached} of {rows.Count} reached, {rows.Count - reached} never");
+        foreach (var scenario in report.Scenarios)
+        {
+            if (scenario.Coverage?.NeverMet?.ToArray() is not { } pairs) continue;
+            output.WriteLine($"{scenario.Name}: {Words.Count(pairs.Length, "pair")} of features never met");
+            foreach (var others in pairs.GroupBy(pair => pair.One, pair => pair.Other))
+                output.WriteLine($"  {others.Key} + {string.Join(", ", others)}");
+        }
     }
 
     public static void Append(RunReport report, StringBuilder page)
@@ -50,6 +57,13 @@ internal static class CoverageTable
         json.WriteStartArray("never");
         foreach (var row in coverage.Rows.Where(row => row.Count == 0)) json.WriteStringValue(row.Name);
         json.WriteEndArray();
+        if (coverage.NeverMet is { } pairs)
+        {
+            json.WriteStartArray("neverMet");
+            foreach (var (one, other) in pairs) json.WriteStringValue($"{one} + {other}");
+            json.WriteEndArray();
+        }
+
         json.WriteEndObject();
     }
 

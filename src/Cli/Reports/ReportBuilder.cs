@@ -12,7 +12,7 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
 {
     private const int FailuresShown = 5;
 
-    private readonly List<ClaimSum> _claims = [];
+    private readonly OrderedDictionary<(string Kind, string Id), ClaimSum> _claims = [];
     private readonly XxHash3 _hash = new();
     private SeedOutcome? _first;
     private SeedOutcome? _firstFailed;
@@ -30,17 +30,19 @@ internal sealed class ReportBuilder(Scenario scenario, string world, SeedSet see
         _events += run.Events;
         if (_bug == "" && run.Bug != "") _bug = $"seed {run.Seed}: {run.Bug}: {command.RepeatSeed(run.Seed)}";
         _hash.Append(Encoding.ASCII.GetBytes(run.TraceHash));
-        for (var i = 0; i < run.Claims.Count; i++)
+        foreach (var claim in run.Claims)
         {
-            if (i == _claims.Count) _claims.Add(new ClaimSum(run.Claims[i]));
-            _claims[i].Add(run.Seed, run.Claims[i], FailuresShown, command.RepeatSeed(run.Seed));
+            // A drawn workload brings a claim that other seeds lack.
+            if (!_claims.TryGetValue((claim.Kind, claim.Id), out var sum))
+                _claims.Add((claim.Kind, claim.Id), sum = new ClaimSum(claim));
+            sum.Add(run.Seed, claim, FailuresShown, command.RepeatSeed(run.Seed));
         }
     }
 
     public ScenarioReport Finish(TimeSpan wallTime, IReadOnlyList<LimitResult> limits, string difference = "")
     {
         var complete = seeds.ToString() == scenario.Seeds.ToString();
-        var claims = _claims.Select(claim => claim.Finish(complete)).ToArray();
+        var claims = _claims.Values.Select(claim => claim.Finish(complete)).ToArray();
         var verdicts = claims.Where(claim => !claim.IsUnseen).Select(claim => claim.Verdict)
             .Concat(limits.Where(limit => limit.Actual is not null).Select(limit => limit.Verdict))
             .ToArray();

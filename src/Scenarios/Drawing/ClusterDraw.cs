@@ -13,14 +13,30 @@ public sealed record ClusterDraw(
 
     private static readonly ClusterDraw Usual = new(1, MaxNodes);
 
+    /// <summary>Whether the features of all slices are drawn, with workloads and steps.</summary>
+    public bool HasEverything { get; init; }
+
     /// <summary>A <c>cluster</c> as a file could have it.</summary>
-    internal YamlMapping Draw(IChoices choices) => new ClusterDrawer(choices, this).Draw();
+    internal YamlMapping Draw(IChoices choices)
+    {
+        if (!HasEverything) return new ClusterDrawer(choices, this).Draw();
+        var dice = new Dice(choices, "cluster", "shape");
+        var richness = dice.Below(4);
+        var shape = this with
+        {
+            HasDependencies = HasDependencies || richness == 2, HasAllObjects = HasAllObjects || richness == 3,
+        };
+        // Pairs are the most common clusters, and have rules of their own.
+        var isPair = LeastNodes <= 2 && MostNodes >= 2 && dice.OneOf(false, true, false);
+        return new ClusterDrawer(choices, shape).Draw(isPair);
+    }
 
     internal YamlMapping Write() => new MappingBuilder()
         .Add(Key, new MappingBuilder()
             .Add("nodes", $"{LeastNodes}..{MostNodes}")
             .AddFlag("dependencies", HasDependencies)
             .AddFlag("all-objects", HasAllObjects)
+            .AddFlag("everything", HasEverything)
             .Mapping)
         .Mapping;
 
@@ -33,14 +49,18 @@ public sealed record ClusterDraw(
         reader.Finish();
         if (drawn is null) return Usual;
         var nodes = values.Scalar(drawn.Take("nodes"), "'nodes'");
-        var hasDependencies = values.Flag(drawn.Take("dependencies"), "'dependencies'", false);
-        var hasAll = values.Flag(drawn.Take("all-objects"), "'all-objects'", false);
+        var draw = Usual with
+        {
+            HasDependencies = values.Flag(drawn.Take("dependencies"), "'dependencies'", false),
+            HasAllObjects = values.Flag(drawn.Take("all-objects"), "'all-objects'", false),
+            HasEverything = values.Flag(drawn.Take("everything"), "'everything'", false),
+        };
         drawn.Finish();
-        if (nodes is null) return Usual with { HasDependencies = hasDependencies, HasAllObjects = hasAll };
+        if (nodes is null) return draw;
         var ends = nodes.Value.Split("..");
         if (ends.Length <= 2 && int.TryParse(ends[0], out var least) && int.TryParse(ends[^1], out var most)
             && least >= 1 && least <= most && most <= MaxNodes)
-            return new ClusterDraw(least, most, hasDependencies, hasAll);
+            return draw with { LeastNodes = least, MostNodes = most };
         values.Diagnostics.Error(
             nodes.Place, Codes.BadNumber,
             $"'{nodes.Value}' is no number of nodes to draw; write one such as 5, or a range from 1..{MaxNodes}");

@@ -12,11 +12,11 @@ internal sealed class ClusterDrawer(IChoices choices, ClusterDraw draw)
     private readonly Dice _nodes = new(choices, "cluster", "nodes");
     private readonly Dice _options = new(choices, "cluster", "options");
 
-    public YamlMapping Draw()
+    public YamlMapping Draw(bool isPair = false)
     {
-        var count = (int)_nodes.Between(draw.LeastNodes, draw.MostNodes);
+        var count = isPair ? 2 : (int)_nodes.Between(draw.LeastNodes, draw.MostNodes);
         string[] names = [.. Enumerable.Range(1, count).Select(number => $"n{number}")];
-        var isTwoNode = count == 2 && _options.CoinFlip();
+        var isTwoNode = isPair || (count == 2 && _options.CoinFlip());
         var cluster = new MappingBuilder()
             .Add("nodes", Nodes(names, isTwoNode))
             .AddUnlessEmpty("quorum", Quorum(isTwoNode))

@@ -47,6 +47,9 @@ public sealed record Scenario(
     /// <summary>The newest protocol level of a node before its upgrade and after it, if the file names them.</summary>
     internal LevelRange? ProtocolLevels { get; init; }
 
+    /// <summary>Of a run of the one swarm: its places in <see cref="Testbed.Features"/>.</summary>
+    internal IReadOnlyList<int> Features { get; init; } = [];
+
     internal Func<ulong, Scenario>? DrawnBy { get; init; }
 
     /// <summary>

@@ -32,6 +32,7 @@ public sealed class Testbed
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
         Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
+        Features = [.. slices.SelectMany(slice => slice.Features), .. Workloads.Select(WorkloadFeature.Of)];
         Messages =
         [
             .. from kind in Composition.Kinds.Concat(Components)
@@ -72,6 +73,9 @@ public sealed class Testbed
 
     /// <summary>The messages of all components, by the numbers that they begin with.</summary>
     public IReadOnlyList<(int Tag, string Name)> Messages { get; }
+
+    /// <summary>What the one swarm draws from, in this order.</summary>
+    internal IReadOnlyList<Feature> Features { get; }
 
     public VerbList Verbs { get; }
 

@@ -35,4 +35,7 @@ public sealed record TestbedSlice(string Name)
 
     /// <summary>What clients can do with it.</summary>
     public IReadOnlyList<WorkloadKind> Workloads { get; init; } = [];
+
+    /// <summary>What it adds to the one swarm, beside its workloads and the faults of its verbs.</summary>
+    internal IReadOnlyList<Feature> Features { get; init; } = [];
 }

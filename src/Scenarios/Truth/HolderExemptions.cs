@@ -8,6 +8,14 @@ public static class HolderExemptions
     /// <summary>The length of a lease. A clock that stood still needs so long to notice its end.</summary>
     private const int Tokens = 3;
 
+    internal static Exemption UnfencedPair { get; } = new(
+        "unfenced-pair", "Without fencing each node of a split pair has quorum, and grants locks.");
+
+    internal static Exemption FrozenNode { get; } = new(
+        "frozen-node",
+        "A frozen or slow node that fencing leaves running cannot revoke its clients' locks in time. Covers their "
+        + "exclusion, tokens and values until one lease later; only a second holder is counted.");
+
     /// <summary>"Unfenced pair": nothing decides between two nodes that each have quorum.</summary>
     public static bool IsUnfencedPair(ClusterConfiguration cluster) =>
         cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled;

@@ -19,6 +19,8 @@ public sealed class LockLedger(ClusterConfiguration cluster)
     /// <inheritdoc cref="IProgramTruth.MayRevokeLate"/>
     public Predicate<NodeId> MayRevokeLate { get; init; } = _ => false;
 
+    internal ExemptionLog Exemptions { get; init; } = new();
+
     /// <summary>The first thing that was wrong, as a sentence.</summary>
     public string? Offence { get; private set; }
 
@@ -113,9 +115,10 @@ public sealed class LockLedger(ClusterConfiguration cluster)
         {
             if (rival == holder || !rival.Rights.Excludes(holder.Rights) || !Overlap(rival.Range, holder.Range))
                 continue;
-            if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node)))
+            if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node))
+                && Exemptions.Grant(HolderExemptions.FrozenNode))
                 _contested.Add(name);
-            else if (!HolderExemptions.IsUnfencedPair(cluster))
+            else if (!HolderExemptions.IsUnfencedPair(cluster) || !Exemptions.Grant(HolderExemptions.UnfencedPair))
                 Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
                     + "and exclude each other");
         }

@@ -41,9 +41,10 @@ public sealed record Chaos(IReadOnlyList<ChaosShare> Mix, TimeSpan MeanGap, Chao
           mix:
             description: >-
               The kinds of fault to choose from: a list, or names with weights from 1 to 1000. The default
-              is every safe kind that this cluster can have.
+              is every safe kind that this cluster can have; operators means their commands, without reconfigure.
             anyOf:
               - {const: all}
+              - {const: operators}
               - {type: array, minItems: 1, items: {$ref: "#/definitions/faultKind"}}
               - type: object
                 minProperties: 1

@@ -18,6 +18,7 @@ internal sealed class MixReader(VerbReading reading)
 
     public IReadOnlyList<ChaosShare> Read(YamlNode node)
     {
+        if (node is YamlScalar { Value: "operators" }) return Commands();
         var mix = new List<ChaosShare>();
         if (node is YamlMapping weights)
             foreach (var (key, value) in weights.Entries)
@@ -30,6 +31,15 @@ internal sealed class MixReader(VerbReading reading)
             reading.Error(node.Place, Codes.MissingKey, "'mix' is empty: leave it out for every kind of fault");
         return mix;
     }
+
+    private ChaosShare[] Commands() =>
+    [
+        .. from verb in reading.Context.Verbs.Kinds
+           where verb.Family == VerbFamily.Operator && verb != Reconfigure.Word
+           from kind in verb.Faults
+           where kind.IsSafe && kind.CanHappenIn(reading.Cluster)
+           select new ChaosShare(kind, kind.Weight),
+    ];
 
     private void Add(List<ChaosShare> mix, YamlScalar name, YamlNode? weight)
     {

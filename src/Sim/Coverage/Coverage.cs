@@ -14,6 +14,10 @@ public sealed class Coverage(Testbed testbed)
     private readonly long[] _faults = new long[testbed.Verbs.Faults.Count];
     private readonly long[] _states = new long[testbed.Probes.Count];
     private readonly long[] _messages = new long[testbed.Messages.Max(message => message.Tag) + 1];
+    private FeaturePairs? _pairs;
+
+    /// <summary>The pairs of features that no run had together; null unless the runs drew everything.</summary>
+    public IEnumerable<(string One, string Other)>? NeverMet => _pairs?.NeverMet;
 
     /// <summary>Every row there is, also those that count nothing, in a fixed order.</summary>
     public IEnumerable<CoverageRow> Rows
@@ -36,6 +40,12 @@ public sealed class Coverage(Testbed testbed)
         Add(_faults, other._faults);
         Add(_states, other._states);
         Add(_messages, other._messages);
+        if (other._pairs is { } pairs) (_pairs ??= new(testbed.Features)).Add(pairs);
+    }
+
+    internal void CountFeatures(IReadOnlyList<int> places)
+    {
+        if (places.Count > 0) (_pairs ??= new(testbed.Features)).Add(places);
     }
 
     internal void Count(Probe? probe)

@@ -44,6 +44,7 @@ internal sealed class ScenarioRun
         _options = options;
         _world = WorldOf(scenario, seed, options);
         _world.Exemptions.Denied = options.DeniedExemption;
+        _world.Watcher.Coverage.CountFeatures(scenario.Features);
         _workloads = new WorkloadPanel(_world, scenario);
         _judge = new ClaimJudge(scenario) { Histories = _workloads.Histories };
         _script = new Script(_world.Simulation);
@@ -89,7 +90,7 @@ internal sealed class ScenarioRun
         if (now >= _scenario.Limit && _steps.Blocked is { } step) _promises.NoteUnfinished(step);
         var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
         return new RunResult(
-            seed, _judge.Finish(now), _promises.Results(isCutShort), now, _world.Simulation.Events, _world.Steps,
+            seed, ClaimsAt(now), _promises.Results(isCutShort), now, _world.Simulation.Events, _world.Steps,
             _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
             [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
             Recording)
@@ -101,6 +102,14 @@ internal sealed class ScenarioRun
             DeedsAreCut = _deeds.IsCut,
         };
     }
+
+    /// <summary>A generated cluster may rightly never serve its clients, who then have no history to judge.</summary>
+    private ClaimResult[] ClaimsAt(TimeSpan now) =>
+    [
+        .. _judge.Finish(now).Where(each => _scenario.Features.Count == 0 || each.Claim.Kind != ClaimKind.History
+            || _workloads.Histories.Any(seen => seen.Workload == _scenario.Workloads[each.Claim.Workload].Id
+                && seen.History.Operations.Any(operation => operation.IsOk))),
+    ];
 
     /// <summary>Powers everything on. Afterwards the first event is due.</summary>
     public void Begin()

@@ -27,7 +27,8 @@ internal sealed class SimNode : IWorldPart, IClock
         Program = new SimProgram(world, id);
         _dice = new Dice(world.Choices, "node", world.Configuration.NameOf(id));
         var clock = id.Index < world.Options.Clocks.Count ? world.Options.Clocks[id.Index] : ClockModel.Right;
-        Clock = new NodeClock(clock.Offset.Ticks, clock.DriftPpm);
+        // A monotonic clock is never negative, and its origin means nothing.
+        Clock = new NodeClock(Math.Abs(clock.Offset.Ticks), clock.DriftPpm);
         _alarms = new NodeAlarms(world.Simulation, this, Clock);
         Disk = new SimDisk(world, this);
         Agents = new SimAgents(world, this);

@@ -34,7 +34,7 @@ internal sealed class World : IHostObserver
         Trace = new Trace(window);
         Watcher = new Watcher(this);
         Truth = new PhysicalTruth(this);
-        Locks = new LockLedger(configuration) { MayRevokeLate = Truth.MayRevokeLate };
+        Locks = new LockLedger(configuration) { MayRevokeLate = Truth.MayRevokeLate, Exemptions = Exemptions };
         Network = new SimNetwork(this, options.Network);
         Power = new SimPower(this);
         Operators = new OperatorClients(this);

@@ -39,6 +39,7 @@ public static class FencingTestbed
 
     public static TestbedSlice Slice { get; } = new("fencing")
     {
+        Features = FencingFeatures.All,
         Promises = [FenceFirst, Thrifty],
         Metrics = [FenceSeconds, FencingCount],
         Probes = FencingProbes.All,

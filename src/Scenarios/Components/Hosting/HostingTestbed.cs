@@ -5,6 +5,7 @@ public static class HostingTestbed
 {
     public static TestbedSlice Slice { get; } = new("hosting")
     {
+        Features = HostingFeatures.All,
         Probes = HostingProbes.All,
         Facts =
         [

@@ -7,6 +7,7 @@ public static class LivenessTestbed
 {
     public static TestbedSlice Slice { get; } = new("liveness")
     {
+        Features = LivenessFeatures.All,
         Observes = [typeof(NetworksJudged)],
         Facts =
         [

@@ -21,6 +21,7 @@ public static class OperatorsTestbed
 
     public static TestbedSlice Slice { get; } = new("operators")
     {
+        Features = OperatorFeatures.All,
         Promises = [Answered],
         Observes = [typeof(OrderTaken)],
         Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],

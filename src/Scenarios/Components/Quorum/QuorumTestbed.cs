@@ -18,6 +18,7 @@ public static class QuorumTestbed
 
     public static TestbedSlice Slice { get; } = new("quorum")
     {
+        Features = QuorumFeatures.All,
         Promises = [OnePrimary],
         Probes = QuorumProbes.All,
         Facts =

@@ -61,7 +61,8 @@ internal sealed class RecoveryDoubts(
         {
             if (!truth.IsDeviceHealthy(device.Index) && (device.LeavesPower || device.Targets.Overlaps(due)))
                 return true;
-            targets |= device.Targets;
+            if (!device.IsKdump)
+                targets |= device.Targets - ((truth as IExactTruth)?.UnregisteredOn(device.Index) ?? NodeSet.Empty);
         }
 
         return !targets.Contains(due);

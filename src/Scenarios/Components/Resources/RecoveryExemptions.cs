@@ -18,7 +18,9 @@ internal static class RecoveryExemptions
         "empty-disks", "The core is a majority only with nodes on new disks, whose votes do not count yet.");
 
     public static Exemption FencingUnavailable { get; } = new(
-        "fencing-unavailable", "A node that must be fenced or unfenced first has no fence device, or a broken one.");
+        "fencing-unavailable",
+        "A node that must be fenced or unfenced first has no fence device, a broken one, only kdump, or only a poison "
+        + "pill on a disk where a fault kept it from registering.");
 
     public static Exemption UnfencedCopy { get; } = new(
         "unfenced-copy", "Fencing is disabled, and the resource or a tied one is still active outside the core.");

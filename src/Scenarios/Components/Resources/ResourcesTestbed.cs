@@ -47,6 +47,7 @@ public static class ResourcesTestbed
 
     public static TestbedSlice Slice { get; } = new("resources")
     {
+        Features = ResourceFeatures.All,
         Promises = [Exclusive, Converges],
         Observes = [typeof(AttributesChanged)],
         Metrics = [FailoverSeconds, UnavailableSeconds],

@@ -17,6 +17,8 @@ internal sealed class AtMostOnce(IProgramTruth truth) : IChecker
 
     public Aspect Judges => Aspect.Raised;
 
+    public bool IsExercised { get; private set; }
+
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
@@ -28,6 +30,7 @@ internal sealed class AtMostOnce(IProgramTruth truth) : IChecker
 
     private string? Judge(ConcludedChange change, IReadOnlyList<EntryTold> entries)
     {
+        IsExercised = true;
         if (change.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) _refused[change.Key] = change.Outcome;
         foreach (var entry in entries)
         {

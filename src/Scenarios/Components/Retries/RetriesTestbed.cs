@@ -21,6 +21,7 @@ internal static class RetriesTestbed
 
     public static TestbedSlice Slice { get; } = new("retries")
     {
+        Features = [Feature.Property("client-sessions", 3, "1", "2", "4")],
         Promises = [AtMostOnce],
         Observes = [typeof(ProgramTalked)],
         Workloads = [Changes],

@@ -22,8 +22,13 @@ internal sealed class OneHolder(IProgramTruth truth)
                 _tokens[key] = Math.Max(last, token);
             }
 
-            if (holders.Count > 1 && !HolderExemptions.IsUnfencedPair(truth.Cluster))
-                return $"programs on {string.Join(" and ", holders.Select(each => truth.Cluster.NameOf(each.Node)))} "
+            if (all.Count < 2) continue;
+            var isExempt = holders.Count < 2
+                ? truth.Exemptions.Grant(HolderExemptions.FrozenNode)
+                : HolderExemptions.IsUnfencedPair(truth.Cluster)
+                    && truth.Exemptions.Grant(HolderExemptions.UnfencedPair);
+            if (!isExempt)
+                return $"programs on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "
                     + $"hold '{key}' at once";
         }
 

@@ -1,0 +1,21 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The networks and failure detectors of the one swarm.</summary>
+internal static class LivenessFeatures
+{
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("several networks", 8, draft => draft.Set("networks", draft.OneOf("[lan, backup]", "[a, b, c]"))),
+        new("the adaptive detector", 8, draft => draft.Set("components", "{liveness: adaptive}")),
+        new("a noisy network", 3, draft =>
+            draft.Suggest("network", "{default: {latency: 200us..3ms, loss: 1%, duplicate: 1%, reorder: 2%}}")),
+        new("a pulled cable", 10, draft => draft.AddStep("at: 5s..25s, for: 100ms..10s, unplug: any")),
+        new("routers", 12, draft =>
+        {
+            draft.SetProperty("routers", "[192.0.2.1]");
+            draft.Add("constraints", "location: g1 if routers gt 0, score: 1000");
+            draft.AddStep($"at: 5s..25s, for: 1s..10s, lose-route: {draft.OneOf("any", "all")}");
+        }),
+        Feature.Property("sick-node-handover", 12, "3s", "10s"),
+    ];
+}

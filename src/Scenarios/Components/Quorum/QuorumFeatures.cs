@@ -1,0 +1,23 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The votes and quorum policies of the one swarm.</summary>
+internal static class QuorumFeatures
+{
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        Feature.Trait("a pair", cluster => cluster.Quorum.TwoNode),
+        Feature.Trait("wait-for-all", cluster => cluster.Quorum.WaitForAll),
+        Feature.Trait("remote nodes", cluster => !cluster.RemoteNodes.IsEmpty),
+        Feature.Trait("unequal votes", cluster => cluster.Nodes.Any(node => node.Votes > 1)) with
+        {
+            Excludes = ["a pair"],
+        },
+        Feature.Trait(
+            "resources that outlast quorum",
+            cluster => cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Freeze or NoQuorumPolicy.Demote),
+        new("no-quorum-policy", 10, draft => draft.SetProperty(
+            "no-quorum-policy", draft.HasAllObjects ? "demote" : draft.OneOf("demote", "fence", "ignore"))),
+    ];
+}

@@ -1,0 +1,123 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The resources, constraints and policies of the one swarm, beyond those of its drawn cluster.</summary>
+internal static class ResourceFeatures
+{
+    private const string Dummy = "agent: 'ocf:heartbeat:Dummy'";
+    private const string Stateful = "agent: 'ocf:heartbeat:Stateful'";
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        Feature.Trait("resource groups", cluster => cluster.Groups.Any(each => each.Members.Count > 1)),
+        Feature.Trait("clones", cluster => cluster.Groups.Any(each => each.CloneOptions is not null)),
+        Feature.Trait("unique clones", cluster => cluster.Groups.Any(each => each.Instance is not null)),
+        Feature.Trait("live migration", cluster => cluster.Resources.Any(each => each.AllowsMigration)),
+        Feature.Trait("colocations", cluster => cluster.Colocations.Count > 0),
+        Feature.Trait("orders", cluster => cluster.Orders.Count > 0),
+        new("a database", 2, AddDatabase),
+        new("a ticket", 5, draft =>
+        {
+            draft.Add("resources", $"id: sited, {Dummy}");
+            draft.Add("constraints", $"ticket: sited needs site, loss-policy: {draft.OneOf("stop", "stop", "fence")}");
+            draft.AddStep("at: 2s..5s, for: 5s..35s, grant: {ticket: site}");
+        }),
+        new("node attributes", 8, AddAttributes),
+        new("node health", 20, AddHealth),
+        new("a watched resource", 12, AddWatched),
+        new("on-fail", 12, AddOnFail),
+        new("rare resource options", 20, AddRareOptions),
+        new("shutdown-lock", 20, draft =>
+        {
+            draft.SetProperty("shutdown-lock", "true");
+            draft.SetProperty("shutdown-lock-limit", "20s");
+        })
+        {
+            Fits = draft => draft.Get("properties", "no-quorum-policy") != "ignore",
+        },
+        new("an opt-in cluster", 30, draft =>
+        {
+            draft.SetProperty("symmetric-cluster", "false");
+            draft.Add("constraints", $"location: g1 on {draft.OneOf(draft.Nodes)}, score: 0");
+        }),
+        new("a cluster at rest", 50, draft =>
+            draft.SetProperty(draft.OneOf("maintenance-mode", "stop-all-resources"), "true")),
+    ];
+
+    private static void AddDatabase(Draft draft)
+    {
+        draft.Add(
+            "resources",
+            $"id: db, agent: 'ocf:heartbeat:pgsql', params: {{rep_mode: {draft.OneOf("sync", "sync", "async")}}}, "
+            + $"monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
+        if (draft.OneOf("alone", "address") == "alone") return;
+        draft.Add("resources", "id: vip, agent: 'ocf:heartbeat:IPaddr2'");
+        draft.Add("constraints", "colocation: vip with promoted db");
+        draft.Add("constraints", "order: promote db then start vip");
+    }
+
+    private static void AddAttributes(Draft draft)
+    {
+        draft.Add("resources", $"id: ruled, {Dummy}");
+        draft.Add("constraints", draft.OneOf(
+            "location: ruled if not_defined weak, score: -INFINITY",
+            "location: ruled if defined weak, score-attribute: weak",
+            "colocation: ruled with g1, node-attribute: weak, influence: false"));
+        draft.AddStep(
+            $"at: 2s..10s, for: 5s..30s, attribute: {{node: {draft.OneOf("any", "all")}, name: weak, value: '2', "
+            + $"{draft.OneOf("until-boot: true", "until-boot: false", "dampen: 1s")}}}");
+    }
+
+    private static void AddHealth(Draft draft)
+    {
+        var strategy = draft.OneOf("progressive", "custom");
+        draft.SetProperty("node-health-strategy", strategy);
+        if (strategy == "progressive") draft.SetProperty("node-health-base", "10");
+        foreach (var (colour, score) in new[] { ("red", "-1000"), ("yellow", "-5"), ("green", "5") })
+            draft.SetProperty($"node-health-{colour}", score);
+        draft.AddStep(
+            "at: 5s..20s, for: 1s..20s, "
+            + $"attribute: {{node: any, name: '#health-disk', value: {draft.OneOf("red", "yellow", "green")}}}");
+    }
+
+    private static void AddWatched(Draft draft)
+    {
+        var watch = draft.OneOf(
+            "reports: true, heartbeat-warning: 1s, heartbeat-timeout: 2s, start-grace: 1s",
+            "failures: 2, out-of: 3, jitter: 200ms",
+            "pid-file: /run/w.pid, cgroup: /w, port: 80, file: /run/w.socket");
+        var role = draft.OneOf("Started", "Promoted", "Unpromoted", "Stopped");
+        draft.Add(
+            "resources",
+            $"id: watched, {Stateful}, monitor: 3s, clone: {{promotable: true, clone-max: 1}}, "
+            + $"watch: {{{watch}, monitors: [{{interval: 2s, timeout: 5s, depth: 10, role: {role}}}]}}");
+    }
+
+    private static void AddOnFail(Draft draft)
+    {
+        var any = draft.OneOf("restart", "block", "stop", "standby", "fence");
+        var policy = draft.OneOf(
+            "monitor: demote", "start: ignore", "monitor: ignore", "stop: block",
+            $"start: {any}", $"monitor: {any}", $"promote: {any}", $"demote: {any}");
+        draft.Add(
+            "resources",
+            $"id: fragile, {Stateful}, monitor: 2s, start-timeout: 10s, monitor-timeout: 5s, "
+            + $"clone: {{promotable: true}}, on-fail: {{{policy}}}");
+    }
+
+    private static void AddRareOptions(Draft draft)
+    {
+        draft.Add("resources", "id: rare, " + draft.OneOf(
+            $"{Dummy}, meta: {{is-managed: false}}",
+            $"{Dummy}, meta: {{maintenance: true}}",
+            $"{Dummy}, meta: {{allow-migrate: true}}, migrate-timeout: 5s, process: {{at-once: 1}}",
+            $"{Stateful}, clone: {{globally-unique: true, promotable: true, clone-max: 3, clone-node-max: 2, "
+            + "promoted-max: 2, promoted-node-max: 2}",
+            $"group: [{{id: in-rare, {Dummy}}}], bundle: {{replicas: 3, replicas-per-host: 2, "
+            + "network: {ip-range-start: 192.0.2.50, host-netmask: 24, host-interface: eth0}}"));
+        draft.Add("resources", $"id: base, {Dummy}, clone: {{}}");
+        draft.Add("constraints", draft.OneOf(
+            "order: base then rare, symmetrical: false",
+            "order: base then rare, require-all: false",
+            $"location: base on {draft.OneOf(draft.Nodes)}, score: 0, resource-discovery: exclusive"));
+    }
+}

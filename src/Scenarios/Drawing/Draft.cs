@@ -1,0 +1,98 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A scenario file in the making, to which features add lines of YAML.</summary>
+internal sealed class Draft
+{
+    /// <summary>Clients and operators are done by then.</summary>
+    public const string End = "40s";
+
+    private readonly List<Feature> _features = [];
+    private Dice _dice;
+
+    /// <param name="file">A scenario with a drawn cluster in its place.</param>
+    public Draft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
+    {
+        File = file;
+        var nodes = Part(Cluster, "nodes").Entries;
+        Nodes = [.. nodes.Select(each => each.Key.Value)];
+        Members = [.. Nodes.Where(name => Part(Part(Cluster, "nodes"), name).Find("remote") is null)];
+        foreach (var feature in features)
+        {
+            if (!feature.Fits(this) || !_features.TrueForAll(feature.CanMeet)) continue;
+            _dice = new Dice(choices, "feature", feature.Name);
+            if (_dice.Below(feature.OneIn) != 0) continue;
+            _features.Add(feature);
+            feature.Add(this);
+        }
+    }
+
+    public YamlMapping File { get; private set; }
+
+    public YamlMapping Cluster
+    {
+        get => Part(File, "cluster");
+        private set => File = File.Put("cluster", value);
+    }
+
+    public string[] Members { get; }
+
+    /// <summary>The members, and then the remote nodes.</summary>
+    public string[] Nodes { get; }
+
+    public bool HasRemotes => Nodes.Length > Members.Length;
+
+    /// <summary>The options of <see cref="ObjectsDrawer"/> may need fencing and quorum.</summary>
+    public bool HasAllObjects => Cluster.Find("tags") is not null;
+
+    public bool IsPair => Part(Cluster, "quorum").TextOf("two-node") == "true";
+
+    public bool Has(Feature feature) => _features.Contains(feature);
+
+    public string OneOf(params ReadOnlySpan<string> those) => _dice.OneOf(those);
+
+    public string Get(string section, string key) => Part(Cluster, section).TextOf(key);
+
+    /// <summary>Replaces a key of the cluster.</summary>
+    public void Set(string key, string yaml) => Cluster = Cluster.Put(key, Parse(yaml));
+
+    public void SetProperty(string key, string yaml) =>
+        Cluster = Cluster.Put("properties", Part(Cluster, "properties").Put(key, Parse(yaml)));
+
+    public void SetOnNode(string node, string key, string yaml)
+    {
+        var nodes = Part(Cluster, "nodes");
+        Cluster = Cluster.Put("nodes", nodes.Put(node, Part(nodes, node).Put(key, Parse(yaml))));
+    }
+
+    /// <summary>Replaces a key of each item of a list of the cluster.</summary>
+    public void SetOnEach(string list, string key, string yaml) => Cluster = Cluster.PutItems(
+        list, [.. Cluster.ItemsOf(list).OfType<YamlMapping>().Select(each => each.Put(key, Parse(yaml)))]);
+
+    /// <summary>Sets a key of the scenario, unless its file does.</summary>
+    public void Suggest(string key, string yaml) => File = File.Put(key, File.Find(key) ?? Parse(yaml));
+
+    /// <summary>Appends to a list of the cluster. Here and below, an item is a mapping without its braces.</summary>
+    public void Add(string list, string item) => Cluster = Append(Cluster, list, item);
+
+    public void AddStep(string item) => File = Append(File, "steps", item);
+
+    public void AddWorkload(string item) => File = Append(File, "workload", item);
+
+    public void AddClaim(string kind, string item) =>
+        File = File.Put("expect", Append(Part(File, "expect"), kind, item));
+
+    private static YamlMapping Append(YamlMapping mapping, string list, string item) =>
+        mapping.PutItems(list, [.. mapping.ItemsOf(list), Parse($"{{{item}}}")]);
+
+    private static YamlMapping Part(YamlMapping mapping, string key) =>
+        mapping.Find(key) as YamlMapping ?? new YamlMapping(default, []);
+
+    private static YamlNode Parse(string yaml)
+    {
+        var source = new SourceText("feature", yaml);
+        return YamlTree.Read(source, new Diagnostics(source))
+            ?? throw new InvariantViolation($"a feature adds what is no YAML: {yaml}");
+    }
+}

@@ -1,0 +1,111 @@
+using System.Text.Json.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Tests;
+
+/// <summary>The one swarm can produce every cluster option, verb, fault and workload.</summary>
+public sealed class EverythingTests
+{
+    private const int Seeds = 3000;
+
+    /// <summary>What is never drawn, by the beginning of its path, and why.</summary>
+    private static readonly Dictionary<string, string> NeverDrawn = new()
+    {
+        ["name"] = "a label",
+        ["revision"] = "a label",
+        ["nodes.count"] = "another spelling",
+        ["nodes.name"] = "another spelling",
+        ["properties.no-quorum-policy=suicide"] = "another spelling",
+        ["fencing.action=off"] = "the default",
+        ["fencing.cuts=power"] = "the default of the drawn agents",
+        ["fencing.cuts=storage"] = "the default of the drawn agents",
+        ["nodes.*.address"] = "only real nodes use it",
+        ["nodes.*.port"] = "only real nodes use it",
+        ["fencing.params"] = "only real nodes use it",
+        ["resources.process.user"] = "only real nodes use it",
+        ["resources.process.limits"] = "only real nodes use it",
+        ["resources.process.cgroup"] = "only real nodes use it",
+        ["resources.on-fail.start=demote"] = "refused: only a monitor demotes",
+        ["plugins"] = "code from outside the product",
+    };
+
+    private static readonly string Text = File.ReadAllText(Path.Combine(Repository.Root, "scenarios/everything.yaml"));
+    private static readonly JsonNode? Definitions = JsonNode.Parse(ScenarioSchema.Text)?["definitions"];
+    private static readonly Scenario Swarm = Assert.IsType<Scenario>(ScenarioReader.Read(Text, "everything").Value);
+    private static readonly Scenario[] Runs = [.. Enumerable.Range(1, Seeds).Select(seed => Swarm.For((ulong)seed))];
+
+    [Fact]
+    public void Every_cluster_option_is_drawn()
+    {
+        var source = new SourceText("everything", Text);
+        var file = Assert.IsType<YamlMapping>(YamlTree.Read(source, new Diagnostics(source)));
+        var generator = new DrawnScenario(file, Assert.IsType<ClusterDraw>(Swarm.Drawn), source, null);
+        var drawn = Enumerable.Range(1, Seeds).SelectMany(seed => PathsOf(generator.DraftOf((ulong)seed).Cluster, ""));
+        string[] missing = [.. OptionsOf(Definitions?["cluster"], "", []).Except(drawn).Select(path => path[1..])];
+        AssertNone(missing.Where(path => !NeverDrawn.Keys.Any(path.StartsWith)));
+        AssertNone(NeverDrawn.Keys.Where(key => !missing.Any(path => path.StartsWith(key))));
+    }
+
+    /// <summary>'wait' and 'stop' do nothing to a cluster.</summary>
+    [Fact]
+    public void Every_verb_is_drawn() => AssertNone(
+        Swarm.Testbed.Verbs.Kinds.Select(kind => kind.Name).Except(["wait", "stop"]).Except(
+            from run in Runs
+            from step in run.Steps
+            from verb in step.Verb.Parts(run.Cluster).Append(step.Verb)
+            select verb.Kind.Name));
+
+    [Fact]
+    public void Every_safe_fault_is_drawn() => AssertNone(
+        Swarm.Testbed.Verbs.Faults.Where(kind => kind.IsSafe).Select(kind => kind.Name).Except(
+            from chaos in Runs.SelectMany(run => run.Steps).Select(step => step.Verb).OfType<Chaos>()
+            from share in chaos.Mix
+            select share.Kind.Name));
+
+    [Fact]
+    public void Every_workload_is_drawn() => AssertNone(
+        Swarm.Testbed.Workloads.Except(Runs.SelectMany(run => run.Workloads).Select(each => each.Kind))
+            .Select(kind => kind.Name));
+
+    [Fact]
+    public void Features_exclude_only_features_that_exist() => AssertNone(
+        Swarm.Testbed.Features.SelectMany(each => each.Excludes)
+            .Except(Swarm.Testbed.Features.Select(each => each.Name)));
+
+    [Fact]
+    public void A_third_of_the_clusters_are_pairs() =>
+        Assert.InRange(Runs.Count(run => run.Cluster.Quorum.TwoNode), Seeds / 3, Seeds / 2);
+
+    private static void AssertNone(IEnumerable<string> names)
+    {
+        if (names.ToArray() is [_, ..] found) Assert.Fail(string.Join('\n', found));
+    }
+
+    private static IEnumerable<string> PathsOf(YamlNode node, string path) => node switch
+    {
+        YamlMapping mapping => mapping.Entries
+            .SelectMany(each => PathsOf(each.Value, $"{path}.{(path == ".nodes" ? "*" : each.Key.Value)}"))
+            .Append(path),
+        YamlSequence list => list.Items.SelectMany(each => PathsOf(each, path)).Append(path),
+        _ => [path, $"{path}={(node as YamlScalar)?.Value}"],
+    };
+
+    /// <summary>Each supported key, and each of its words but the default. A definition counts once.</summary>
+    private static IEnumerable<string> OptionsOf(JsonNode? node, string path, HashSet<string> seen)
+    {
+        if (node is not JsonObject schema || $"{schema["description"]}".StartsWith("Not supported yet")) return [];
+        List<string> options = [path];
+        if ($"{schema["$ref"]}".Split('/')[^1] is not "" and var name && seen.Add(name))
+            options.AddRange(OptionsOf(Definitions?[name], path, seen));
+        if (schema["default"] is not null || schema["description"] is not null)
+            foreach (var word in schema["enum"]?.AsArray() ?? [])
+                if (!JsonNode.DeepEquals(word, schema["default"]))
+                    options.Add($"{path}={word}");
+        foreach (var form in (schema["anyOf"] ?? schema["oneOf"])?.AsArray() ?? [])
+            options.AddRange(OptionsOf(form, path, seen));
+        foreach (var (key, value) in schema["properties"]?.AsObject() ?? [])
+            options.AddRange(OptionsOf(value, $"{path}.{key}", seen));
+        if (path == ".nodes") options.AddRange(OptionsOf(schema["additionalProperties"], ".nodes.*", seen));
+        return [.. options, .. OptionsOf(schema["items"], path, seen)];
+    }
+}
