@@ -9,7 +9,7 @@ internal sealed class Draft
     public const string End = "40s";
 
     private readonly List<Feature> _features = [];
-    private Dice _dice;
+    private readonly Dice _dice;
 
     /// <param name="file">A scenario with a drawn cluster in its place.</param>
     public Draft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
