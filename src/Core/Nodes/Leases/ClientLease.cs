@@ -123,6 +123,8 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private void Grant(Instant now, NodeId to, Effects effects)
     {
         if (_peers[to.Index].Request is not { } wanted || wanted.View != _decided?.View.Id) return;
+        // On an empty disk this node may reuse the id of a view in which that peer still is.
+        if (!_decided.View.Contains(to)) return;
         Promise(now, to, wanted.Length);
         effects.Send(to, new ClientLeaseGranted(wanted.View, wanted.Until, _peers[to.Index].ExpiredIn));
         ReportExpired(_decided.View, effects);
