@@ -9,7 +9,7 @@ limit: 30m
 cluster: {drawn: {nodes: 1..6, everything: true}}
 
 steps:
-  - {at: 4s, id: swarm, for: 40s, chaos: {mean-gap: 4s, then: heal-core}}
+  - {at: 4s, id: swarm, for: 40s, chaos: {mean-gap: 4s}}
 
 expect:
   eventually:

@@ -72,6 +72,31 @@ public sealed class EverythingTests
         Swarm.Testbed.Features.SelectMany(each => each.Excludes)
             .Except(Swarm.Testbed.Features.Select(each => each.Name)));
 
+    /// <summary>Otherwise coverage names a pair that cannot meet, or hides one that can.</summary>
+    [Fact]
+    public void Features_meet_unless_they_exclude_each_other()
+    {
+        const int ExpectedMeetings = 10;
+        var all = Swarm.Testbed.Features
+            .Select((feature, place) => (Feature: feature, Seeds: SeedsWith(place))).ToArray();
+        AssertNone(all.Where(each => each.Seeds.Count == 0).Select(each => each.Feature.Name));
+        AssertNone(
+            from one in all.Index()
+            from other in all.Skip(one.Index + 1)
+            let haveMet = one.Item.Seeds.Overlaps(other.Seeds)
+            where haveMet != one.Item.Feature.CanMeet(other.Feature)
+                && (haveMet || (long)one.Item.Seeds.Count * other.Seeds.Count >= ExpectedMeetings * Seeds)
+            select $"{one.Item.Feature.Name} + {other.Feature.Name}: {(haveMet ? "met" : "never met")}");
+
+        static HashSet<int> SeedsWith(int place) =>
+            [.. Enumerable.Range(0, Seeds).Where(seed => Runs[seed].Features.Contains(place))];
+    }
+
+    [Fact]
+    public void Any_workloads_can_meet() =>
+        Assert.DoesNotContain(
+            Swarm.Testbed.Features.SelectMany(each => each.Excludes), name => name.StartsWith("workload "));
+
     [Fact]
     public void A_third_of_the_clusters_are_pairs() =>
         Assert.InRange(Runs.Count(run => run.Cluster.Quorum.TwoNode), Seeds / 3, Seeds / 2);

@@ -10,6 +10,8 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class CoverageTable
 {
+    private const int Columns = 120;
+
     public static void Write(RunReport report, TextWriter output)
     {
         var rows = Sum(report);
@@ -22,12 +24,8 @@ internal static class CoverageTable
         var reached = rows.Count(row => row.Count > 0);
         output.WriteLine($"{reached} of {rows.Count} reached, {rows.Count - reached} never");
         foreach (var scenario in report.Scenarios)
-        {
-            if (scenario.Coverage?.NeverMet?.ToArray() is not { } pairs) continue;
-            output.WriteLine($"{scenario.Name}: {Words.Count(pairs.Length, "pair")} of features never met");
-            foreach (var others in pairs.GroupBy(pair => pair.One, pair => pair.Other))
-                output.WriteLine($"  {others.Key} + {string.Join(", ", others)}");
-        }
+            if (scenario.Coverage is { NeverMet: { } pairs } coverage)
+                WriteFeatures(scenario.Name, [.. coverage.Features], [.. pairs], output);
     }
 
     public static void Append(RunReport report, StringBuilder page)
@@ -59,12 +57,46 @@ internal static class CoverageTable
         json.WriteEndArray();
         if (coverage.NeverMet is { } pairs)
         {
+            json.WriteStartObject("features");
+            foreach (var (name, runs) in coverage.Features) json.WriteNumber(name, runs);
+            json.WriteEndObject();
             json.WriteStartArray("neverMet");
             foreach (var (one, other) in pairs) json.WriteStringValue($"{one} + {other}");
             json.WriteEndArray();
         }
 
         json.WriteEndObject();
+    }
+
+    private static void WriteFeatures(
+        string scenario, (string Name, long Runs)[] features, (string One, string Other)[] pairs, TextWriter output)
+    {
+        var missed = pairs.ToLookup(pair => pair.One, pair => pair.Other);
+        var width = features.Max(each => each.Name.Length);
+        output.WriteLine();
+        output.WriteLine($"Features of {scenario}");
+        output.WriteLine($"  {"".PadRight(width)}  {"runs",9}  never met");
+        foreach (var (name, runs) in features.OrderByDescending(each => each.Runs))
+        {
+            var line = $"  {name.PadRight(width)}  {(runs == 0 ? "never" : Words.Number(runs)),9} ";
+            var indent = new string(' ', line.Length);
+            foreach (var other in missed[name])
+            {
+                if (line.Length + other.Length + 2 > Columns)
+                {
+                    output.WriteLine(line);
+                    line = indent;
+                }
+
+                line += $" {other},";
+            }
+
+            output.WriteLine(line.TrimEnd(',', ' '));
+        }
+
+        output.WriteLine(
+            $"{features.Count(each => each.Runs > 0)} of {features.Length} features generated, "
+            + $"{Words.Count(pairs.Length, "pair")} of them never met");
     }
 
     private static List<Row> Sum(RunReport report)

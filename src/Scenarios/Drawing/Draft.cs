@@ -15,6 +15,8 @@ internal sealed class Draft
     public Draft(YamlMapping file, IChoices choices, IReadOnlyList<Feature> features)
     {
         File = file;
+        ChoosesFaults = file.ItemsOf("steps").All(step => (step as YamlMapping)?.Find("chaos") is YamlMapping chaos
+            && (chaos.Find("mix") ?? chaos.Find("beyond") ?? chaos.Find("then")) is null);
         var nodes = Part(Cluster, "nodes").Entries;
         Nodes = [.. nodes.Select(each => each.Key.Value)];
         Members = [.. Nodes.Where(name => Part(Part(Cluster, "nodes"), name).Find("remote") is null)];
@@ -35,6 +37,9 @@ internal sealed class Draft
         get => Part(File, "cluster");
         private set => File = File.Put("cluster", value);
     }
+
+    /// <summary>The file's steps leave the kinds of fault, and what follows them, to the generator.</summary>
+    public bool ChoosesFaults { get; }
 
     public string[] Members { get; }
 
@@ -72,6 +77,14 @@ internal sealed class Draft
 
     /// <summary>Sets a key of the scenario, unless its file does.</summary>
     public void Suggest(string key, string yaml) => File = File.Put(key, File.Find(key) ?? Parse(yaml));
+
+    /// <summary>Sets a key of each <c>chaos</c> that lacks it.</summary>
+    public void SuggestToChaos(string key, string yaml) => File = File.PutItems("steps",
+    [
+        .. File.ItemsOf("steps").Select(each => each is YamlMapping step && step.Find("chaos") is YamlMapping chaos
+            ? step.Put("chaos", chaos.Put(key, chaos.Find(key) ?? Parse(yaml)))
+            : each),
+    ]);
 
     /// <summary>Appends to a list of the cluster. Here and below, an item is a mapping without its braces.</summary>
     public void Add(string list, string item) => Cluster = Append(Cluster, list, item);

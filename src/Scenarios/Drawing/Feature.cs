@@ -15,6 +15,9 @@ internal sealed record Feature(string Name, int OneIn, Action<Draft> Add)
     /// <summary>What else it needs of the scenario so far.</summary>
     public Func<Draft, bool> Fits { get; init; } = _ => true;
 
+    /// <summary>It is added after the other features and the workloads, because it depends on them.</summary>
+    public bool IsLate { get; init; }
+
     /// <summary>Tells from the finished cluster whether it has a feature that is not added by itself.</summary>
     public Func<ClusterConfiguration, bool>? IsIn { get; private init; }
 

@@ -32,7 +32,8 @@ public sealed class Testbed
         Probes = [.. slices.SelectMany(slice => slice.Probes)];
         Observed = slices.SelectMany(slice => slice.Observes).Distinct().ToFrozenDictionary(type => type, ProbesOf);
         Workloads = [.. slices.SelectMany(slice => slice.Workloads)];
-        Features = [.. slices.SelectMany(slice => slice.Features), .. Workloads.Select(WorkloadFeature.Of)];
+        Features = [.. slices.SelectMany(slice => slice.Features).Concat(Workloads.Select(WorkloadFeature.Of))
+            .OrderBy(feature => feature.IsLate)];
         Messages =
         [
             .. from kind in Composition.Kinds.Concat(Components)

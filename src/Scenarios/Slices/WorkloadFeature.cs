@@ -3,9 +3,13 @@ namespace Ocf.Scenarios;
 /// <summary>Every workload of a slice is a feature of the one swarm.</summary>
 internal static class WorkloadFeature
 {
+    /// <summary>Few runs have so many requests, because they take several times as long.</summary>
+    public static Feature Busy { get; } = new("busy clients", 10, _ => { });
+
     public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", 8, draft =>
     {
-        var (id, more) = ($"drawn-{kind.Name}", kind.Command is null ? $", keys: {draft.OneOf("1", "2")}" : "");
+        var (id, isBusy) = ($"drawn-{kind.Name}", draft.Has(Busy));
+        var more = kind.Command is null ? $", keys: {(isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2"))}" : "";
         if (kind.UsesResource)
         {
             // The clients of a service need it running. Commands are about a resource that they cannot disturb.
@@ -14,13 +18,12 @@ internal static class WorkloadFeature
             more += $", via: {id}";
         }
 
+        // The search for a linearization grows exponentially with the clients.
+        var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
+        var think = isBusy ? "300ms" : draft.OneOf("500ms", "1s", "2s");
         draft.AddWorkload(
-            $"id: {id}, kind: {kind.Name}, clients: {draft.OneOf("2", "3", "5")}, "
-            + $"think: 'exp({draft.OneOf("500ms", "1s", "2s")})', from: 1s, until: {Draft.End}{more}");
+            $"id: {id}, kind: {kind.Name}, clients: {clients}, "
+            + $"think: 'exp({think})', from: 1s, until: {Draft.End}{more}");
         if (kind.HasHistory) draft.AddClaim("history", $"id: {id}, workload: {id}, check: linearizable, per: key");
-    })
-    {
-        // Each plays the same stores and the one superior, and would recover the transactions of the other.
-        Excludes = kind == WorkloadKind.Transactions ? ["workload group-transactions"] : [],
-    };
+    });
 }

@@ -28,7 +28,10 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
           - {node: n1, down-for: 20s}
         """,
         (reading, value) => reading.Target(
-            value, (nodes, restart) => new Restart(nodes, reading.TakeDownFor(restart) ?? UsualDownFor)))
+            value, (nodes, restart) => new Restart(nodes, reading.TakeDownFor(restart) ?? UsualDownFor)
+            {
+                JoinTimeout = reading.Values.Time(restart?.Take("join-timeout"), "'join-timeout'", TimeSpan.Zero),
+            }))
     {
         For = UseOfFor.DownFor,
         Faults =
@@ -42,12 +45,16 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
 
     public override Lasting Lasts => Lasting.UntilBoot;
 
+    /// <summary>So long after the start the step is done, member or not; zero for no limit.</summary>
+    internal TimeSpan JoinTimeout { get; init; }
+
     internal override IReadOnlyList<Act> Needs => [Act.KillProcess, Act.SwitchPower, Act.Command];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes).AddSpan("down-for", DownFor).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        steps.Node(Nodes).AddSpan("down-for", DownFor).AddTime("join-timeout", JoinTimeout).Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
-        choose.Up(Nodes), DownFor, (nodes, down) => new Restart(nodes, down ?? SpanDistribution.Zero));
+        choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down ?? SpanDistribution.Zero });
 
     internal override void Run(StepRun run, Action done)
     {
@@ -69,7 +76,7 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         else stage.Acts.GivePower(node);
     }
 
-    private static void Begin(IStage stage, NodeId node, TimeSpan downFor, Action done)
+    private void Begin(IStage stage, NodeId node, TimeSpan downFor, Action done)
     {
         if (!stage.Facts.IsUp(node))
         {
@@ -87,18 +94,32 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         });
     }
 
-    private static void StartAgain(IStage stage, NodeId node, TimeSpan downFor, Action done) =>
-        stage.After(downFor, () =>
+    private void StartAgain(IStage stage, NodeId node, TimeSpan downFor, Action done)
+    {
+        var isOver = false;
+        stage.After(downFor, Start);
+        if (JoinTimeout > TimeSpan.Zero) stage.After(downFor + JoinTimeout, End);
+
+        void Start()
         {
+            if (isOver) return;
             SwitchOn(stage, node);
             // The cluster must fence a node that it does not know to be off, also one that is just booting
             // (a-restart-powers-on-a-node-that-is-fenced-while-it-boots).
-            stage.When(() => IsMember(stage, node) || IsFencedOff(stage, node), () =>
+            stage.When(() => isOver || IsMember(stage, node) || IsFencedOff(stage, node), () =>
             {
-                if (IsFencedOff(stage, node)) StartAgain(stage, node, OffAfterFencing, done);
-                else done();
+                if (IsFencedOff(stage, node)) stage.After(OffAfterFencing, Start);
+                else End();
             });
-        });
+        }
+
+        void End()
+        {
+            if (isOver) return;
+            isOver = true;
+            done();
+        }
+    }
 
     private static bool IsFencedOff(IStage stage, NodeId node) =>
         stage.Facts.Fenced(node) && !stage.Facts.HasPower(node);

@@ -16,7 +16,12 @@ public sealed class Coverage(Testbed testbed)
     private readonly long[] _messages = new long[testbed.Messages.Max(message => message.Tag) + 1];
     private FeaturePairs? _pairs;
 
-    /// <summary>The pairs of features that no run had together; null unless the runs drew everything.</summary>
+    /// <summary>How many runs had each feature; empty unless the runs drew everything.</summary>
+    public IEnumerable<(string Name, long Runs)> Features => _pairs?.Runs ?? [];
+
+    /// <summary>
+    /// The pairs of features that occurred and can meet, but never in one run; null unless the runs drew everything.
+    /// </summary>
     public IEnumerable<(string One, string Other)>? NeverMet => _pairs?.NeverMet;
 
     /// <summary>Every row there is, also those that count nothing, in a fixed order.</summary>

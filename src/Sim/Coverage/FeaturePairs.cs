@@ -6,26 +6,42 @@ namespace Ocf.Sim;
 internal sealed class FeaturePairs(IReadOnlyList<Feature> features)
 {
     private readonly bool[,] _haveMet = new bool[features.Count, features.Count];
+    private readonly long[] _runs = new long[features.Count];
 
-    /// <summary>The pairs that a run can have, and none had.</summary>
-    public IEnumerable<(string One, string Other)> NeverMet =>
-        from one in Enumerable.Range(0, features.Count)
-        from other in Enumerable.Range(one + 1, features.Count - one - 1)
-        where !_haveMet[one, other] && features[one].CanMeet(features[other])
-        select (features[one].Name, features[other].Name);
+    public IEnumerable<(string Name, long Runs)> Runs => features.Select((each, place) => (each.Name, _runs[place]));
+
+    /// <summary>
+    /// The pairs that a run can have and none had, the rarer feature first. A feature that no run had is left out: it
+    /// would add a pair with every other one.
+    /// </summary>
+    public IEnumerable<(string One, string Other)> NeverMet
+    {
+        get
+        {
+            int[] seen = [.. Enumerable.Range(0, features.Count).Where(at => _runs[at] > 0).OrderBy(at => _runs[at])];
+            return from one in seen.Index()
+                from other in seen.Skip(one.Index + 1)
+                where !_haveMet[one.Item, other] && features[one.Item].CanMeet(features[other])
+                select (features[one.Item].Name, features[other].Name);
+        }
+    }
 
     /// <param name="places">Of the features of one run.</param>
     public void Add(IReadOnlyList<int> places)
     {
         foreach (var one in places)
-        foreach (var other in places)
-            _haveMet[one, other] = true;
+        {
+            _runs[one]++;
+            foreach (var other in places) _haveMet[one, other] = true;
+        }
     }
 
     public void Add(FeaturePairs more)
     {
         for (var one = 0; one < features.Count; one++)
-        for (var other = 0; other < features.Count; other++)
-            _haveMet[one, other] |= more._haveMet[one, other];
+        {
+            _runs[one] += more._runs[one];
+            for (var other = 0; other < features.Count; other++) _haveMet[one, other] |= more._haveMet[one, other];
+        }
     }
 }

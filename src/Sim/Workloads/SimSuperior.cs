@@ -7,11 +7,11 @@ namespace Ocf.Sim;
 /// A coordinator outside the cluster, whose branches are transactions of the cluster. MODEL: it never forgets a
 /// decision, and tells it only when it recovers, over any node. It rolls back a branch whose vote it has not heard.
 /// </summary>
-internal sealed class SimSuperior(World world)
+internal sealed class SimSuperior(World world, string name)
 {
-    public const string Name = "superior";
-
     private readonly Dictionary<string, bool> _decisions = [];
+
+    public string Name => name;
 
     /// <summary>The first decision about a transaction stays.</summary>
     public bool Decide(string transaction, bool isCommit)

@@ -89,7 +89,7 @@ internal sealed class TransactionProgram(
     private void Report()
     {
         var call = _call with { Number = ++_lastCall };
-        var superior = _isSubordinate ? new SuperiorBranch(SimSuperior.Name, _id) : null;
+        var superior = _isSubordinate ? new SuperiorBranch(workload.Superior.Name, _id) : null;
         node.Schedule(
             0, NodeInput.Command, 0, new ReportBranches(_call.Number, [.. _reports], superior) { Call = call });
         _reports.Clear();

@@ -19,14 +19,17 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     private bool _hasBegunAny;
     private Dice? _spare;
 
-    public TransactionWorkload(World world, Workload workload)
+    /// <param name="suffix">For the names of its stores and superior. Recovery goes by name, so a namesake of another
+    /// workload would end their branches.</param>
+    public TransactionWorkload(World world, Workload workload, string suffix)
         : base(world, workload)
     {
-        _stores = [.. Enumerable.Range(0, Keys).Select(number => new SimStore(world, $"s{number}"))];
+        _stores = [.. Enumerable.Range(0, Keys).Select(number => new SimStore(world, $"s{number}{suffix}"))];
+        Superior = new SimSuperior(world, $"superior{suffix}");
         _namesGroups = workload.Kind == TransactionsTestbed.OfGroups;
     }
 
-    public SimSuperior Superior => field ??= new SimSuperior(World);
+    public SimSuperior Superior { get; }
 
     public override bool HasMore => base.HasMore || _open > 0 || World.Transactions.InDoubt is not null;
 

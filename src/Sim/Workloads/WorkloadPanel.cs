@@ -6,6 +6,7 @@ namespace Ocf.Sim;
 internal sealed class WorkloadPanel
 {
     private readonly IClientWorkload[] _workloads;
+    private int _transactional;
 
     public WorkloadPanel(World world, Scenario scenario)
     {
@@ -47,7 +48,7 @@ internal sealed class WorkloadPanel
         foreach (var workload in _workloads) workload.Look();
     }
 
-    private static IClientWorkload Make(World world, Workload workload, bool keepsLatencies)
+    private IClientWorkload Make(World world, Workload workload, bool keepsLatencies)
     {
         if (PortableWorkloads.Has(workload.Kind))
             return PortableWorkloads.Make(new SimProgramStage(world), workload, keepsLatencies);
@@ -55,7 +56,7 @@ internal sealed class WorkloadPanel
         if (workload.Kind == WorkloadKind.StateWatcher) return new WatcherWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Locks) return new LockWorkload(world, workload);
         if (workload.Kind == WorkloadKind.Transactions || workload.Kind == TransactionsTestbed.OfGroups)
-            return new TransactionWorkload(world, workload);
+            return new TransactionWorkload(world, workload, ++_transactional == 1 ? "" : $"-{_transactional}");
         if (workload.Kind == WorkloadKind.RepeatedOrders) return new OrderWorkload(world, workload);
         if (workload.Kind == WorkloadKind.StoreTransactions) return new AppendWorkload(world, workload);
         throw new NotSupportedException($"the simulator plays no clients of kind {workload.Kind.Name}");

@@ -5,18 +5,27 @@ namespace Ocf.Scenarios;
 /// <summary>The kinds of fencing of the one swarm. A run without any of them keeps its drawn power switches.</summary>
 internal static class FencingFeatures
 {
+    private static readonly string[] NeedFencing = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"];
+
+    /// <summary>With these a node can drop out of the view while its resources run.</summary>
+    private static readonly string[] LoseLiveNodes =
+    [
+        "a restart of all nodes", "an upgrade", "a noisy network", "a pulled cable", "operators' commands",
+        "a burst of faults",
+    ];
+
     private static readonly Feature[] Kinds =
     [
         new("no fencing", 20, draft =>
         {
-            // No resource is safe in such a cluster. It serves clients alone.
+            // Most resources could run twice in such a cluster. Two later features run those that cannot.
             draft.SetProperty("stop-all-resources", "true");
             draft.SetProperty("fencing-enabled", "false");
             draft.SetProperty("startup-fencing", "false");
         })
         {
             Fits = draft => !draft.HasAllObjects,
-            Excludes = ["on-fail", "a ticket", "no-quorum-policy", "remote nodes"],
+            Excludes = NeedFencing,
         },
         new("storage fencing", 8, draft => Use(draft, "id: san, agent: fence_scsi")),
         new("network fencing", 16, draft => Use(draft, "id: port, agent: fence_ifmib, cuts: network")),
@@ -57,13 +66,45 @@ internal static class FencingFeatures
             Fits = draft => !draft.IsPair,
             Excludes = ["a pair"],
         },
+        new("kdump", 8, draft =>
+        {
+            Use(draft, "id: dump, agent: fence_kdump, timeout: 5s", "id: pdu, agent: 'sim:power-switch'");
+            draft.Set("fencing-topology", "{all: [dump, pdu]}");
+        }),
     ];
 
     public static IReadOnlyList<Feature> All { get; } =
     [
         .. Kinds.Select(kind => kind with { Excludes = [.. kind.Excludes, .. Kinds.Select(each => each.Name)] }),
         Feature.Property("priority-fencing-delay", 12, "10s"),
+        // A node that loses its power takes its resources with it, so S1 and S2 hold without fencing.
+        Unfenced("failover without fencing", LoseLiveNodes, draft => draft.SuggestToChaos(
+            "mix", "[blackout, fast-reboot, crash, power-off, restart, standby, move, resource-die]")) with
+        {
+            Fits = draft => IsUnfenced(draft) && draft.ChoosesFaults,
+        },
+        // Under any fault they hold for a resource that has one node, and for a clone that runs on all.
+        Unfenced("pinned resources without fencing", ["failover without fencing"], draft =>
+        {
+            var others = string.Join(", ", draft.Nodes.Skip(1).Select(node => $"{node}: INFINITY"));
+            draft.SetOnEach("resources", "avoid", $"{{{others}}}");
+            draft.Add("resources", "id: everywhere, agent: 'ocf:heartbeat:Dummy', monitor: 3s, clone: {}");
+        }),
     ];
+
+    private static bool IsUnfenced(Draft draft) => draft.Get("properties", "fencing-enabled") == "false";
+
+    /// <summary>A way to run resources in a cluster without fencing.</summary>
+    private static Feature Unfenced(string name, string[] excludes, Action<Draft> add) => new(name, 1, draft =>
+    {
+        draft.SetProperty("stop-all-resources", "false");
+        add(draft);
+    })
+    {
+        IsLate = true,
+        Fits = IsUnfenced,
+        Excludes = [.. excludes, .. NeedFencing, .. Kinds.Skip(1).Select(each => each.Name), "a cluster at rest"],
+    };
 
     /// <summary>Long enough for the token of the cluster, and for the longest that a change of it draws.</summary>
     private static string Timeout(Draft draft) =>

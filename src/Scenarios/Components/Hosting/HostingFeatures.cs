@@ -18,14 +18,25 @@ internal static class HostingFeatures
         }),
         new("a restart of all nodes", 5, draft => draft.AddStep(
             $"at: 8s..30s, {draft.OneOf("kill", "crash")}: {{node: all, down-for: 100ms..4s}}")),
-        new("an upgrade", 12, draft =>
+        new("an upgrade", 12, draft => AddUpgrade(draft, "kill: {node: $node, down-for: 100ms..2s}")),
+        new("a clean restart of all nodes", 16, draft => draft.AddStep($"at: 8s..30s, {CleanRestart("all")}")),
+        new("a rolling restart", 20, draft =>
+            draft.AddStep($"at: 5s..15s, rolling: {{each: [{{{CleanRestart("$node")}}}]}}")),
+        new("an upgrade by clean restarts", 20, draft => AddUpgrade(draft, CleanRestart("$node")))
         {
-            draft.Suggest("protocol-levels", $"{{from: {ProtocolLevel.Newest - 1}, to: {ProtocolLevel.Newest}}}");
-            draft.AddStep(
-                "at: 5s..15s, rolling: {nodes: all, each: [{upgrade: $node}, "
-                + "{kill: {node: $node, down-for: 100ms..2s}}]}");
-        }),
+            Excludes = ["an upgrade", "a rolling restart"],
+        },
         new("a wrong clock", 8, draft =>
             draft.SetOnNode(draft.OneOf(draft.Nodes), "clock", $"{{offset: {draft.OneOf("-20s", "1h")}}}")),
     ];
+
+    /// <summary>The faults may keep the node away until the run ends. L1 judges whether it should be back.</summary>
+    private static string CleanRestart(string node) =>
+        $"restart: {{node: {node}, down-for: 100ms..3s, join-timeout: 5s}}";
+
+    private static void AddUpgrade(Draft draft, string restart)
+    {
+        draft.Suggest("protocol-levels", $"{{from: {ProtocolLevel.Newest - 1}, to: {ProtocolLevel.Newest}}}");
+        draft.AddStep($"at: 5s..15s, rolling: {{nodes: all, each: [{{upgrade: $node}}, {{{restart}}}]}}");
+    }
 }

@@ -14,6 +14,7 @@ public static class StepsTestbed
 
     public static TestbedSlice Slice { get; } = new("steps")
     {
+        Features = ChaosFeatures.All,
         Facts =
         [
             Fact.OfStep(

@@ -18,6 +18,7 @@ public static class WorkloadsTestbed
 
     public static TestbedSlice Slice { get; } = new("workloads")
     {
+        Features = [WorkloadFeature.Busy],
         Metrics = [ClientUnavailableSeconds, ClientLatency],
         Workloads = [WorkloadKind.KvRegister],
     };

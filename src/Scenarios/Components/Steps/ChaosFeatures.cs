@@ -1,0 +1,26 @@
+namespace Ocf.Scenarios;
+
+/// <summary>How dense the faults of the one swarm are, and which of them last.</summary>
+internal static class ChaosFeatures
+{
+    private static readonly string[] Ends =
+        ["failover without fencing", "a node stays degraded", "all nodes return", "a core returns"];
+
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("a burst of faults", 12, draft => draft.AddStep(
+            "at: 8s..30s, for: 8s, chaos: {mean-gap: 400ms, mix: [kill, fast-reboot, pause, move], then: nothing}")),
+        End("a node stays degraded", 20, "sick-node") with
+        {
+            Fits = draft => draft.ChoosesFaults && draft.Members.Length > 2, Excludes = [.. Ends, "a pair"],
+        },
+        End("all nodes return", 12, "heal-all"),
+        End("a core returns", 1, "heal-core"),
+    ];
+
+    private static Feature End(string name, int oneIn, string then) =>
+        new(name, oneIn, draft => draft.SuggestToChaos("then", then))
+        {
+            IsLate = true, Fits = draft => draft.ChoosesFaults, Excludes = Ends,
+        };
+}
