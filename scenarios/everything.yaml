@@ -3,7 +3,7 @@ ocf: 1
 name: everything
 summary: The seed draws a cluster from all features, its clients, what operators do to it, and its faults. Every invariant is judged.
 tags: [chaos, drawn-cluster]
-seeds: [101..200, 4406]
+seeds: [201..300, 4406]
 limit: 30m
 
 cluster: {drawn: {nodes: 1..6, everything: true}}

@@ -10,6 +10,7 @@ internal static class SimulateCommand
         RunCommand.Create(terminal),
         ExploreCommand.Create(terminal),
         MergeCommand.Create(terminal),
+        GenerateCommand.Create(terminal),
         ValidateCommand.Create(terminal),
         FormatCommand.Create(terminal),
         DiffCommand.Create(terminal),

@@ -38,7 +38,7 @@ internal sealed class DrawnScenario(YamlMapping file, ClusterDraw draw, SourceTe
         var places = from each in Features.Index()
             where each.Item.IsIn?.Invoke(scenario.Cluster) ?? draft.Has(each.Item)
             select each.Index;
-        return scenario with { Features = [.. places] };
+        return scenario with { Features = [.. places], Generated = draft.File };
     }
 
     private Scenario? Read(IChoices choices, ValueReader values) =>

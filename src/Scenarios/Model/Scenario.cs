@@ -50,6 +50,9 @@ public sealed record Scenario(
     /// <summary>Of a run of the one swarm: its places in <see cref="Testbed.Features"/>.</summary>
     internal IReadOnlyList<int> Features { get; init; } = [];
 
+    /// <summary>Of a run whose cluster was drawn: the file that its seed generated.</summary>
+    internal YamlMapping? Generated { get; init; }
+
     internal Func<ulong, Scenario>? DrawnBy { get; init; }
 
     /// <summary>

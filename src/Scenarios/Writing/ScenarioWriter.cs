@@ -6,6 +6,15 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ScenarioWriter
 {
+    /// <summary>The file that a seed generates, whose one run is that seed's; null if no cluster is drawn.</summary>
+    public static string? Generate(Scenario scenario, ulong seed)
+    {
+        if (scenario.For(seed) is not { Generated: { } file } run) return null;
+        return $"# Generated from {scenario.Name} with seed {seed}.\n"
+            + string.Concat(run.Features.Select(place => $"# - {run.Testbed.Features[place].Name}\n"))
+            + YamlWriter.Write(WithoutSweepClaims(file).Put("seeds", MappingBuilder.Word($"{seed}")));
+    }
+
     internal static YamlMapping Tree(Scenario scenario)
     {
         var text = new MappingBuilder()
@@ -28,6 +37,9 @@ public static class ScenarioWriter
             .Add("expect", new ExpectationsWriter(scenario).Write(scenario.Expect))
             .Mapping;
     }
+
+    /// <summary>A <c>sometimes</c> is about all seeds together, and one of them need not reach it.</summary>
+    private static YamlMapping WithoutSweepClaims(YamlMapping file) => file.Put("expect", "sometimes", "");
 
     private static YamlSequence? Workloads(Scenario scenario) => scenario.Workloads.Count == 0
         ? null

@@ -20,6 +20,8 @@ internal static class TimePass
             if (next >= places.Count) return;
             var place = places[next];
             if (place.Keys[0] is not ("steps" or "network" or "cluster") || place.Key == "at") continue;
+            // A shorter gap means more faults.
+            if (place.Key == "mean-gap") continue;
             if (place.Node is not YamlScalar { IsPlain: true } scalar) continue;
             if (DistributionText.Read(scalar.Value, out var span) is not null) continue;
             foreach (var simpler in Simpler(span))

@@ -26,6 +26,11 @@ internal static class ResourceFeatures
         new("a watched resource", 12, AddWatched),
         new("on-fail", 12, AddOnFail),
         new("rare resource options", 20, AddRareOptions),
+        new("a virtual machine", 16, draft =>
+        {
+            draft.Add("resources", "id: vm, agent: 'ocf:heartbeat:VirtualDomain', meta: {allow-migrate: true}");
+            draft.AddStep("at: 5s..25s, for: 2s..10s, move: {resource: vm, to: random}");
+        }),
         new("shutdown-lock", 20, draft =>
         {
             draft.SetProperty("shutdown-lock", "true");

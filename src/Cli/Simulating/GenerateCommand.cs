@@ -1,0 +1,27 @@
+using System.CommandLine;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf sim generate</c>: prints what one seed makes of a scenario with a drawn cluster.</summary>
+internal static class GenerateCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var file = new Argument<string>("FILE") { Description = "A scenario whose cluster is 'drawn'" };
+        var seed = SeedOptions.One();
+        (seed.Description, seed.Required) = ("The seed of the run", true);
+        var command = new Command("generate", "Print the scenario that a seed generates") { file, seed };
+        command.SetAction(parsed =>
+        {
+            var path = parsed.GetRequiredValue(file);
+            if (ScenarioFiles.Load([path], terminal) is not [var scenario])
+                throw new CommandFailure(ExitCode.Usage, $"'{path}' holds several scenarios; name one file");
+            var text = ScenarioWriter.Generate(scenario, (parsed.GetValue(seed) ?? scenario.Seeds).All().First());
+            terminal.Output.Write(text ?? throw new CommandFailure(
+                ExitCode.Usage, $"'{path}' is the same for every seed; name a scenario whose cluster is 'drawn'"));
+            return ExitCode.Success;
+        });
+        return command;
+    }
+}
