@@ -156,7 +156,10 @@ public sealed class GroupQuorum : IComponent
                 if (!goesOn) Decide(changed.Group, false, effects);
                 var (vote, voters) = (VoteOf(changed.Group), VotersOf(changed.Rules));
                 // All nodes must number alike, and the last changes of a view come after the next one is installed.
-                var guarding = changed.Nodes.View >= _guardedSince?.Packed ? _view?.Nodes : null;
+                // A node that is alone needs no level for that, and on an empty disk it knows none.
+                var guarding = changed.Nodes.View >= _guardedSince?.Packed ? _view?.Nodes
+                    : changed.Nodes.Nodes == NodeSet.Of(_self) ? changed.Nodes.Nodes
+                    : null;
                 var formed = vote?.Begin(changed.Nodes, voters, _forgotten.State, effects, guarding ?? NodeSet.Empty);
                 OnFormed(changed.Group, formed, effects);
                 break;

@@ -15,6 +15,9 @@ internal sealed class Farewell(TimingOptions timing)
 
     public bool HasBegun { get; private set; }
 
+    /// <inheritdoc cref="PeersFenced"/>
+    public NodeSet Fenced { get; set; }
+
     public void Take(TimingOptions next) => timing = next;
 
     public void Begin(Instant now, NodeSet others, Connectivity picture, ulong incarnation, Effects effects)
@@ -23,9 +26,9 @@ internal sealed class Farewell(TimingOptions timing)
         Invariant.That(others.Contains(peers));
         if (HasBegun) return;
         HasBegun = true;
-        _unaware = peers;
+        _unaware = peers - Fenced;
         _until = now + timing.Token;
-        effects.Send(others, new Goodbye(incarnation));
+        effects.Send(others - Fenced, new Goodbye(incarnation));
         Look(now, effects);
     }
 

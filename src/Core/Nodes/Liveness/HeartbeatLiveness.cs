@@ -93,6 +93,9 @@ public sealed class HeartbeatLiveness(
             case GetLiveness request:
                 effects.Answer(request.Call, Reports.All(input.Now));
                 break;
+            case PeersFenced fenced:
+                _farewell.Fenced = fenced.Nodes;
+                break;
             case Departing:
                 _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
                 break;

@@ -102,6 +102,9 @@ public abstract record LeaveBegun : Event;
 /// <summary>Asked by a layer above: this node leaves, and beats no more.</summary>
 public abstract record Departing : Event;
 
+/// <summary>These peers are fenced but may run, and would take a goodbye for the right to go on alone.</summary>
+internal sealed record PeersFenced(NodeSet Nodes) : Event;
+
 /// <summary>Every peer knows that this node has left, or had the time to hear it: its life may end.</summary>
 public sealed record GoodbyeSaid : Event;
 

@@ -20,7 +20,7 @@ public static class LivenessKinds
         Hears =
         [
             typeof(BeaconSet), typeof(Departing), typeof(PortClosed), typeof(CarrierChanged), typeof(DiskAnswered),
-            typeof(Reconfigured), typeof(DeliveryStalled),
+            typeof(Reconfigured), typeof(DeliveryStalled), typeof(PeersFenced),
         ],
         Commands = [typeof(PortClosed), typeof(CarrierChanged)],
         Raises =

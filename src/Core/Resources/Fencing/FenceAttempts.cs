@@ -169,6 +169,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Told = new FencingChanged(off.View.Id, knownOff, pending) { Unsteady = rate.Unsteady, Fenced = fenced };
         effects.Raise(Told);
         var members = configuration.MemberNodes;
+        if (isNews && OwnAccess.MattersIn(configuration)) effects.Raise(new PeersFenced(off.Fenced & members));
         if (isNews) effects.Raise(new NodesKnownOff(knownOff & members, off.Fenced & members));
     }
 

@@ -35,7 +35,7 @@ public sealed class Fencer : IFencing, IDescribed
         Raises =
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
-            typeof(NodesBarred),
+            typeof(NodesBarred), typeof(PeersFenced),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded)],
         Commands = [typeof(FenceNode)],
@@ -48,6 +48,7 @@ public sealed class Fencer : IFencing, IDescribed
     private readonly Absences _absences;
     private readonly FenceExecution _execution;
     private readonly FenceOrders _orders;
+    private readonly OwnAccess _access;
     private readonly FenceBacklog _backlog = new();
     private ClusterConfiguration _configuration;
     private ulong _life;
@@ -61,6 +62,7 @@ public sealed class Fencer : IFencing, IDescribed
         _absences = new Absences(self, configuration);
         _execution = new FenceExecution(_absences, configuration);
         _orders = new FenceOrders(_off, configuration);
+        _access = new OwnAccess(self);
     }
 
     public NodeSet KnownOff => _attempts.Told.KnownOff;
@@ -90,7 +92,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _off.OnPeerLeft(left, effects);
                 break;
             case PowerReply reply:
-                Report(input.Now, _execution.OnReply(input.Now, reply, _off.View, effects), effects);
+                OnPowerReply(input.Now, reply, effects);
                 break;
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
@@ -165,9 +167,14 @@ public sealed class Fencer : IFencing, IDescribed
             case FenceOrdered ordered:
                 _attempts.OnOrdered(input.Now, ordered, effects);
                 break;
-            case FenceNode request when _orders.OnFenceNode(request, effects) is { } entry:
-                Announce(entry, effects);
-                _attempts.Reconcile(input.Now, effects);
+            case FenceNode { IsOff: true } request when _access.IsFull:
+                effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, "too many confirmations wait here"));
+                break;
+            case FenceNode request:
+                var isHeld = request is { IsOff: true, Life: not null }
+                    && _configuration.FindNode(request.Node) is { } target
+                    && _access.TryHold(request, target, _configuration, effects);
+                if (!isHeld) OnFenceNode(input.Now, request, effects);
                 break;
         }
     }
@@ -183,7 +190,7 @@ public sealed class Fencer : IFencing, IDescribed
                 _attempts.OnOverdue(input.Now, due, effects);
                 break;
             case ResetDue due:
-                Report(input.Now, _execution.OnResetDue(input.Now, due, _off, effects), effects);
+                Conclude(input.Now, _execution.OnResetDue(input.Now, due, _off, effects), effects);
                 break;
             case AbsenceDue due:
                 _absences.OnDue(due, _off.KnownOff, _off.IsQuorate, effects);
@@ -280,6 +287,39 @@ public sealed class Fencer : IFencing, IDescribed
 
         Invariant.That(view.Contains(_self));
         Report(input.Now, _execution.Begin(input.Now, execute, from, effects), effects);
+    }
+
+    private void OnFenceNode(Instant now, FenceNode request, Effects effects)
+    {
+        if (_orders.OnFenceNode(request, effects) is not { } entry) return;
+        Announce(entry, effects);
+        _attempts.Reconcile(now, effects);
+    }
+
+    private void OnPowerReply(Instant now, PowerReply reply, Effects effects)
+    {
+        switch (_access.OnReply(reply))
+        {
+            case (FenceResult result, var why):
+                Report(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
+                break;
+            case (FenceNode request, { } why):
+                effects.Answer(request.Call, new NodeFenced(FenceOutcome.Failed, why));
+                break;
+            case (FenceNode request, null):
+                OnFenceNode(now, request, effects);
+                break;
+            default:
+                Conclude(now, _execution.OnReply(now, reply, _off.View, effects), effects);
+                break;
+        }
+    }
+
+    private void Conclude(Instant now, FenceResult? result, Effects effects)
+    {
+        var isHeld = result is { Outcome: FenceOutcome.Confirmed }
+            && _access.TryHold(result, result.Order.Target, _configuration, effects);
+        if (!isHeld) Report(now, result, effects);
     }
 
     /// <summary>
