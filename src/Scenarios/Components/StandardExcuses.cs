@@ -54,6 +54,16 @@ internal static class StandardExcuses
         {
             Name = "pair-disk-replaced",
             Where = cluster => cluster.Quorum.TwoNode,
+            When = (verb, quorums) => verb is DiskFault fault && fault.Nodes.Named.Overlaps(quorums.WereAlone),
+        },
+        new(
+            "A majority has empty disks, replaced or never used, and no contact with a node that has data: it cannot "
+            + "tell that from a first start, and founds an empty cluster.",
+            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            RestsOnState)
+        {
+            Name = "founded-anew",
+            When = (_, quorums) => quorums.IsFoundedAnew,
         },
     ];
 

@@ -17,7 +17,7 @@ public sealed class PromiseJudge
     private readonly Action<string> _tell;
     private readonly List<(Promise Promise, IChecker Checker, bool IsOn)> _checkers = [];
     private readonly SortedDictionary<string, Violation> _violations = new(StringComparer.Ordinal);
-    private readonly Dictionary<Promise, string> _excused = [];
+    private readonly List<(Excuse Excuse, Verb Fault)> _excuses = [];
     private readonly ExemptionLog _exemptions;
     private bool _areFaultsOver;
     private string? _unfinished;
@@ -48,16 +48,15 @@ public sealed class PromiseJudge
     /// </summary>
     public void Excuse(Verb fault)
     {
-        foreach (var promise in _testbed.ExcusedBy(fault, _truth.Cluster))
-        {
-            var name = _testbed.Excuses.First(
-                each => each.Fault(fault) && each.Excuses(promise) && each.Where?.Invoke(_truth.Cluster) != false).Name;
-            if (!_expect.Named.Contains(promise) && name != _exemptions.Denied) _excused.TryAdd(promise, name);
-        }
+        foreach (var excuse in _testbed.Excuses)
+            if (excuse.Fault(fault) && excuse.Where?.Invoke(_truth.Cluster) != false
+                && excuse.Name != _exemptions.Denied)
+                _excuses.Add((excuse, fault));
     }
 
     public void Look(Aspect changed)
     {
+        if ((changed & Aspect.Views) != 0) _exemptions.Quorums.Look(_truth);
         foreach (var (promise, checker, isOn) in _checkers)
         {
             if (!isOn || (checker.Judges & changed) == 0) continue;
@@ -134,7 +133,7 @@ public sealed class PromiseJudge
         var missing = violation is null && (isCutShort || _areFaultsOver) ? MissingAtEnd(promise, checker) : null;
         var isPending = isCutShort && missing is not null;
         var exemptions = _exemptions.GrantedTo(promise.Id, promise.Exemptions);
-        if (_excused.TryGetValue(promise, out var excuse) && (isPending || violation is { IsBeyondBudget: true }))
+        if (ExcuseOf(promise) is { } excuse && (isPending || violation is { IsBeyondBudget: true }))
             (exemptions, isPending) = (exemptions.Append(excuse), false);
         return new PromiseResult(promise, violation)
         {
@@ -154,10 +153,16 @@ public sealed class PromiseJudge
         return missing;
     }
 
+    private string? ExcuseOf(Promise promise) => _expect.Named.Contains(promise)
+        ? null
+        : _excuses.Where(each => each.Excuse.Excuses(promise))
+            .Where(each => each.Excuse.When?.Invoke(each.Fault, _exemptions.Quorums) != false)
+            .Select(each => each.Excuse.Name).FirstOrDefault();
+
     private void Record(Promise promise, string offence)
     {
         if (_violations.ContainsKey(promise.Id)) return;
-        var isBeyond = _excused.ContainsKey(promise);
+        var isBeyond = ExcuseOf(promise) is not null;
         AnyFailed |= !isBeyond;
         _violations.Add(promise.Id, new Violation(promise.Kind, new TimeSpan(_truth.Now), offence, isBeyond));
         var budget = isBeyond ? ", which no cluster could keep under these faults" : "";

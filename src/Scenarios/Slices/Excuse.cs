@@ -16,4 +16,7 @@ public sealed record Excuse(string Lie, Predicate<Verb> Fault, Predicate<Promise
 
     /// <summary>The clusters in which it does; null for all.</summary>
     public Predicate<ClusterConfiguration>? Where { get; init; }
+
+    /// <summary>What else must have happened when the invariant breaks; null for nothing.</summary>
+    internal Func<Verb, QuorumHistory, bool>? When { get; init; }
 }

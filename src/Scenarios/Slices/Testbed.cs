@@ -97,7 +97,7 @@ public sealed class Testbed
         List<Promise>? excused = null;
         for (var i = 0; i < Excuses.Count; i++)
         {
-            if (!Excuses[i].Fault(fault)) continue;
+            if (!Excuses[i].Fault(fault) || Excuses[i] is { Where: null, When: not null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
             foreach (var promise in Promises)
                 if (Excuses[i].Excuses(promise) && excused?.Contains(promise) != true)

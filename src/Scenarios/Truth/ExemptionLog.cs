@@ -8,6 +8,8 @@ public sealed class ExemptionLog
     /// <summary>The name of an exemption that a test has taken out.</summary>
     internal string? Denied { get; set; }
 
+    internal QuorumHistory Quorums { get; } = new();
+
     /// <summary>The id of the invariant whose checker runs; null while the world itself judges.</summary>
     internal string? Judging { get; set; }
 

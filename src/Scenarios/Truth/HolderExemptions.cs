@@ -2,14 +2,15 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>The two cases in which S7 allows a second holder, because only the token can protect.</summary>
+/// <summary>The two cases in which S7 allows a second holder.</summary>
 public static class HolderExemptions
 {
     /// <summary>The length of a lease. A clock that stood still needs so long to notice its end.</summary>
     private const int Tokens = 3;
 
     internal static Exemption UnfencedPair { get; } = new(
-        "unfenced-pair", "Without fencing each node of a split pair has quorum, and grants locks.");
+        "unfenced-pair",
+        "Without fencing each node of a split pair has quorum, and grants locks with tokens and values of its own.");
 
     internal static Exemption FrozenNode { get; } = new(
         "frozen-node",
@@ -19,6 +20,9 @@ public static class HolderExemptions
     /// <summary>"Unfenced pair": nothing decides between two nodes that each have quorum.</summary>
     public static bool IsUnfencedPair(ClusterConfiguration cluster) =>
         cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled;
+
+    internal static bool GrantToSplitPair(this ExemptionLog log, ClusterConfiguration cluster) =>
+        IsUnfencedPair(cluster) && !log.Quorums.WereAlone.IsEmpty && log.Grant(UnfencedPair);
 
     /// <summary>"Frozen node": it keeps its power when it is fenced, and could not tell its clients in time.</summary>
     /// <param name="ticksSinceFrozen">Since its daemon or clock last stood still or was slow; null for never.</param>

@@ -15,6 +15,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>The promotions of resources with data since the checkers last looked.</summary>
     IReadOnlyList<DataPromotion> NewlyPromoted { get; }
 
+    /// <summary>The first configuration, and each one that an operator has applied since.</summary>
+    IReadOnlyList<ClusterConfiguration> Configurations { get; }
+
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     bool HasProhibitions { get; }
 

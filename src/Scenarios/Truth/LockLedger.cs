@@ -45,13 +45,13 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             && known.Holders.Count > 1;
         if (MayRevokeLate(node)) return;
         if (range is not null) return; // Writers of other ranges have other tokens at the same time, and no value.
-        if (holder.Rights.WritesAlone && told.Token <= known.LastToken)
+        if (holder.Rights.WritesAlone && told.Token <= known.LastToken && !Exemptions.GrantToSplitPair(cluster))
             Blame($"a program on {NodeOf(holder)} gets '{name}' with token {told.Token} after {known.LastToken}");
         if (holder.Rights.WritesAlone) known.LastToken = told.Token;
         // Beside a writer the value may be another one by the time at which the program hears of it.
         if (told.Value.IsStale || !holder.Rights.Excludes(LockRights.Of(LockMode.ProtectedWrite))) return;
         var value = NumberIn(told.Value.Content);
-        if (!known.MayBe(value))
+        if (!known.MayBe(value) && !Exemptions.GrantToSplitPair(cluster))
             Blame($"a program on {NodeOf(holder)} reads {value} in '{name}', where {known.Value} was left"
                 + (known.IsSpoilt ? " before a writer ended without a word" : ""));
     }
@@ -118,7 +118,7 @@ public sealed class LockLedger(ClusterConfiguration cluster)
             if (rival.Node != holder.Node && (MayRevokeLate(rival.Node) || MayRevokeLate(holder.Node))
                 && Exemptions.Grant(HolderExemptions.FrozenNode))
                 _contested.Add(name);
-            else if (!HolderExemptions.IsUnfencedPair(cluster) || !Exemptions.Grant(HolderExemptions.UnfencedPair))
+            else if (!Exemptions.GrantToSplitPair(cluster))
                 Blame($"programs on {NodeOf(rival)} and {NodeOf(holder)} have '{name}' at once, "
                     + "and exclude each other");
         }

@@ -89,9 +89,10 @@ internal sealed class ScenarioRun
         var now = new TimeSpan(_world.Simulation.Now);
         if (now >= _scenario.Limit && _steps.Blocked is { } step) _promises.NoteUnfinished(step);
         var isCutShort = now >= _scenario.Limit && !_steps.AreUnderWay && _workloads.AreOver && _commands.AreOver;
+        var promises = _promises.Results(isCutShort);
         return new RunResult(
-            seed, ClaimsAt(now), _promises.Results(isCutShort), now, _world.Simulation.Events, _world.Steps,
-            _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
+            seed, [.. _judge.Finish(now).Where(each => Applies(each, promises))], promises, now,
+            _world.Simulation.Events, _world.Steps, _world.Trace.Hash, _world.Trace.Checkpoints, _meters.Finish(),
             [.. _world.Truth.Fencing.Entries], _world.Chronicle.Events, bug,
             Recording)
         {
@@ -103,13 +104,20 @@ internal sealed class ScenarioRun
         };
     }
 
-    /// <summary>A generated cluster may rightly never serve its clients, who then have no history to judge.</summary>
-    private ClaimResult[] ClaimsAt(TimeSpan now) =>
-    [
-        .. _judge.Finish(now).Where(each => _scenario.Features.Count == 0 || each.Claim.Kind != ClaimKind.History
-            || _workloads.Histories.Any(seen => seen.Workload == _scenario.Workloads[each.Claim.Workload].Id
-                && seen.History.Operations.Any(operation => operation.IsOk))),
-    ];
+    /// <summary>
+    /// A generated cluster may rightly never serve its clients, who then have no history to judge. And a history of the
+    /// replicated state shares the exemption under which that state was lost.
+    /// </summary>
+    private bool Applies(ClaimResult result, IReadOnlyList<PromiseResult> promises)
+    {
+        if (_scenario.Features.Count == 0 || result.Claim.Kind != ClaimKind.History) return true;
+        var workload = _scenario.Workloads[result.Claim.Workload];
+        var loss = promises.FirstOrDefault(each => each.Promise == StateTestbed.StateAgreement)?.Violation;
+        if (workload.Kind == WorkloadKind.StateRegister && loss is { IsBeyondBudget: true } && loss.At <= result.At)
+            return false;
+        return _workloads.Histories.Any(
+            seen => seen.Workload == workload.Id && seen.History.Operations.Any(operation => operation.IsOk));
+    }
 
     /// <summary>Powers everything on. Afterwards the first event is due.</summary>
     public void Begin()

@@ -57,7 +57,7 @@ internal sealed class PhysicalTruth
     public long LastFaultAt { get; private set; }
 
     public bool MayHaveLostState => _world.Nodes.Count(each => each.Disk.NumberIn(ulong.MaxValue) > 0) * 2
-        >= _world.Configuration.MemberNodes.Count;
+        >= _world.Configuration.MemberNodes.Count || _world.Exemptions.Quorums.IsFoundedAnew;
 
     public int ResourceCount => _resources.Length;
 

@@ -28,6 +28,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public NodeSet RemoteNodes => world.Configuration.RemoteNodes;
 
+    public IReadOnlyList<ClusterConfiguration> Configurations => world.Files;
+
     public NodeSet RemovedNodes => world.Removed;
 
     public NodeSet AddedNodes => world.Added;

@@ -34,8 +34,6 @@ public sealed class ExemptionTests
             var results = ScenarioRunner.Run(scenario, seed, options).Promises;
             seen.UnionWith(results.SelectMany(each => each.Exemptions));
             if (results.FirstOrDefault(each => each.Exemptions.Contains(name)) is not { } exempt) continue;
-            // The run may also break what the exemption does not cover, as the tokens of a split pair.
-            if (exempt.Verdict == Verdict.Failed) continue;
             Assert.Equal((Verdict.Held, Judgement.NotJudged), (exempt.Verdict, exempt.Judgement));
             var strict = ScenarioRunner.Run(scenario, seed, options with { DeniedExemption = name }).Promises;
             if (strict.Single(each => each.Promise == exempt.Promise).Verdict == Verdict.Failed) return;

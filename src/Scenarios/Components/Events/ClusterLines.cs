@@ -15,6 +15,10 @@ internal sealed class ClusterLines(ITruth truth)
 
     private readonly Dictionary<(string Topic, ulong Number), EventTold> _events = [];
 
+    public static Exemption RemovedPublisher { get; } = new(
+        "removed-publisher",
+        "An event stores the number of its node. Once that node is removed, readers get the event without its name.");
+
     public static bool AreIn(string topic) => Schemas.ContainsKey(topic);
 
     public bool Has(string topic, ulong number) => _events.ContainsKey((topic, number));
@@ -48,10 +52,15 @@ internal sealed class ClusterLines(ITruth truth)
             : null;
     }
 
+    private bool AreSame(EventTold one, EventTold other) => one == other
+        || ((one with { Node = "" } == other || other with { Node = "" } == one)
+            && truth.Cluster.FindNode(one.Node + other.Node) is { } node
+            && (truth.RemovedNodes | truth.AddedNodes).Contains(node) && truth.Exemptions.Grant(RemovedPublisher));
+
     private string? Judge(string topic, EventTold told)
     {
         if (!_events.TryAdd((topic, told.Number), told))
-            return _events[(topic, told.Number)] == told
+            return AreSame(_events[(topic, told.Number)], told)
                 ? null
                 : $"is told another event {told.Number} of '{topic}' than others are";
         if (told.Text.Split('\n').FirstOrDefault(line => !Schemas[topic].IsMatch(line)) is { } line)

@@ -18,7 +18,7 @@ public static class EventsTestbed
         + "were repeated, and at nodes that have fetched the replicated state.",
         static truth => truth is IProgramTruth played ? new EventOrder(played) : null)
     {
-        Exemptions = [ClientExemptions.DegradedNode],
+        Exemptions = [ClientExemptions.DegradedNode, ClusterLines.RemovedPublisher],
         WhyUnknown = "this world plays no programs",
     };
 

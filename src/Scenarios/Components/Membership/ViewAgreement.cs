@@ -8,7 +8,7 @@ namespace Ocf.Scenarios;
 /// node installs only grow, through crashes too. On an empty disk a node begins to count anew, so its views are told
 /// apart from earlier ones by the disk on which their founder lived. A view holds its members in lives that they have
 /// agreed on, so that what was learnt about an earlier life is void. The protocol level of a node's views never sinks,
-/// and every configured node that was ever in a view with its members speaks it.
+/// and every configured node that has shared quorum with its members speaks it.
 /// </summary>
 internal sealed class ViewAgreement(ITruth truth) : IChecker
 {
@@ -71,7 +71,7 @@ internal sealed class ViewAgreement(ITruth truth) : IChecker
         if (view.Level < last)
             return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level} after level {last}";
         last = view.Level;
-        foreach (var other in truth.Cluster.AllNodes)
+        foreach (var other in truth.Exemptions.Quorums.Joined | view.Nodes)
             if (view.LastLifeOf(other) > 0 && truth.NewestLevelOf(other) < view.Level)
                 return $"{truth.Cluster.NameOf(node)} installs {view} at protocol level {view.Level}, which "
                     + $"{truth.Cluster.NameOf(other)} does not speak";

@@ -25,8 +25,7 @@ internal sealed class OneHolder(IProgramTruth truth)
             if (all.Count < 2) continue;
             var isExempt = holders.Count < 2
                 ? truth.Exemptions.Grant(HolderExemptions.FrozenNode)
-                : HolderExemptions.IsUnfencedPair(truth.Cluster)
-                    && truth.Exemptions.Grant(HolderExemptions.UnfencedPair);
+                : truth.Exemptions.GrantToSplitPair(truth.Cluster);
             if (!isExempt)
                 return $"programs on {string.Join(" and ", all.Select(each => truth.Cluster.NameOf(each.Node)))} "
                     + $"hold '{key}' at once";

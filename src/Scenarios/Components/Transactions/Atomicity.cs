@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
@@ -9,7 +11,7 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
     public static Exemption NoDecider { get; } = new(
         "no-decider",
-        "A branch may stay prepared while no healthy node has quorum, or only one node of a pair.");
+        "A branch may stay prepared while no healthy node has quorum, or only one of a pair that may not commit alone.");
 
     public Aspect Judges => Aspect.Operators;
 
@@ -20,10 +22,18 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
     public string? Missing()
     {
         if (truth.Transactions.InDoubt is not { } doubt) return null;
-        var deciding = 0;
-        foreach (var node in truth.Cluster.AllNodes)
-            if (truth.IsWell(node) && truth.Quorate(node))
-                deciding++;
-        return deciding < (truth.Cluster.Quorum.TwoNode ? 2 : 1) && truth.Exemptions.Grant(NoDecider) ? null : doubt;
+        foreach (var node in truth.Cluster.MemberNodes)
+            if (CanDecide(node))
+                return doubt;
+        return truth.Exemptions.Grant(NoDecider) ? null : doubt;
+    }
+
+    private bool CanDecide(NodeId node)
+    {
+        if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
+        if (!truth.Cluster.Quorum.TwoNode) return true;
+        return view.Nodes.Count == 1
+            ? truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true
+            : truth.IsWell((view.Nodes - node).Lowest);
     }
 }

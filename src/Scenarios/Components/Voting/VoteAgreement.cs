@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 
@@ -10,10 +11,16 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAgreement.Member>(truth)
 {
+    private readonly IProgramTruth _truth = truth;
+
     // The loss of a node can begin an admission in several groups, and these have the same number.
     private readonly Dictionary<(string Group, ulong Number), (VoteDecided Result, ulong Before)> _results = [];
     private readonly Dictionary<(string Group, ulong Number, int Phase), VoteAsked> _phases = [];
     private readonly HashSet<(ulong Voter, ulong Number, int Phase, Vote Vote)> _cast = [];
+
+    public static Exemption EarlierVotes { get; } = new(
+        "earlier-votes",
+        "A proposal counts nodes by the votes in force on the proposer's node, which a change may have replaced.");
 
     protected override Member? Begin(Message first) => first is JoinVoting join ? new Member(join) : null;
 
@@ -89,14 +96,21 @@ internal sealed class VoteAgreement(IProgramTruth truth) : ProgramChecker<VoteAg
         program.Admitted = isApproved ? proposal.Admit : 0;
         if (proposal.Limit is null) return null;
         var needsMajority = program.NeedsMajority && proposal.Admit == 0;
-        if (lacksQuorum != (needsMajority && !HasMajority(votes)) || (lacksQuorum && isApproved))
+        if ((needsMajority ? !IsCountedRightly(votes, !lacksQuorum) : lacksQuorum) || (lacksQuorum && isApproved))
             return $"is told a result of proposal {number} against the quorum rule of its group";
         var outcome = lacksQuorum ? Count(proposal, votes) : isApproved ? Vote.Approve : Vote.Reject;
         return Judge(program, new VoteTaken(number, phase), proposal, votes, outcome);
     }
 
-    private bool HasMajority(IReadOnlyList<CountedVote> votes) => 0 < Cluster.Nodes.Sum(node =>
-        votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost) ? node.Votes : -node.Votes);
+    private bool IsCountedRightly(IReadOnlyList<CountedVote> votes, bool hasQuorum) =>
+        HasMajority(Cluster, votes) == hasQuorum
+        || (_truth is IServiceTruth exact && exact.Configurations.Any(each => HasMajority(each, votes) == hasQuorum)
+            && exact.Exemptions.Grant(EarlierVotes));
+
+    private static bool HasMajority(ClusterConfiguration cluster, IReadOnlyList<CountedVote> votes) =>
+        cluster.Nodes.Sum(node => votes.Any(each => each.Voter.Node == node.Name && each.Source != VoteSource.Lost)
+            ? node.Votes
+            : -node.Votes) > 0;
 
     private string? Judge(
         Member program, VoteTaken phase, Proposal proposal, IReadOnlyList<CountedVote> votes, Vote outcome)

@@ -18,7 +18,7 @@ public static class VotingTestbed
         + "proposal is its position in the log of the replicated state.",
         static truth => truth is IProgramTruth played ? new VoteAgreement(played) : null)
     {
-        Exemptions = [ClientExemptions.DegradedNode],
+        Exemptions = [ClientExemptions.DegradedNode, VoteAgreement.EarlierVotes],
         WhyUnknown = "this world plays no programs",
     };
 

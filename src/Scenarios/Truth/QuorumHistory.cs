@@ -1,0 +1,30 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the views with quorum of a run have looked like, as far as exemptions depend on it.</summary>
+internal sealed class QuorumHistory
+{
+    /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
+    public NodeSet Joined { get; private set; }
+
+    /// <summary>The nodes that have had quorum in a view of their own.</summary>
+    public NodeSet WereAlone { get; private set; }
+
+    /// <summary>A view with quorum has had only empty disks, of which one had replaced another.</summary>
+    public bool IsFoundedAnew { get; private set; }
+
+    public void Look(ITruth truth)
+    {
+        foreach (var node in truth.Nodes - truth.RemoteNodes)
+        {
+            if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;
+            Joined |= view.Nodes | view.Remotes;
+            if (view.Nodes.Count == 1) WereAlone += node;
+            IsFoundedAnew |= view.Newcomers == view.Nodes
+                && view.Members.Any(member => truth.DiskOf(member.Node, member.Incarnation) > 0);
+        }
+
+        Joined -= truth.RemovedNodes;
+    }
+}
