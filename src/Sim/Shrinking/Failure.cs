@@ -31,7 +31,7 @@ public sealed record Failure(
     private static IEnumerable<Failure> All(RunResult run)
     {
         foreach (var result in run.Promises)
-            if (result.Violation is { } broken)
+            if (result.Violation is { IsBeyondBudget: false } broken)
                 yield return new Failure(
                     result.Promise.Id, broken.Kind, result.Promise, null, broken.At, broken.Explanation);
         foreach (var result in run.Claims)

@@ -10,6 +10,8 @@ internal static class ScenarioExpander
 {
     private const int MaxNameLength = 63;
 
+    private static readonly TimeSpan JoinTimeout = TimeSpan.FromMinutes(1);
+
     /// <summary>The scenario as it is, but for all that it claims besides.</summary>
     public static Scenario Focus(Scenario scenario, ulong seed, Failure failure)
     {
@@ -52,6 +54,8 @@ internal static class ScenarioExpander
             var trigger = At(deed.At + new TimeSpan(deed.Verb is Flap ? 0 : later.Ticks * (steps.Count + 1)));
             var lasts = deed.For is { } span ? SpanDistribution.Fixed(span) : null;
             var step = new Step(steps.Count, id, trigger, null, lasts, deed.Verb, deed.Step.Line);
+            if (failure.Promise == ResourcesTestbed.Converges && deed.Step.Verb is Chaos)
+                step = Ending(step, focused.Limit);
             if (deed.Verb is not Wait && !CanBeRead(step, focused)) continue;
             if (id != "") places.Add(id, steps.Count);
             steps.Add(step);
@@ -70,6 +74,18 @@ internal static class ScenarioExpander
 
         return focused with { Steps = steps, Expect = expect };
     }
+
+    /// <summary>
+    /// L1 is judged once all steps are done. A swarm ends without waiting for its restarts and its lasting faults, so
+    /// their steps must end too. A pause cannot last without its step; to the peers a killed daemon is as silent.
+    /// </summary>
+    private static Step Ending(Step step, TimeSpan limit) => step.Verb switch
+    {
+        Restart restart => step with { Verb = restart with { JoinTimeout = JoinTimeout } },
+        _ when step.For is null || step.For.First < limit => step,
+        Pause pause => step with { Verb = new Kill(pause.Nodes, null, KilledProcess.Daemon), For = null },
+        _ => step with { For = null },
+    };
 
     /// <summary>
     /// A swarm also draws faults that do nothing, and that no file may contain: a kill of no node, or a link from a

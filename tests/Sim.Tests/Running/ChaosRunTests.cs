@@ -78,6 +78,7 @@ public sealed class ChaosRunTests
         var broken = Assert.Single(run.Promises, result => result.Promise.Id == "S1").Violation;
         Assert.NotNull(broken);
         Assert.True(broken.IsBeyondBudget);
+        Assert.Null(Failure.FirstOf(run));
         Assert.Equal(FailureKind.Safety, broken.Kind);
         Assert.Equal(Verdict.Held, run.Verdict);
 

@@ -139,6 +139,28 @@ public sealed class ScenarioExpanderTests
             select each.Text);
     }
 
+    [Theory]
+    [InlineData("heal-core")]
+    [InlineData("sick-node")]
+    public void The_steps_of_a_swarm_with_lasting_faults_end_so_that_recovery_is_judged(string then)
+    {
+        var swarm = ScenarioTexts.Read($$$"""
+            ocf: 1
+            name: swarm
+            limit: 10m
+            cluster: {nodes: {count: 5}, fencing: [{id: pdu, agent: "sim:power-switch"}]}
+            steps: [{at: 2s, for: 2s, chaos: {mix: [standby], then: {{{then}}}}}]
+            expect: {invariants: [converges]}
+            """);
+        var run = Enumerable.Range(1, 100).Select(seed => ScenarioRunner.Run(swarm, (ulong)seed))
+            .First(each => each.Deeds.Any(deed => deed.For > swarm.Limit));
+        var expanded = ScenarioExpander.Expand(swarm, run, AnyFailure with { Promise = ResourcesTestbed.Converges });
+        Assert.NotNull(expanded);
+        Assert.Equal(run.Deeds.Count, expanded.Steps.Count);
+        var again = ScenarioRunner.Run(expanded, run.Seed);
+        Assert.True(again.Promises.Single(each => each.Promise == ResourcesTestbed.Converges).IsExercised);
+    }
+
     [Fact]
     public void Every_verb_is_kept_in_the_list_of_deeds()
     {
