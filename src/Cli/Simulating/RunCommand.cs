@@ -15,7 +15,7 @@ internal static class RunCommand
         var jobs = NumberOption.Jobs();
         var coverage = new Option<bool>("--coverage")
         {
-            Description = "Also tell which faults and states were reached, and which never",
+            Description = "Also list the faults and states reached, and the features that never met",
         };
         var record = TraceFiles.RecordOption();
         var results = RunOutput.ResultsOption();

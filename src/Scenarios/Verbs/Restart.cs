@@ -54,7 +54,8 @@ public sealed record Restart(NodeSelector Nodes, SpanDistribution DownFor) : Ver
         steps.Node(Nodes).AddSpan("down-for", DownFor).AddTime("join-timeout", JoinTimeout).Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => choose.EachDown(
-        choose.Up(Nodes), DownFor, (nodes, down) => this with { Nodes = nodes, DownFor = down ?? SpanDistribution.Zero });
+        choose.Up(Nodes), DownFor,
+        (nodes, down) => this with { Nodes = nodes, DownFor = down ?? SpanDistribution.Zero });
 
     internal override void Run(StepRun run, Action done)
     {

@@ -77,6 +77,14 @@ public sealed class ReportTests
         Golden.Verify(Bytes(stream => JUnitReport.Write(Report(Held, Failed, Open), stream)));
 
     [Fact]
+    public async Task Coverage_fits_the_schema_of_results()
+    {
+        var run = await ProgramRun.Of("sim", "run", "scenarios/everything.yaml", "--seeds", "201,202", "-o", "json");
+        Assert.Contains("neverMet", run.Output);
+        AssertFits(ResultsSchema.Text, run.Output);
+    }
+
+    [Fact]
     public void What_is_written_as_json_fits_its_published_schema()
     {
         var text = Bytes(stream => JsonReport.Write(Report(Held, Failed, Open), stream));

@@ -5,8 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests.Groups;
 
 /// <summary>
-/// GM9: a new member asks a donor that is cut off and comes back, and so asks twice. The swarm of
-/// <c>groups-registers-and-events-survive-the-same-faults</c> found both cases.
+/// GM9: a new member asks a donor that is cut off and comes back, and so asks twice.
 /// </summary>
 public sealed class StateTransfersTests
 {
