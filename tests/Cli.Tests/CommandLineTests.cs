@@ -19,7 +19,7 @@ public sealed class CommandLineTests
             text.AppendLine();
         }
 
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Theory]
@@ -53,7 +53,8 @@ public sealed class CommandLineTests
         Assert.Equal(ExitCode.Usage, run.ExitCode);
         Assert.Equal("", run.Output);
         Assert.DoesNotContain("   at ", run.Error);
-        Golden.Verify(run.ToString(), name);
+        await Verify(run.ToString())
+            .UseFileName($"{GetType().Name}.{TestContext.Current.TestMethod?.MethodName}.{name}");
     }
 
     [Fact]

@@ -16,7 +16,7 @@ public sealed class LevelTests
 
     [Theory]
     [MemberData(nameof(Levels))]
-    public void Bytes_of_a_level_say_what_they_always_said(int level)
+    public async Task Bytes_of_a_level_say_what_they_always_said(int level)
     {
         var file = SourceFiles.Path($"tests/Generator.Tests/Level{level}.verified.txt");
         var lines = new SortedDictionary<int, string>();
@@ -30,7 +30,7 @@ public sealed class LevelTests
         foreach (var type in Samples.Numbered.Where(type => Samples.SinceOf(type) <= level))
             if (!lines.ContainsKey(Samples.TagOf(type)))
                 lines.Add(Samples.TagOf(type), LineOf(SampleOf(type), type.Name, level));
-        Golden.VerifyFile(string.Join('\n', lines.Values), file);
+        await Verify(string.Join('\n', lines.Values)).UseFileName($"Level{level}");
     }
 
     private static string LineOf(Event? value, string name, int level)

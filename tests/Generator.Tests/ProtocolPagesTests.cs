@@ -7,9 +7,9 @@ public sealed class ProtocolPagesTests
 {
     [Fact]
     public void The_interface_file_is_what_the_declarations_say() =>
-        Golden.VerifyFile(ProtoFile.Text(), SourceFiles.Path("docs/ocf.proto"));
+        GeneratedFile.AssertCurrent(ProtoFile.Text(), SourceFiles.Path("docs/ocf.proto"));
 
     [Fact]
     public void The_page_is_what_the_declarations_say() =>
-        Golden.VerifyFile(ProtocolPage.Text(), SourceFiles.Path("docs/PROTOCOL.md"));
+        GeneratedFile.AssertCurrent(ProtocolPage.Text(), SourceFiles.Path("docs/PROTOCOL.md"));
 }

@@ -10,12 +10,13 @@ public sealed class BadScenariosTests
             StringComparer.Ordinal)];
 
     [Theory, MemberData(nameof(Files))]
-    public void Is_refused_with_place_and_cure(string file)
+    public async Task Is_refused_with_place_and_cure(string file)
     {
         var path = Path.Combine(Folder(), file);
         var result = Repository.Read(path);
         Assert.Null(result.Value);
-        Golden.Verify(string.Join("\n", result.Diagnostics), file: path, member: "error");
+        await Verify(string.Join("\n", result.Diagnostics))
+            .UseDirectory("Bad").UseFileName(Path.ChangeExtension(file, "error"));
     }
 
     [Fact]

@@ -30,7 +30,8 @@ public sealed partial class AgentCommandTests : IDisposable
     public async Task It_speaks_to_people_and_programs(string name, params string[] args)
     {
         var run = await RunAsync(args);
-        Golden.Verify(Time().Replace(run.ToString().Replace(_root, "ROOT"), "(TIME)"), name);
+        await Verify(Time().Replace(run.ToString().Replace(_root, "ROOT"), "(TIME)"))
+            .UseFileName($"{GetType().Name}.{TestContext.Current.TestMethod?.MethodName}.{name}");
     }
 
     [Fact]
@@ -48,7 +49,7 @@ public sealed partial class AgentCommandTests : IDisposable
         var report = Path.Combine(_root, "junit.xml");
         var run = await RunAsync("test", "model", "file=FILE", "--other", "file=FILE2", "--junit", report);
         Assert.Equal(ExitCode.ClaimFailed, run.ExitCode);
-        Golden.Verify(Seconds().Replace(await File.ReadAllTextAsync(report), "time=\"TIME\""));
+        await Verify(Seconds().Replace(await File.ReadAllTextAsync(report), "time=\"TIME\""));
     }
 
     private void Install(string mistake) =>

@@ -12,19 +12,19 @@ public sealed class BenchTests
     ];
 
     [Fact]
-    public void The_table_lines_up()
+    public async Task The_table_lines_up()
     {
         var text = new StringWriter();
         BenchReport.WriteTable(Rows, text);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]
-    public void The_csv_can_be_read_by_programs()
+    public async Task The_csv_can_be_read_by_programs()
     {
         var text = new StringWriter();
         BenchReport.WriteCsv(Rows, text);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]

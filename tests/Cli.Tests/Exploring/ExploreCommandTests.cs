@@ -26,7 +26,7 @@ public sealed partial class ExploreCommandTests
     public async Task A_search_that_finds_nothing_says_what_it_covered()
     {
         var run = await ProgramRun.Of("sim", "explore", SplitBrain, "--runs", "5");
-        Golden.Verify(Hidden(run.ToString()));
+        await Verify(Hidden(run.ToString()));
     }
 
     [Fact]

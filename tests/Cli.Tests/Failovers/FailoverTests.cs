@@ -20,7 +20,7 @@ public sealed class FailoverTests
     private static readonly DateTimeOffset Died = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
     [Fact]
-    public void Every_phase_is_found_in_the_logs()
+    public async Task Every_phase_is_found_in_the_logs()
     {
         var failover = new FailoverLog(Log).Find("n1", Died, DateTimeOffset.MaxValue);
         Assert.NotNull(failover);
@@ -28,7 +28,7 @@ public sealed class FailoverTests
         var text = new StringWriter();
         FailoverReport.WritePage([failover], text);
         FailoverReport.WriteCsv([failover], text);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]

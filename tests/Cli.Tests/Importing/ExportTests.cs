@@ -34,5 +34,5 @@ public sealed class ExportTests
 
     [Fact]
     public async Task A_cluster_file_loses_its_primary() =>
-        Golden.Verify($"{await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "--node-fail", "db1")}");
+        await Verify($"{await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "--node-fail", "db1")}");
 }

@@ -6,7 +6,7 @@ namespace Ocf.Tests;
 public sealed class ImportTests
 {
     [Fact]
-    public async Task A_pair_as_pcs_makes_it_is_imported() => Golden.Verify(
+    public async Task A_pair_as_pcs_makes_it_is_imported() => await Verify(
         $"{await ProgramRun.Of("import", "samples/pacemaker/drbd-pair.xml", "samples/pacemaker/drbd-pair.conf")}");
 
     /// <summary>Each element is imported, or named with its line.</summary>
@@ -48,7 +48,7 @@ public sealed class ImportTests
             """);
         var run = await ProgramRun.Of("import", file);
         File.Delete(file);
-        Golden.Verify($"{run}".Replace(file, "cib.xml"));
+        await Verify($"{run}".Replace(file, "cib.xml"));
     }
 
     /// <summary>A plan reads these, so the reader of a CIB does not name them.</summary>

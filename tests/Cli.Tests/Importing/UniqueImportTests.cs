@@ -34,7 +34,7 @@ public sealed class UniqueImportTests
         """;
 
     [Fact]
-    public async Task Clones_and_bundles_are_imported() => Golden.Verify($"{await ProgramRun.Of("import", Sample)}");
+    public async Task Clones_and_bundles_are_imported() => await Verify($"{await ProgramRun.Of("import", Sample)}");
 
     [Fact]
     public async Task An_imported_instance_can_fail_over_time()

@@ -16,19 +16,19 @@ public sealed class MatrixTests
     ];
 
     [Fact]
-    public void The_page_shows_which_cells_hold()
+    public async Task The_page_shows_which_cells_hold()
     {
         var text = new StringWriter();
         GrayPage.Write(Rows, text);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]
-    public void A_cell_that_misses_a_bound_comes_with_the_command_that_shows_it()
+    public async Task A_cell_that_misses_a_bound_comes_with_the_command_that_shows_it()
     {
         var text = new StringWriter();
         GrayReport.WriteMisses(Rows, text);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]

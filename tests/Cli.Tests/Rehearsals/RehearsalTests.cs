@@ -14,7 +14,7 @@ public sealed class RehearsalTests
     /// <summary>A board that lives on the power of its node cannot say that the node is off.</summary>
     [Fact]
     public async Task A_pair_with_management_boards_alone_loses_its_service() =>
-        Golden.Verify($"{await ProgramRun.Of("rehearse", "samples/clusters/nfs-pair.yaml", "--seeds", "1..3")}");
+        await Verify($"{await ProgramRun.Of("rehearse", "samples/clusters/nfs-pair.yaml", "--seeds", "1..3")}");
 
     [Theory, MemberData(nameof(Examples))]
     public void Every_cell_is_a_scenario_without_a_warning_in_the_usual_layout(string example)

@@ -9,15 +9,15 @@ public sealed class ReplayTests
 
     [Fact]
     public async Task A_place_shows_every_node() =>
-        Golden.Verify((await ProgramRun.Of("sim", "replay", SplitBrain, "--seed", "42", "--at", "36s")).ToString());
+        await Verify((await ProgramRun.Of("sim", "replay", SplitBrain, "--seed", "42", "--at", "36s")).ToString());
 
     [Fact]
-    public async Task A_walk_goes_on_back_and_another_way() => Golden.Verify((await Walk(
+    public async Task A_walk_goes_on_back_and_another_way() => await Verify((await Walk(
         "help", "next fence", "why", "step 2", "back", "state bob", "at 31s", "fork 9", "next fence-answer",
         "event 100", "end")).ToString());
 
     [Fact]
-    public async Task What_is_no_command_is_said_and_ends_with_64() => Golden.Verify((await Walk(
+    public async Task What_is_no_command_is_said_and_ends_with_64() => await Verify((await Walk(
         "stpe", "step x", "at 30", "state carol", "fork", "event", "quit", "help")).ToString());
 
     [Fact]

@@ -60,21 +60,21 @@ public sealed class ReportTests
     };
 
     [Fact]
-    public void One_scenario_is_told_in_full() => Golden.Verify(Text(Report(Held)));
+    public Task One_scenario_is_told_in_full() => Verify(Text(Report(Held)));
 
     [Fact]
-    public void A_failure_is_told_with_the_command_that_shows_it() => Golden.Verify(Text(Report(Failed)));
+    public Task A_failure_is_told_with_the_command_that_shows_it() => Verify(Text(Report(Failed)));
 
     [Fact]
-    public void Many_scenarios_are_told_in_short() => Golden.Verify(Text(Report(Held, Failed, Open)));
+    public Task Many_scenarios_are_told_in_short() => Verify(Text(Report(Held, Failed, Open)));
 
     [Fact]
-    public void Json_has_everything() =>
-        Golden.Verify(Bytes(stream => JsonReport.Write(Report(Held, Failed, Open), stream)));
+    public Task Json_has_everything() =>
+        Verify(Bytes(stream => JsonReport.Write(Report(Held, Failed, Open), stream)));
 
     [Fact]
-    public void JUnit_has_a_case_for_each_claim() =>
-        Golden.Verify(Bytes(stream => JUnitReport.Write(Report(Held, Failed, Open), stream)));
+    public Task JUnit_has_a_case_for_each_claim() =>
+        Verify(Bytes(stream => JUnitReport.Write(Report(Held, Failed, Open), stream)));
 
     [Fact]
     public async Task Coverage_fits_the_schema_of_results()
@@ -104,8 +104,8 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void Sarif_has_a_rule_for_each_claim_and_the_chain_of_each_failure() =>
-        Golden.Verify(Bytes(stream => SarifReport.Write(Report(Failed), stream)));
+    public Task Sarif_has_a_rule_for_each_claim_and_the_chain_of_each_failure() =>
+        Verify(Bytes(stream => SarifReport.Write(Report(Failed), stream)));
 
     /// <summary>The schema is the one that OASIS published, as Microsoft's package jest-sarif carries it.</summary>
     [Fact]
@@ -134,8 +134,8 @@ public sealed class ReportTests
     }
 
     [Fact]
-    public void Markdown_has_a_table_and_the_failures() =>
-        Golden.Verify(MarkdownReport.Render(Report(Held, Failed, Open)));
+    public Task Markdown_has_a_table_and_the_failures() =>
+        Verify(MarkdownReport.Render(Report(Held, Failed, Open)));
 
     [Theory]
     [InlineData(0, new[] { "Passed" })]

@@ -13,7 +13,7 @@ public sealed partial class ResultFilesTests
     private static readonly string Log = Shown.Text(ShivizLog.Write);
 
     [Fact]
-    public void The_summary_says_why_and_draws_the_last_messages() => Golden.Verify(
+    public Task The_summary_says_why_and_draws_the_last_messages() => Verify(
         Number().Replace(MarkdownReport.Render(Shown.Report), "N"));
 
     [Fact]
@@ -35,10 +35,10 @@ public sealed partial class ResultFilesTests
     }
 
     [Fact]
-    public void Events_are_told_one_a_line_with_their_causes()
+    public async Task Events_are_told_one_a_line_with_their_causes()
     {
         var text = Shown.Text(EventLines.WriteSimulated);
-        Golden.Verify(Shape(text));
+        await Verify(Shape(text));
         var seen = new HashSet<long>();
         var beats = 0L;
         var last = 0L;
@@ -58,9 +58,9 @@ public sealed partial class ResultFilesTests
     }
 
     [Fact]
-    public void ShiViz_can_read_its_log()
+    public async Task ShiViz_can_read_its_log()
     {
-        Golden.Verify(Shape(Log));
+        await Verify(Shape(Log));
         var entries = Entry().Matches(Log);
         Assert.Equal(Log.Split('\n').Length / 2, entries.Count);
         Assert.Equal("", Entry().Replace(Log, "").Trim());
@@ -88,9 +88,8 @@ public sealed partial class ResultFilesTests
     }
 
     [Fact]
-    public void Metrics_are_a_table_for_programs() =>
-        Golden.Verify(
-        Shape(Shown.Text(stream => MetricsCsv.Write(Shown.Results.Report.Metrics, stream))));
+    public Task Metrics_are_a_table_for_programs() =>
+        Verify(Shape(Shown.Text(stream => MetricsCsv.Write(Shown.Results.Report.Metrics, stream))));
 
     [Fact]
     public void Metrics_are_bounded()

@@ -15,7 +15,7 @@ public sealed partial class RunCommandTests
         var run = await ProgramRun.Of("sim", "run", SplitBrain, "--seed", "1");
         Assert.Equal(ExitCode.Success, run.ExitCode);
         Assert.Contains(" s  bob    is cut off by pdu for alice\n", run.Output);
-        Golden.Verify(WithoutStory(run.ToString()));
+        await Verify(WithoutStory(run.ToString()));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed partial class RunCommandTests
         var run = await ProgramRun.Of("sim", "run", path);
         folder.Delete(recursive: true);
         Assert.Equal(ExitCode.Usage, run.ExitCode);
-        Golden.Verify(run.ToString().Replace(path, "broken.yaml"));
+        await Verify(run.ToString().Replace(path, "broken.yaml"));
     }
 
     [Fact]

@@ -32,12 +32,12 @@ public sealed class StatusMapperTests
         new NodeCounters(0, 0, 0, 0, 0, 0, 0, false, new Dictionary<string, long>()));
 
     [Fact]
-    public void The_coordinator_knows_all()
+    public async Task The_coordinator_knows_all()
     {
         var text = new StringWriter();
         var now = new DateTimeOffset(2026, 11, 23, 8, 0, 0, TimeSpan.Zero);
         new StatusText(text).Write(StatusMapper.Of(Coordinator, now));
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]

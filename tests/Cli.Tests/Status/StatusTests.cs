@@ -68,19 +68,19 @@ public sealed class StatusTests
     };
 
     [Fact]
-    public void Text_of_a_healthy_cluster() => Golden.Verify(Text(Healthy));
+    public Task Text_of_a_healthy_cluster() => Verify(Text(Healthy));
 
     [Fact]
-    public void Text_of_a_cluster_in_trouble() => Golden.Verify(Text(Troubled));
+    public Task Text_of_a_cluster_in_trouble() => Verify(Text(Troubled));
 
     [Fact]
-    public void Json_of_a_cluster_in_trouble() => Golden.Verify(Bytes(stream => StatusJson.Write(Troubled, stream)));
+    public Task Json_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusJson.Write(Troubled, stream)));
 
     [Fact]
-    public void Xml_of_a_healthy_cluster() => Golden.Verify(Bytes(stream => StatusXml.Write(Healthy, stream)));
+    public Task Xml_of_a_healthy_cluster() => Verify(Bytes(stream => StatusXml.Write(Healthy, stream)));
 
     [Fact]
-    public void Xml_of_a_cluster_in_trouble() => Golden.Verify(Bytes(stream => StatusXml.Write(Troubled, stream)));
+    public Task Xml_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusXml.Write(Troubled, stream)));
 
     /// <summary>The schema is in Debian's <c>pacemaker-common</c>, which <c>./test</c> installs.</summary>
     [Fact]

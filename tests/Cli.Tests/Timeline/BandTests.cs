@@ -10,7 +10,7 @@ public sealed class BandTests
     private static readonly TimelineRun Run = LyingSwitch.Run;
 
     [Fact]
-    public void The_bands_tell_the_run()
+    public async Task The_bands_tell_the_run()
     {
         var text = new StringBuilder();
         foreach (var row in FaultBands.Of(Run)) Tell(text, "faults", row.Bands);
@@ -24,7 +24,7 @@ public sealed class BandTests
         }
 
         foreach (var row in PowerBands.Of(Run)) Tell(text, "power", row.Bands);
-        Golden.Verify(text.ToString());
+        await Verify(text.ToString());
     }
 
     [Fact]

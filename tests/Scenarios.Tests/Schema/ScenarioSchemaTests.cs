@@ -68,7 +68,7 @@ public sealed class ScenarioSchemaTests
 
     /// <summary>What it says of verbs and of kinds of fault comes from them.</summary>
     [Fact]
-    public void The_file_that_editors_read_is_the_one_that_is_made() => Golden.VerifyFile(
+    public void The_file_that_editors_read_is_the_one_that_is_made() => GeneratedFile.AssertCurrent(
         ScenarioSchema.Text,
         Path.Combine(Repository.Root, "src", "Scenarios", "Schema", "ocf-scenario-1.schema.json"));
 

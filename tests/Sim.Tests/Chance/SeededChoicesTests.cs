@@ -5,12 +5,12 @@ namespace Ocf.Sim.Tests;
 public sealed class SeededChoicesTests
 {
     [Fact]
-    public void The_numbers_of_a_seed_never_change()
+    public async Task The_numbers_of_a_seed_never_change()
     {
         var choices = new SeededChoices(42);
         var stream = choices.Open("link", "0>1");
         long[] drawn = [.. Enumerable.Range(0, 6).Select(_ => choices.Choose(stream, 1_000_000))];
-        Ocf.Tests.Golden.Verify(string.Join('\n', drawn));
+        await Verify(string.Join('\n', drawn));
     }
 
     [Fact]

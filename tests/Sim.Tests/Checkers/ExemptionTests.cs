@@ -47,7 +47,7 @@ public sealed class ExemptionTests
     {
         var path = Path.Combine(Root, "docs", "VERDICTS.md");
         var rows = Declared.Select(each => $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason} |\n");
-        Golden.VerifyFile(File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows), path);
+        GeneratedFile.AssertCurrent(File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows), path);
         Assert.Equal(Declared.Select(each => each.Key.Name).Order(), ExemptionRuns.All.Keys.Order());
     }
 

@@ -36,17 +36,17 @@ public sealed class ExplanationTests
         """;
 
     [Fact]
-    public void Two_copies_run_because_the_power_switch_lied()
+    public async Task Two_copies_run_because_the_power_switch_lied()
     {
         var why = Explain(Lie);
-        Golden.Verify(Text(why));
+        await Verify(Text(why));
         Assert.Equal(FailureKind.Safety, why.Kind);
         Assert.Equal("'cut': the network falls apart: alice | bob", why.Faults.Last(fault => fault.IsCause).Text);
         Assert.Equal([false, true, true], why.Faults.Select(fault => fault.IsCause));
     }
 
     [Fact]
-    public void Nothing_runs_because_the_power_switch_hangs() => Golden.Verify(Text(Explain(
+    public Task Nothing_runs_because_the_power_switch_hangs() => Verify(Text(Explain(
         Lie.Replace("how: lie", "how: hang") + """
 
           eventually:
@@ -54,7 +54,7 @@ public sealed class ExplanationTests
         """)));
 
     [Fact]
-    public void A_claim_fails_because_of_an_agent() => Golden.Verify(Text(Explain(
+    public Task A_claim_fails_because_of_an_agent() => Verify(Text(Explain(
         """
         ocf: 1
         name: agent
