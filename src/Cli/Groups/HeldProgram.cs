@@ -48,7 +48,8 @@ internal static class HeldProgram
         }
         catch (OperationCanceledException)
         {
-            using var terminate = Process.Start("kill", ["-TERM", process.Id.ToString(CultureInfo.InvariantCulture)]);
+            // A minimal system has no program kill, but every shell has the command.
+            using var terminate = Process.Start("/bin/sh", ["-c", $"kill -TERM {process.Id}"]);
             var ended = process.WaitForExitAsync(CancellationToken.None);
             await Task.WhenAny(ended, Task.Delay(Grace, CancellationToken.None));
             if (!process.HasExited) process.Kill(entireProcessTree: true);
