@@ -20,6 +20,9 @@ internal sealed class ControlCommands
     /// <summary>How long a status waits for what the other members run.</summary>
     private static readonly TimeSpan MembersPatience = TimeSpan.FromSeconds(1);
 
+    /// <summary>A plan needs the answers of all members, so it waits nearly as long as its client does.</summary>
+    private static readonly TimeSpan PlanPatience = TimeSpan.FromSeconds(8);
+
     private readonly RealNode _node;
     private readonly NodeEvents _events;
     private readonly Func<byte[], string, NodeSettings> _read;
@@ -39,7 +42,7 @@ internal sealed class ControlCommands
         _running = running;
         _events = events;
         _status = new StatusWriter(node);
-        _foreseen = new ForeseenSteps(node, GatherPictureAsync);
+        _foreseen = new ForeseenSteps(node, () => GatherPictureAsync(PlanPatience));
         events.Answered += answer =>
         {
             if (_asked.TryRemove(answer.Command, out var client)) client.SetResult(answer);
@@ -176,7 +179,7 @@ internal sealed class ControlCommands
 
     private async Task<ControlAnswer> TellCibAsync()
     {
-        await GatherPictureAsync().ConfigureAwait(false);
+        await GatherPictureAsync(PlanPatience).ConfigureAwait(false);
         var input = await _node.AskAsync(stack => stack.Of<IManager>().Description).ConfigureAwait(false);
         return input is null ? ForeseenSteps.Foretell(null) : new ControlAnswer(Cib: WriteCib?.Invoke(input));
     }
@@ -203,18 +206,18 @@ internal sealed class ControlCommands
     /// <param name="explained">The group whose places are to be explained; null for none.</param>
     private async Task<ControlAnswer> TellStatusAsync(string? explained = null)
     {
-        await GatherPictureAsync().ConfigureAwait(false);
+        await GatherPictureAsync(MembersPatience).ConfigureAwait(false);
         return new ControlAnswer(Status: await TakeStatusAsync(isAsked: true, explained).ConfigureAwait(false));
     }
 
     /// <summary>Asks the members what they run, and waits for them, but not for long.</summary>
-    private async Task GatherPictureAsync()
+    private async Task GatherPictureAsync(TimeSpan patience)
     {
         var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         void OnTaken() => taken.TrySetResult();
         _events.PictureTaken += OnTaken;
         _node.Pump.PostCommand(new ClusterPictureWanted());
-        await Task.WhenAny(taken.Task, Task.Delay(MembersPatience)).ConfigureAwait(false);
+        await Task.WhenAny(taken.Task, Task.Delay(patience)).ConfigureAwait(false);
         _events.PictureTaken -= OnTaken;
     }
 
