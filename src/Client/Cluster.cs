@@ -37,6 +37,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Cuts nodes off, and tests the devices that do it.</summary>
     public ClusterFencing Fencing => field ??= new ClusterFencing(this);
 
+    /// <summary>The clock of the leases of elections.</summary>
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
+
     internal GroupLines GroupLines => LazyInitializer.EnsureInitialized(ref field, () => new GroupLines(this));
 
     /// <inheritdoc cref="NumberedMembership.WatchAsync"/>

@@ -64,6 +64,9 @@ public sealed record GroupOptions
             : throw new ArgumentOutOfRangeException(nameof(StateTimeout), "must be from 1 ms to a day, or infinite");
     } = TimeSpan.FromMinutes(1);
 
+    /// <summary>The clock of <see cref="StateTimeout"/>.</summary>
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>How many bytes of events a new member keeps while it waits. With more it gives up too.</summary>
     public long StateBacklog
     {

@@ -11,13 +11,14 @@ public sealed class Hold : IAsyncDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly Connection _connection;
-    private readonly CancellationTokenSource _lost = new();
+    private readonly CancellationTokenSource _lost;
     private readonly Task _watching;
     private Task _renewing = Task.CompletedTask;
     private Func<Task>? _giveBack;
 
-    private Hold(Connection connection, ulong token)
+    private Hold(Connection connection, ulong token, TimeProvider time)
     {
+        _lost = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
         (_connection, Token) = (connection, token);
         _watching = WatchAsync();
     }
@@ -74,7 +75,7 @@ public sealed class Hold : IAsyncDisposable
                 {
                     if (told.State == HoldState.Held)
                     {
-                        var hold = new Hold(connection, told.Token);
+                        var hold = new Hold(connection, told.Token, cluster.Time);
                         connection = null;
                         return hold;
                     }

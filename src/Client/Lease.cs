@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ocf.Groups;
 
 namespace Ocf.Client;
@@ -53,13 +52,13 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
     /// <summary>Takes the lead from each leader whose lease runs out, until it is cancelled.</summary>
     private async Task EndExpiredAsync(CancellationToken cancellation)
     {
-        var began = Stopwatch.GetTimestamp();
+        var began = cluster.Time.GetTimestamp();
         while (true)
         {
-            await Task.Delay(_terms.BetweenLooks, cancellation).ConfigureAwait(false);
+            await Task.Delay(_terms.BetweenLooks, cluster.Time, cancellation).ConfigureAwait(false);
             var lead = await cluster.State.GetAsync(_terms.LeadKey, cancellation).ConfigureAwait(false);
             var renewal = await cluster.State.GetAsync(_terms.RenewalKey, cancellation).ConfigureAwait(false);
-            var now = Stopwatch.GetElapsedTime(began);
+            var now = cluster.Time.GetElapsedTime(began);
             if (_terms.Look(lead?.Value ?? "", lead?.Revision ?? 0, renewal?.Revision ?? 0, now) is { } removal)
                 await TryChangeAsync(removal, cancellation).ConfigureAwait(false);
         }
@@ -69,7 +68,7 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
     {
         while (true)
         {
-            await Task.Delay(_terms.BetweenRenewals, hold.Lost).ConfigureAwait(false);
+            await Task.Delay(_terms.BetweenRenewals, cluster.Time, hold.Lost).ConfigureAwait(false);
             await TryRenewAsync(hold, hold.Lost).ConfigureAwait(false);
         }
     }
@@ -82,9 +81,9 @@ internal sealed class Lease(Cluster cluster, string election, TimeSpan length)
 
     private async Task<bool> TryRenewAsync(Hold hold, CancellationToken cancellation)
     {
-        var asked = Stopwatch.GetTimestamp();
+        var asked = cluster.Time.GetTimestamp();
         var isDone = await TryChangeAsync(_terms.Renewal(hold.Token), cancellation).ConfigureAwait(false);
-        var rest = _terms.Validity - Stopwatch.GetElapsedTime(asked);
+        var rest = _terms.Validity - cluster.Time.GetElapsedTime(asked);
         if (!isDone || rest <= TimeSpan.Zero) return false;
         hold.LoseAfter(rest);
         return true;

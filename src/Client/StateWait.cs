@@ -7,7 +7,7 @@ namespace Ocf.Client;
 internal sealed class StateWait(GroupReader reader, GroupOptions options, Action<string> giveUp) : IDisposable
 {
     // Null unless the member waits. Each step of the transfer has a timer of its own.
-    private Timer? _timer;
+    private ITimer? _timer;
 
     /// <summary>The transfer has made a step. The time that the program takes for its events does not count.</summary>
     public void Pause()
@@ -22,7 +22,7 @@ internal sealed class StateWait(GroupReader reader, GroupOptions options, Action
         if (!reader.IsWaiting) return;
         if (reader.Backlog > options.StateBacklog)
             giveUp(WhyNot($"before more than {options.StateBacklog} bytes of events have waited (StateBacklog)"));
-        _timer ??= new Timer(
+        _timer ??= options.Time.CreateTimer(
             why => giveUp($"{why}"), WhyNot($"for {options.StateTimeout.TotalSeconds:0.###} s (StateTimeout)"),
             options.StateTimeout, Timeout.InfiniteTimeSpan);
     }

@@ -8,7 +8,7 @@ namespace Ocf.Cli;
 internal static class ClusterNames
 {
     /// <summary>A person who has pressed a key does not wait for longer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    public static TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(1);
 
     public static void CompleteNodes(this Argument argument) => argument.CompletionSources.Add(Nodes);
 

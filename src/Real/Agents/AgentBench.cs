@@ -16,9 +16,14 @@ public sealed class AgentBench : IDisposable
 
     /// <param name="root">The installation's directory of agents (OCF_ROOT); null for the usual one.</param>
     public AgentBench(string? root = null)
+        : this(root, TimeProvider.System)
+    {
+    }
+
+    internal AgentBench(string? root, TimeProvider time)
     {
         _root = root is null ? AgentHost.DefaultRoot : Path.GetFullPath(root);
-        _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home));
+        _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home)) { Time = time };
         _host = new AgentHost(_root, Node, new AgentCommands(_home, Node, [Node]), _children);
     }
 

@@ -98,7 +98,7 @@ internal sealed class NodePump : IDisposable
     {
         try
         {
-            using var priority = new SporadicPriority();
+            using var priority = new SporadicPriority(TimeProvider.System, ClockReading.ThreadTime);
             IsRealtime = priority.IsRealtime;
             while (_host is { IsHalted: false } host && Turn(host)) priority.EndTurn();
         }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Ocf.Hosting;
 using Ocf.Kernel;
 
@@ -11,12 +10,20 @@ public sealed class RealClock : IClock
 {
     private const int FewTimers = 1024;
 
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly TimeProvider _time;
+    private readonly long _began;
     private PriorityQueue<(int Component, Alarm Alarm), (long Due, long Order)> _timers = new();
     private long _order;
     private int _sweepAt = FewTimers;
 
-    public Instant Now => new(Stopwatch.GetElapsedTime(_began).Ticks);
+    public RealClock()
+        : this(TimeProvider.System)
+    {
+    }
+
+    internal RealClock(TimeProvider time) => (_time, _began) = (time, time.GetTimestamp());
+
+    public Instant Now => new(_time.GetElapsedTime(_began).Ticks);
 
     public long Date => DateTimeOffset.UtcNow.ToUnixTimeSeconds();
 

@@ -26,6 +26,9 @@ internal sealed record RealNodePlace(string DataDirectory, EndPoints EndPoints, 
 
     /// <summary>The protocol levels that the node offers.</summary>
     public LevelRange Speaks { get; init; } = LevelRange.Ours;
+
+    /// <summary>The clock of its alarms and of its network.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
 }
 
 /// <summary>Why a node ended by itself.</summary>
@@ -66,11 +69,14 @@ internal sealed class RealNode : IDisposable
     {
         (Self, _events) = (self, events);
         var name = configuration.NameOf(self);
-        Clock = new RealClock();
+        Clock = new RealClock(place.Time);
         Pump = new NodePump(Clock, name);
         Codec = Composition.CodecOf(configuration);
         Network = new UdpNetwork(
-            self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message));
+            self, place.EndPoints, place.Key, Codec, (from, message) => Pump.PostMessage(from, message))
+        {
+            Time = place.Time,
+        };
         Network.FoundClosed += node => Pump.PostCommand(new PortClosed(node));
         _carrier = WatchCarrier(place.EndPoints);
         if (events is not null) Network.Refused.Told += events.OnPacketsRefused;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -59,7 +58,9 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
 
     internal RefusedPackets Refused => _channel.Refused;
 
-    private static long Now => Stopwatch.GetTimestamp() / (Stopwatch.Frequency / 1000);
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
+
+    private long Now => Time.GetTimestamp() / (Time.TimestampFrequency / 1000);
 
     /// <param name="poller">Its thread reads the sockets.</param>
     public void Start(Poller poller)

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ocf.Real;
 
 /// <summary>
@@ -21,13 +19,16 @@ internal sealed class SporadicPriority : IDisposable
     private const double Budget = 0.25;
 
     private readonly PriorityMutex _mutex = new();
-    private long _since = Stopwatch.GetTimestamp();
-    private TimeSpan _used = ClockReading.ThreadTime();
+    private readonly TimeProvider _time;
+    private readonly Func<TimeSpan> _threadTime;
+    private long _since;
+    private TimeSpan _used;
     private bool _isOver;
 
     /// <summary>Raises the calling thread, which alone may use this object.</summary>
-    public SporadicPriority()
+    public SporadicPriority(TimeProvider time, Func<TimeSpan> threadTime)
     {
+        (_time, _threadTime, _since, _used) = (time, threadTime, time.GetTimestamp(), threadTime());
         _mutex.Enter();
         IsRealtime = Scheduling.TryRaise();
         if (HasLender) new Thread(Lend) { Name = "priority", IsBackground = true }.Start();
@@ -42,8 +43,8 @@ internal sealed class SporadicPriority : IDisposable
     /// <summary>The thread has done a piece of work, and may wait for the next.</summary>
     public void EndTurn()
     {
-        if (!HasLender || Stopwatch.GetElapsedTime(_since) is not { TotalMilliseconds: > Period } passed) return;
-        var used = ClockReading.ThreadTime();
+        if (!HasLender || _time.GetElapsedTime(_since) is not { TotalMilliseconds: > Period } passed) return;
+        var used = _threadTime();
         // The lender cannot help while the mutex changes hands.
         if (Scheduling.TryRaise() && used - _used > Budget * passed)
         {
@@ -52,7 +53,7 @@ internal sealed class SporadicPriority : IDisposable
             Scheduling.Lower();
         }
 
-        (_since, _used) = (Stopwatch.GetTimestamp(), used);
+        (_since, _used) = (_time.GetTimestamp(), used);
     }
 
     /// <summary>The thread keeps realtime priority, because it may have to report why its node has ended.</summary>

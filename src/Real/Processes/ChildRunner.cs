@@ -50,6 +50,9 @@ internal sealed class ChildRunner : IDisposable
         _thread.Start();
     }
 
+    /// <summary>The clock of the timeouts.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <param name="done">Called once, on the runner's thread.</param>
     public void Run(ChildSpec spec, Action<ChildResult> done)
     {
@@ -108,7 +111,7 @@ internal sealed class ChildRunner : IDisposable
                 if (!mayStart) return;
             }
 
-            if (RunningChild.TryStart(next.Spec, _signal, out var reason) is { } child)
+            if (RunningChild.TryStart(next.Spec, _signal, Time, out var reason) is { } child)
             {
                 _running.Add((child, next));
                 continue;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Text;
 using Ocf.Kernel;
@@ -24,23 +23,26 @@ internal sealed class RunningChild
     private readonly byte[] _input;
     private readonly int _process;
     private readonly Func<int, int, int> _signal;
+    private readonly TimeProvider _time;
     private int _written;
     private long _deadline;
     private int _signalled;
 
     private RunningChild(
-        ChildSpec spec, Func<int, int, int> signal, int process, int handle, int input, int output, int error)
+        ChildSpec spec, Func<int, int, int> signal, TimeProvider time, int process, int handle, int input, int output,
+        int error)
     {
         _output = new CappedOutput(spec.MaxOutput);
         _error = new CappedOutput(spec.MaxOutput);
         _process = process;
         _signal = signal;
+        _time = time;
         _input = Encoding.UTF8.GetBytes(spec.Input);
         Handle = handle;
         Input = input;
         Output = output;
         Error = error;
-        _deadline = Stopwatch.GetTimestamp() + Ticks(spec.Timeout);
+        _deadline = _time.GetTimestamp() + Ticks(spec.Timeout);
         if (_input.Length == 0) CloseInput();
     }
 
@@ -57,7 +59,8 @@ internal sealed class RunningChild
     public int Error { get; private set; }
 
     /// <summary>Starts it, or says why it cannot be.</summary>
-    public static RunningChild? TryStart(ChildSpec spec, Func<int, int, int> signal, out string reason)
+    public static RunningChild? TryStart(
+        ChildSpec spec, Func<int, int, int> signal, TimeProvider time, out string reason)
     {
         Span<int> ends = stackalloc int[6];
         ends.Fill(-1);
@@ -70,7 +73,8 @@ internal sealed class RunningChild
             return null;
         }
 
-        var process = Start(spec, ends);
+        var (input, output, error) = (ends[0], ends[3], ends[5]);
+        var process = RetryWhileBusy(() => Spawn.Start(spec, input, output, error));
         var handle = process > 0 ? Libc.OpenProcess(process, 0) : -1;
         if (process > 0 && handle < 0)
         {
@@ -86,23 +90,23 @@ internal sealed class RunningChild
             return null;
         }
 
-        CloseAll([ends[0], ends[3], ends[5]]);
+        CloseAll([input, output, error]);
         foreach (var ours in (ReadOnlySpan<int>)[ends[1], ends[2], ends[4]])
             _ = Libc.SetFlags(ours, Libc.SetStatusFlags, Libc.NonBlocking);
-        return new RunningChild(spec, signal, process, handle, ends[1], ends[2], ends[4]);
+        return new RunningChild(spec, signal, time, process, handle, ends[1], ends[2], ends[4]);
     }
 
     /// <summary>
     /// A program that was written a moment ago may still be open for writing in a child that another thread has
     /// forked and that has not become its own program yet: a matter of a millisecond, and no reason to fail a resource.
     /// </summary>
-    private static int Start(ChildSpec spec, ReadOnlySpan<int> ends)
+    public static int RetryWhileBusy(Func<int> spawn)
     {
-        var process = Spawn.Start(spec, ends[0], ends[3], ends[5]);
+        var process = spawn();
         for (var attempt = 1; process == -Libc.ProgramBusy && attempt < BusyAttempts; attempt++)
         {
             Thread.Sleep(1);
-            process = Spawn.Start(spec, ends[0], ends[3], ends[5]);
+            process = spawn();
         }
 
         return process;
@@ -111,8 +115,8 @@ internal sealed class RunningChild
     /// <summary>Milliseconds until <see cref="OnTime"/> has something to do.</summary>
     public int UntilDeadline()
     {
-        var left = _deadline - Stopwatch.GetTimestamp();
-        return left <= 0 ? 0 : (int)Math.Min(60_000, left * 1000 / Stopwatch.Frequency + 1);
+        var left = _deadline - _time.GetTimestamp();
+        return left <= 0 ? 0 : (int)Math.Min(60_000, left * 1000 / _time.TimestampFrequency + 1);
     }
 
     /// <summary>
@@ -121,11 +125,11 @@ internal sealed class RunningChild
     /// </summary>
     public bool OnTime()
     {
-        if (Stopwatch.GetTimestamp() < _deadline) return false;
+        if (_time.GetTimestamp() < _deadline) return false;
         if (_signalled == 2) return true;
         _ = _signal(-_process, _signalled == 0 ? Libc.Terminate : Libc.Kill);
         _signalled++;
-        _deadline = Stopwatch.GetTimestamp() + Ticks(Grace);
+        _deadline = _time.GetTimestamp() + Ticks(Grace);
         return false;
     }
 
@@ -134,7 +138,7 @@ internal sealed class RunningChild
     {
         _ = _signal(-_process, Libc.Kill);
         _signalled = 2;
-        _deadline = Stopwatch.GetTimestamp() + Ticks(Grace);
+        _deadline = _time.GetTimestamp() + Ticks(Grace);
     }
 
     public void OnWritable()
@@ -225,7 +229,7 @@ internal sealed class RunningChild
                 _ = Libc.Close(descriptor);
     }
 
-    private static long Ticks(TimeSpan span) => (long)(span.TotalSeconds * Stopwatch.Frequency);
+    private long Ticks(TimeSpan span) => (long)(span.TotalSeconds * _time.TimestampFrequency);
 
     private void CloseInput() => Input = Closed(Input);
 }
