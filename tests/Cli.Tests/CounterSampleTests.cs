@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace Ocf.Tests;
 
 /// <summary>A developer begins with the template, in a folder apart, with the packages as they come.</summary>
+[Slow]
 public sealed class CounterSampleTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-sample-");

@@ -4,12 +4,14 @@ namespace Ocf.Tests;
 
 /// <summary>Every command that a page tells its reader to type is one that works.</summary>
 [Collection(nameof(Twins))]
+[Slow]
 public sealed class DocumentedCommandTests
 {
     /// <summary>Commands that no unit test can run, each with what runs it instead, or why nothing does.</summary>
     private static readonly Dictionary<string, string> Elsewhere = new()
     {
         ["./test"] = "runs this test",
+        ["./test --quick"] = "runs the tests beside this one",
         ["./ocf sim run scenarios"] = "minutes of work; every scenario has a test of its own",
         ["./ocf sim bench"] = "minutes of work; the benchmark has a test at a hundredth of its size",
         ["./ocf real run scenarios/two-node-split-brain.yaml"] = "needs root and namespaces: tests/Real.Tests",

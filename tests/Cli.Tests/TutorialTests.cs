@@ -7,6 +7,8 @@ namespace Ocf.Tests;
 /// A reader of the tutorial sees what the page shows: its commands run one after the other in a copy of the tree, files
 /// are saved where it says so, and what comes out is what stands below them.
 /// </summary>
+[Needs(Need.Git)]
+[Slow]
 public sealed partial class TutorialTests : IDisposable
 {
     // In a worktree '.git' is a file, by which the copy's git would find the real tree.

@@ -4,6 +4,7 @@ using System.Runtime.CompilerServices;
 namespace Ocf.Tests;
 
 /// <summary>The program as nodes and operators have it: compiled ahead of time.</summary>
+[Needs(Need.Compiler)]
 public sealed class NativeProgramTests : IDisposable
 {
     private static readonly string Root = Path.GetFullPath(Path.Combine(FolderOfThisFile(), "..", ".."));

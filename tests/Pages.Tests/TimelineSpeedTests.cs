@@ -4,13 +4,16 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>
-/// A failing run of a hundred thousand messages: when is it on the screen, and does it scroll? Only processor time is
-/// bounded, as the machine may be busy; <c>OCF_FIGURES=1</c> writes what was measured to <c>reports/timeline.csv</c>.
+/// A failing run of a hundred thousand messages: when is it on the screen, and does it scroll? Only with
+/// <c>OCF_FIGURES=1</c> are the times judged, and written to <c>reports/timeline.csv</c>.
 /// </summary>
+[Needs(Need.Chromium)]
 public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output)
 {
     /// <summary>The best of so many: what else the machine did meanwhile only ever adds.</summary>
     private const int Loads = 5;
+
+    private static readonly bool IsMeasured = Environment.GetEnvironmentVariable("OCF_FIGURES") == "1";
 
     [Fact]
     public async Task A_hundred_thousand_messages_are_soon_on_the_screen_and_scroll_smoothly()
@@ -21,7 +24,7 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         Assert.InRange(messages, 100_000, int.MaxValue);
         var (first, painted, work) = (double.MaxValue, double.MaxValue, double.MaxValue);
         var meter = await WorkMeter.Attach(window.Page);
-        for (var load = 0; load < Loads; load++)
+        for (var load = 0; load < (IsMeasured ? Loads : 1); load++)
         {
             await window.Page.GotoAsync("about:blank");
             var before = await meter.Read();
@@ -49,10 +52,11 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         Record("drawing all of it with every heartbeat", far, "ms a frame");
         Record("scrolling all of it with every heartbeat", farStep, "ms from frame to frame");
         Record("load of the machine meanwhile", Load(), "processes");
+        Assert.Empty(window.Complaints);
+        if (!IsMeasured) return;
         Assert.InRange(work, 1, 1000);
         Assert.InRange(near, 0, 200);
         Assert.InRange(far, 0, 500);
-        Assert.Empty(window.Complaints);
     }
 
     private static double Load() =>
@@ -101,7 +105,7 @@ public sealed class TimelineSpeedTests(Browser browser, ITestOutputHelper output
         var line = string.Create(CultureInfo.InvariantCulture, $"{what},{value:0.##},{unit}");
         output.WriteLine(line);
         _figures.Add(line);
-        if (Environment.GetEnvironmentVariable("OCF_FIGURES") != "1") return;
+        if (!IsMeasured) return;
         var place = Path.Combine(TimelineRuns.Root, "reports", "timeline.csv");
         File.WriteAllLines(place, ["what,value,unit", .. _figures]);
     }

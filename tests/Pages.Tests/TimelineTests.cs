@@ -3,6 +3,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>The timeline as its readers use it, in a real browser.</summary>
+[Needs(Need.Chromium)]
 public sealed class TimelineTests(Browser browser)
 {
     private const string From = "view.from / SECOND";

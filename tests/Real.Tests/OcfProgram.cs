@@ -86,11 +86,7 @@ internal sealed class OcfProgram : IDisposable
 
     public void Kill() => _process.Kill();
 
-    public void Interrupt()
-    {
-        using var kill = Process.Start("/bin/kill", ["-INT", $"{Id}"]);
-        kill.WaitForExit();
-    }
+    public void Interrupt() => Signals.Send("INT", $"{Id}");
 
     /// <summary>A line of the log passes a queue and a pipe, so it may come after the effect that it names.</summary>
     public Task UntilLoggedAsync(string text) => Patience.UntilAsync(() => Error.Contains(text), $"'{text}' is logged");

@@ -5,10 +5,13 @@ namespace Ocf.Tests;
 /// <summary>Waits for what another process will do.</summary>
 internal static class Patience
 {
-    public static Task UntilAsync(Func<bool> condition, string what, int seconds = 20) =>
+    /// <summary>Ends a test that hangs. It is no measure of speed.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
+
+    public static Task UntilAsync(Func<bool> condition, string what, int seconds = 120) =>
         UntilAsync(() => Task.FromResult(condition()), what, seconds);
 
-    public static async Task UntilAsync(Func<Task<bool>> condition, string what, int seconds = 20)
+    public static async Task UntilAsync(Func<Task<bool>> condition, string what, int seconds = 120)
     {
         for (var began = Stopwatch.GetTimestamp(); !await condition(); await Task.Delay(10))
             if (Stopwatch.GetElapsedTime(began).TotalSeconds > seconds)

@@ -61,9 +61,9 @@ public sealed class ObservedSeedTests
     [InlineData(46354, "an expired failure on a joining node is no probe")]
     [InlineData(101861, "a group counts as managed on a node under maintenance")]
     [InlineData(101775, "a group in a circle starts as a whole")]
+    [Needs(Need.Pacemaker)]
     public void The_cluster_ends_up_as_with_crm_simulate(int seed, string rule)
     {
-        Assert.SkipUnless(CrmSimulate.IsInstalled, "needs Debian's package pacemaker-cli-utils");
         Assert.True(Differences.Among([seed]) is ([], []), rule);
     }
 

@@ -4,4 +4,7 @@ namespace Ocf.Tests;
 internal static class Sweep
 {
     public static bool IsWhole { get; } = Environment.GetEnvironmentVariable("OCF_SWEEPS") == "whole";
+
+    /// <summary>As in <c>./test --quick</c>.</summary>
+    public static bool IsQuick { get; } = Environment.GetEnvironmentVariable("OCF_SWEEPS") == "quick";
 }

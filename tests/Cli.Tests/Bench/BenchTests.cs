@@ -28,6 +28,8 @@ public sealed class BenchTests
     }
 
     [Fact]
+    [Needs(Need.Fonts)]
+    [Slow]
     public async Task The_command_measures_every_workload_and_leaves_both_files()
     {
         var folder = Directory.CreateTempSubdirectory("ocf-bench").FullName;
@@ -39,9 +41,9 @@ public sealed class BenchTests
     }
 
     [Fact]
+    [Needs(Need.Fonts)]
     public void The_picture_is_a_png_with_words_in_it()
     {
-        Assert.True(BenchPlot.HasFonts, "install fonts-dejavu-core");
         var path = Path.Combine(Path.GetTempPath(), $"ocf-bench-{Environment.ProcessId}.png");
         BenchPlot.Save(Rows, path);
         var bytes = File.ReadAllBytes(path);

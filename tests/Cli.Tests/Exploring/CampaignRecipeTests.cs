@@ -4,6 +4,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>The recipes of docs/campaign, run here shard by shard as their engines would run them elsewhere.</summary>
+[Slow]
 public sealed class CampaignRecipeTests
 {
     private const string Scenario = "scenarios/two-node-split-brain.yaml";

@@ -4,6 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>D1 over many seeds, and that a run which differs would be seen.</summary>
 [Collection(nameof(Twins))]
+[Slow]
 public sealed class DeterminismCommandTests
 {
     private const string SplitBrain = "scenarios/two-node-split-brain.yaml";

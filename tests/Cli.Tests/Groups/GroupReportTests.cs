@@ -1,6 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>The page about group messages beside Corosync.</summary>
+[Needs(Need.Fonts)]
 public sealed class GroupReportTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory().FullName;

@@ -3,6 +3,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>Rehearsals of clusters with the mistakes and habits that real configurations have.</summary>
+[Slow]
 public sealed class OddClusterTests : IDisposable
 {
     private const string Cib = "samples/pacemaker/drbd-pair.xml";

@@ -6,6 +6,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>A cluster file goes through the faults that administrators fear.</summary>
+[Slow]
 public sealed class RehearsalTests
 {
     public static TheoryData<string> Examples =>

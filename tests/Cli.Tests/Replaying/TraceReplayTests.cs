@@ -3,6 +3,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>A run as a file, as a user makes it, plays it and sees what is wrong with it.</summary>
+[Slow]
 public sealed class TraceReplayTests : IDisposable
 {
     private const string SplitBrain = "scenarios/two-node-split-brain.yaml";

@@ -112,9 +112,9 @@ public sealed partial class ResultFilesTests
     }
 
     [Fact]
+    [Needs(Need.Fonts)]
     public void Pictures_are_drawn()
     {
-        Assert.SkipUnless(BenchPlot.HasFonts, Plots.NoFonts);
         foreach (var plot in new Action<ScenarioResults, Stream>[] { Plots.Availability, Plots.Messages })
             Assert.Equal("PNG"u8.ToArray(), Shown.Bytes(stream => plot(Shown.Results, stream))[1..4]);
     }

@@ -4,6 +4,7 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>D1: the same program, scenario and seed give the same bytes, in another process too.</summary>
+[Slow]
 public sealed class TwoProcessesTests
 {
     [Theory]

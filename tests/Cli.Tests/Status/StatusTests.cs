@@ -84,6 +84,7 @@ public sealed class StatusTests
 
     /// <summary>The schema is in Debian's <c>pacemaker-common</c>, which <c>./test</c> installs.</summary>
     [Fact]
+    [Needs(Need.Pacemaker)]
     public void The_schema_of_crm_mon_accepts_the_xml()
     {
         var odd = Troubled with

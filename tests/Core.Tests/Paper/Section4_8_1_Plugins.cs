@@ -92,7 +92,6 @@ public sealed class Section4_8_1_Plugins : IDisposable
     [Fact]
     public void PL10_A_file_that_others_can_write_is_refused()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux tells which users can write a file");
         var file = Path.Combine(_plugins.Folder, "quorum", "unanimous.dll");
         Process.Start("chmod", ["o+w", file]).WaitForExit();
         Assert.Equal(
@@ -103,17 +102,16 @@ public sealed class Section4_8_1_Plugins : IDisposable
     [Fact]
     public async Task PL10_A_pipe_is_refused_at_once()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux has a command for it");
         var pipe = Path.Combine(_plugins.Folder, "quorum", "pipe.dll");
         await Process.Start("mkfifo", [pipe]).WaitForExitAsync();
         var refusal = Task.Run(() => Refusal(new PluginUniverse(_plugins.Folder, []), "quorum", "pipe"));
-        Assert.Equal($"{pipe} is not a regular file", await refusal.WaitAsync(TimeSpan.FromSeconds(20)));
+        Assert.Equal($"{pipe} is not a regular file", await refusal.WaitAsync(TimeSpan.FromMinutes(5)));
     }
 
     [Fact]
+    [Needs(Need.Root)]
     public void PL10_A_file_of_another_user_is_refused()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.UserName == "root", "only root can do this");
         var file = Path.Combine(_plugins.Folder, "quorum", "unanimous.dll");
         Process.Start("chown", ["12345", file]).WaitForExit();
         Assert.Equal(

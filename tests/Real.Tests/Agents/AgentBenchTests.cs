@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 public sealed class AgentBenchTests
 {
     [Fact]
+    [Needs(Need.ResourceAgents)]
     public async Task Everything_that_resource_agents_installs_describes_itself_well()
     {
         using var bench = new AgentBench();

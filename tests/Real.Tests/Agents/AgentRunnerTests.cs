@@ -20,6 +20,7 @@ public sealed class AgentRunnerTests : IDisposable
     }
 
     [Fact]
+    [Needs(Need.ResourceAgents)]
     public async Task The_dummy_of_resource_agents_is_started_seen_and_stopped()
     {
         const string dummy = "ocf:heartbeat:Dummy";
@@ -72,7 +73,7 @@ public sealed class AgentRunnerTests : IDisposable
     [Fact]
     public async Task A_hanging_agent_is_killed()
     {
-        Install("hang", "sleep 60");
+        Install("hang", "sleep 600");
         Assert.Equal(AgentOutcome.TimedOut, (await Run("ocf:test:hang", AgentAction.Start, timeout: 300)).Outcome);
     }
 
@@ -134,6 +135,7 @@ public sealed class AgentRunnerTests : IDisposable
 
     /// <summary>The exit codes of a status are those of the Linux Standard Base.</summary>
     [Fact]
+    [Needs(Need.Root)]
     public async Task RA8_An_init_script_is_an_agent_like_others()
     {
         var name = $"ocf-test-{Environment.ProcessId}";
@@ -214,7 +216,7 @@ public sealed class AgentRunnerTests : IDisposable
         var call = new AgentCall(
             1, ResourceOf(agent), action, TimeSpan.FromSeconds(interval), TimeSpan.FromMilliseconds(timeout));
         runner.Ask(0, call);
-        return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        return await answered.Task.WaitAsync(TimeSpan.FromMinutes(2));
     }
 
     private Resource ResourceOf(string agent)

@@ -4,6 +4,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>RI1, RI5: agents that a node has to survive, and what it makes of each.</summary>
+[Slow]
 public sealed class BadAgentTests : IDisposable
 {
     /// <summary>Lives as long as the folder of the test, so a runner that waited for it would time out.</summary>
@@ -28,16 +29,16 @@ public sealed class BadAgentTests : IDisposable
     {
         BadAgent[] agents =
         [
-            new("hangs", "sleep 60", AgentOutcome.TimedOut),
-            new("ignores-sigterm", "trap '' TERM; sleep 60", AgentOutcome.TimedOut),
+            new("hangs", "sleep 600", AgentOutcome.TimedOut),
+            new("ignores-sigterm", "trap '' TERM; sleep 600", AgentOutcome.TimedOut),
             new("stops-itself", "kill -STOP $$", AgentOutcome.TimedOut),
-            new("hangs-with-closed-output", "exec > /dev/null 2>&1; sleep 60", AgentOutcome.TimedOut),
+            new("hangs-with-closed-output", "exec > /dev/null 2>&1; sleep 600", AgentOutcome.TimedOut),
             new("ends-by-a-signal", "kill -SEGV $$", AgentOutcome.Broken),
             new("leaves-its-output-open", $"{Daemon} & exit 0", AgentOutcome.Exited, 0),
             new("leaves-a-daemon-in-another-session", $"setsid {Daemon} & exit 0", AgentOutcome.Exited, 0),
             new("prints-a-gigabyte", "head -c 1000000000 /dev/zero; exit 1", AgentOutcome.Exited, 1),
             new("complains-for-100-mb", "head -c 100000000 /dev/zero >&2; exit 1", AgentOutcome.Exited, 1),
-            new("hangs-with-100-children", "for i in $(seq 100); do sleep 60 & done; wait", AgentOutcome.TimedOut),
+            new("hangs-with-100-children", "for i in $(seq 100); do sleep 600 & done; wait", AgentOutcome.TimedOut),
             new("kills-its-process-group", "kill -KILL 0", AgentOutcome.Broken),
             new("removes-itself", "rm $0", AgentOutcome.Exited, 0),
             new("gives-no-text-as-its-reason", @"printf 'ocf-exit-reason:\377\0' >&2; exit 6", AgentOutcome.Exited, 6),
@@ -87,7 +88,7 @@ public sealed class BadAgentTests : IDisposable
     [InlineData("is-no-xml", "echo usage: start, stop", "it prints no XML")]
     [InlineData("is-cut", "echo '<resource-agent><version>'", "it prints no XML")]
     [InlineData("is-refused", "exit 3", "meta-data: exit code 3")]
-    [InlineData("hangs", "sleep 60", "meta-data: out of time, killed")]
+    [InlineData("hangs", "sleep 600", "meta-data: out of time, killed")]
     [InlineData("is-of-a-fence-agent", "echo '<fence-agent/>'", "it begins with <fence-agent>")]
     [InlineData("is-a-bomb", "echo '<!DOCTYPE r [<!ENTITY a \"&b;&b;\">]><r>&a;</r>'", "it prints no XML")]
     public async Task Meta_data_that_cannot_be_read_is_explained(string name, string body, string fault)
@@ -101,7 +102,7 @@ public sealed class BadAgentTests : IDisposable
     [Fact]
     public async Task The_test_of_an_agent_that_hangs_ends()
     {
-        _folder.Script("resource.d/test/hangs", "sleep 60");
+        _folder.Script("resource.d/test/hangs", "sleep 600");
         var agent = await _bench.DescribeAsync(new AgentName("test", "hangs"), Timeout);
         var rules = await ContractTest.RunAsync(
             _bench, agent, new TestedResource([]) { Timeout = Timeout }, _ => { }, default);
@@ -114,7 +115,7 @@ public sealed class BadAgentTests : IDisposable
         Environment.SetEnvironmentVariable("DOTNET_TEST_SECRET", "1");
         _folder.Script("resource.d/test/looks", "ls -l /proc/$$/fd; env; exit 0");
         var run = await _bench.RunAsync(
-            new AgentInvocation(new AgentName("test", "looks"), "r", "start", TimeSpan.FromSeconds(10)));
+            new AgentInvocation(new AgentName("test", "looks"), "r", "start", Patience.Limit));
         var lines = run.Output.Split('\n');
         var files = lines.Where(line => line.Contains(" -> ") && !line.Contains("pipe:")).ToArray();
         Assert.All(files, file => Assert.EndsWith("/looks", file));

@@ -1,16 +1,19 @@
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Hosting;
 using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Tests;
 
-/// <summary>RI1, RI5: agents with a user, limits and control groups. Needs root.</summary>
+/// <summary>RI1, RI5: agents with a user, limits and control groups.</summary>
+[Needs(Need.Root)]
 public sealed class ConfinedAgentTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly AgentBench _bench;
 
-    public ConfinedAgentTests() => _bench = new AgentBench(_folder.Path);
+    public ConfinedAgentTests() => _bench = new AgentBench(_folder.Path, _time);
 
     public void Dispose()
     {
@@ -41,16 +44,22 @@ public sealed class ConfinedAgentTests : IDisposable
     }
 
     [Fact]
+    [Needs(Need.Cgroups)]
     public async Task A_timeout_ends_the_daemons_of_its_action_and_a_stop_those_of_the_resource()
     {
-        var canMake = ActionCgroup.TryCreate(_folder.Path, "")?.OfResource.TryRemove() == true;
-        Assert.SkipUnless(canMake, "this machine gives the test no control groups");
-        _folder.Script("resource.d/test/agent", "setsid sleep 100 & printf $!; [ $1 != monitor ] || sleep 100");
+        var ready = _folder.At("ready");
+        _folder.Script(
+            "resource.d/test/agent",
+            $"setsid sleep 600 & printf $!; [ $1 != monitor ] || {{ : > {ready}; sleep 600; }}");
         var options = new ProcessOptions("", [], HasCgroup: true);
         var service = (await RunAsync("start", options)).Output;
         var group = File.ReadLines($"/proc/{service}/cgroup").Last().Split('/')[^2];
         Assert.True(Directory.Exists(Cgroup.Own?.Below(group).Folder));
-        var hung = await RunAsync("monitor", options, seconds: 3);
+        var hanging = RunAsync("monitor", options, seconds: 1);
+        await Patience.UntilAsync(() => File.Exists(ready), "the monitor has started its daemon");
+        _time.AutoAdvanceAmount = TimeSpan.FromMilliseconds(500);
+        var hung = await hanging;
+        _time.AutoAdvanceAmount = TimeSpan.Zero;
         Assert.Equal(AgentOutcome.TimedOut, hung.Outcome);
         await Patience.UntilGoneAsync(hung.Output);
         Assert.False(Patience.IsGone(service));

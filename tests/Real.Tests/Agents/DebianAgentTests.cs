@@ -8,7 +8,8 @@ namespace Ocf.Tests;
 /// RA1 to RA4: Debian's own agents, unmodified, under <c>ocf agent test</c>. Each has a machine of its own, made of
 /// namespaces. They need root and the packages that <c>./test</c> installs.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services)]
 public sealed class DebianAgentTests : IDisposable
 {
     private const string Network =

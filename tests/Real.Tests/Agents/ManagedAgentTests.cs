@@ -3,6 +3,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>RA8: the .NET agent of <c>tests/RoleFile</c> is held to the contract of all agents.</summary>
+[Slow]
 public sealed class ManagedAgentTests : IDisposable
 {
     private static readonly AgentName Name = new("sample", "RoleFile");

@@ -6,6 +6,7 @@ using Ocf.Resources;
 namespace Ocf.Tests;
 
 /// <summary>RA4: an instance is promoted by the score that its agent has set with <c>crm_attribute</c>.</summary>
+[Needs(Need.ResourceAgents)]
 public sealed class PromotionTests
 {
     [Fact]

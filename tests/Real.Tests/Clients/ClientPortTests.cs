@@ -21,7 +21,7 @@ public sealed class ClientPortTests
         await Task.Delay(50);
         Assert.False(waiting.IsCompleted);
         busy.IsCongested = false;
-        await waiting.WaitAsync(TimeSpan.FromSeconds(20));
+        await waiting.WaitAsync(TimeSpan.FromMinutes(2));
     }
 
     /// <summary>A heartbeat that waited behind all the calls of one user would come too late.</summary>

@@ -9,7 +9,7 @@ namespace Ocf.Tests;
 public sealed class ClusterTests : IDisposable
 {
     private readonly LocalNode _local = new();
-    private readonly CancellationTokenSource _patience = new(TimeSpan.FromSeconds(30));
+    private readonly CancellationTokenSource _patience = new(TimeSpan.FromMinutes(2));
 
     public void Dispose()
     {

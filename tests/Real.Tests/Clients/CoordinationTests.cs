@@ -133,7 +133,7 @@ public sealed class CoordinationTests : IDisposable
 
         using var script = new OcfProgram(
             "queue", "work", "q", "--socket", _local.Socket, "--", "/bin/sh", "-c", "echo $OCF_MESSAGE$OCF_ATTEMPT");
-        await Patience.UntilAsync(() => script.Output.Length >= 6, "the script has two messages", seconds: 90);
+        await Patience.UntilAsync(() => script.Output.Length >= 6, "the script has two messages");
         Assert.Equal(["b2", "c1"], script.Output.Split('\n')[..2].Order());
     }
 

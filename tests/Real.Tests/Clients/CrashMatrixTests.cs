@@ -5,6 +5,8 @@ namespace Ocf.Tests;
 /// node, in which everything that takes part is killed. Each victim dies at two moments, and each moment has a victim.
 /// </summary>
 [Collection(typeof(AloneCollection))]
+[Needs(Need.Databases)]
+[Slow]
 public sealed class CrashMatrixTests
 {
     /// <summary>TX4, TX5, TX7, TX12: all stores end in the same way, and nothing is left prepared.</summary>

@@ -8,6 +8,8 @@ using Ocf.Client;
 namespace Ocf.Tests;
 
 /// <summary>A real PostgreSQL and a real MariaDB as stores, over the providers that .NET programs use.</summary>
+[Needs(Need.Databases)]
+[Slow]
 public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     : IClassFixture<DatabaseStoreTests.Servers>, IDisposable
 {
@@ -38,6 +40,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
 
     /// <summary>The commit record is written, its fsync fails, and recovery finds the record.</summary>
     [Theory, InlineData("orders"), InlineData("stock")]
+    [Needs(Need.Compiler)]
     public async Task A_commit_whose_fsync_fails_is_not_called_a_rollback(string name)
     {
         await using var own = new Servers();
@@ -175,10 +178,11 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     public sealed class Servers : IAsyncLifetime
     {
         private readonly TemporaryFolder _folder = new();
-        private readonly DatabaseServer[] _servers;
+        private readonly DatabaseServer[] _servers = [];
 
         public Servers()
         {
+            if (!TestMachine.Has(Need.Databases)) return;
             File.SetUnixFileMode(_folder.Path, File.GetUnixFileMode(_folder.Path) | UnixFileMode.OtherExecute);
             _servers = [DatabaseServer.PostgreSql(_folder.At("orders")), DatabaseServer.MariaDb(_folder.At("stock"))];
         }
@@ -192,6 +196,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
 
         public async ValueTask InitializeAsync()
         {
+            if (_servers is []) return;
             await Task.WhenAll(_servers.Select(server => server.CreateAsync(default)));
             await using var connection = await PostgreSql.OpenConnectionAsync();
             await RunAsync(connection, $"""

@@ -5,6 +5,7 @@ using static Ocf.Tests.DocumentedProgram;
 namespace Ocf.Tests;
 
 /// <summary>The programs that the pages show, compiled as they stand there, beside a real node.</summary>
+[Slow]
 public sealed class DocumentedProgramTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -41,7 +42,7 @@ public sealed class DocumentedProgramTests : IDisposable
         });
         Assert.NotNull(program);
         string? line;
-        do line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        do line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(2));
         while (line != says && line is not null);
         Assert.Equal(says, line);
         program.Kill();
@@ -52,6 +53,7 @@ public sealed class DocumentedProgramTests : IDisposable
     [Theory]
     [InlineData("nogroup", "only")]
     [InlineData("", null)]
+    [Needs(Need.Root)]
     public async Task Of_another_user_needs_a_group_that_may_read(string group, string? says)
     {
         const UnixFileMode all = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
@@ -70,11 +72,11 @@ public sealed class DocumentedProgramTests : IDisposable
         });
         Assert.NotNull(program);
         string? line;
-        do line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        do line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(2));
         while (line == "no members");
         Assert.Equal(says, line);
         local.Change(new AccessOptions());
-        while (line == "only") line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        while (line == "only") line = await program.StandardOutput.ReadLineAsync().WaitAsync(TimeSpan.FromMinutes(2));
         program.Kill();
         await program.WaitForExitAsync();
         if (says is null) Assert.Contains("this user may not", await program.StandardError.ReadToEndAsync());

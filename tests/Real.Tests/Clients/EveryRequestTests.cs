@@ -9,6 +9,7 @@ using Ocf.Nodes;
 namespace Ocf.Tests;
 
 /// <summary>The rules for every request, on a real node.</summary>
+[Slow]
 public sealed class EveryRequestTests : EveryRequestRules, IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
@@ -17,7 +18,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
     protected override TimeSpan Now => Stopwatch.GetElapsedTime(0);
 
     /// <summary>The simulated node is held to a closer limit, because no busy machine delays it.</summary>
-    protected override TimeSpan Promptly => TimeSpan.FromSeconds(20);
+    protected override TimeSpan Promptly => TimeSpan.FromMinutes(2);
 
     public void Dispose()
     {
@@ -28,7 +29,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
     protected override async Task<IAskingProgram> ConnectAloneAsync()
     {
         // An address of the loopback that no other test binds.
-        _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1"));
+        _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1")) { HasRealClock = true };
         _three.Start(0);
         // Liveness begins when the first write of the node is durable, and loses the calls that come before.
         using (var early = await _local.ConnectWithAsync(ClientAccess.Administer, _three[0]))

@@ -4,6 +4,7 @@ using Ocf.Groups;
 namespace Ocf.Tests;
 
 /// <summary>An application has filled the replicated state of a real node.</summary>
+[Slow]
 public sealed class FullStateTests : ChangingCluster
 {
     [Fact]

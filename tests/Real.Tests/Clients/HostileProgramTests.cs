@@ -197,7 +197,7 @@ public sealed class HostileProgramTests : IDisposable
     {
         using var administrator = await ControlClient.ConnectAsync(_local.Socket, CancellationToken.None);
         Assert.NotNull(administrator);
-        var answer = await administrator.AskAsync(new ControlRequest("status")).WaitAsync(TimeSpan.FromSeconds(20));
+        var answer = await administrator.AskAsync(new ControlRequest("status")).WaitAsync(TimeSpan.FromMinutes(2));
         Assert.Equal("only", answer.Status?.Node);
     }
 }

@@ -5,6 +5,7 @@ using Ocf.Hosting;
 namespace Ocf.Tests;
 
 /// <summary>A process is killed (SIGKILL) in the middle of 1,000 requests, each of which publishes an event.</summary>
+[Slow]
 public sealed class KilledProcessTests : IDisposable
 {
     private const int Programs = 20;
@@ -52,7 +53,7 @@ public sealed class KilledProcessTests : IDisposable
                 if (i == RequestsOfEach - 10) await killed.Task;
             }
         })));
-        await Patience.UntilAsync(() => done.Count > 300, "300 requests are answered", seconds: 60);
+        await Patience.UntilAsync(() => done.Count > 300, "300 requests are answered");
         _node?.Kill();
         killed.SetResult();
         await StartAsync();
@@ -119,7 +120,7 @@ public sealed class KilledProcessTests : IDisposable
                   only: {address: 127.44.{{id / 250 % 250}}.{{id % 250 + 1}}}
                 properties: {fencing-enabled: false}
                 """);
-            using var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"));
+            using var made = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"));
         }
 
         _node?.Dispose();

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Client;
 using Ocf.Groups;
 
@@ -43,17 +44,19 @@ public sealed class LeaseTests : IDisposable
     [Fact]
     public async Task A_leader_that_renews_its_lease_stays()
     {
-        using var limit = new CancellationTokenSource(Limit);
-        // A machine that stalls ends a lease rightly, and the next attempt has a longer one.
-        for (var (lease, hasStayed) = (Short, false); !hasStayed; lease *= 2)
+        var (lease, leader, candidate) = (TimeSpan.FromSeconds(80), new CountingClock(), new CountingClock());
+        var terms = new LeaseTerms("e", lease);
+        var first = await new Cluster(_local.Socket) { Time = leader }.LeadAsync("e", lease);
+        var next = new Cluster(_local.Socket) { Time = candidate }.LeadAsync("e", lease);
+        for (var passed = TimeSpan.Zero; passed < 3 * lease; passed += terms.BetweenRenewals)
         {
-            var first = await Cluster.LeadAsync("e", lease, "", limit.Token);
-            var next = Cluster.LeadAsync("e", lease, "", limit.Token);
-            await Task.Delay(3 * lease, limit.Token);
-            hasStayed = !next.IsCompleted && !first.Lost.IsCancellationRequested;
-            await first.DisposeAsync();
-            await (await next).DisposeAsync();
+            await leader.RunOneRoundAsync(terms.BetweenRenewals);
+            await candidate.RunOneRoundAsync(terms.BetweenRenewals);
+            Assert.False(next.IsCompleted || first.Lost.IsCancellationRequested);
         }
+
+        await first.DisposeAsync();
+        await (await next.WaitAsync(Limit)).DisposeAsync();
     }
 
     [Fact]
@@ -73,5 +76,25 @@ public sealed class LeaseTests : IDisposable
         Assert.Equal("", ran.Error);
         Assert.Empty(await Cluster.State.ListAsync());
         await Assert.ThrowsAsync<RequestRefusedException>(() => Cluster.LeadAsync("e", TimeSpan.Zero));
+    }
+
+    private sealed class CountingClock : FakeTimeProvider
+    {
+        private int _timers;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            Interlocked.Increment(ref _timers);
+            return timer;
+        }
+
+        /// <summary>Wakes the client, which has done its work when it sets its next timer.</summary>
+        public Task RunOneRoundAsync(TimeSpan span)
+        {
+            var before = _timers;
+            Advance(span);
+            return Patience.UntilAsync(() => _timers > before, "the client waits again");
+        }
     }
 }

@@ -93,7 +93,7 @@ internal sealed class LocalNode : IDisposable
 /// <summary>A program that says whatever the test wants.</summary>
 internal sealed class RawClient(NetworkStream stream) : IAskingProgram
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     public bool IsReadable => stream.Socket.Poll(0, SelectMode.SelectRead);
 

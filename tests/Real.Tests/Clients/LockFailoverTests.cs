@@ -1,9 +1,9 @@
-using System.Diagnostics;
 using Ocf.Client;
 
 namespace Ocf.Tests;
 
 /// <summary>Three real nodes on this machine, each with a program that wants the same lock.</summary>
+[Slow]
 public sealed class LockFailoverTests : IDisposable
 {
     private static readonly string[] Names = ["a", "b", "c"];
@@ -30,7 +30,7 @@ public sealed class LockFailoverTests : IDisposable
         var next = Locks(0).AcquireAsync("a");
         await Task.Delay(500);
         Assert.False(next.IsCompleted);
-        await SignalAsync(1, "-STOP");
+        Signals.Send("STOP", $"{_nodes[1].Id}");
         await using var hold = await next.WaitAsync(TimeSpan.FromSeconds(60));
         Assert.True(File.Exists(_folder.At("b.off")), "the lock was granted before the node was off");
         Assert.True(hold.Token > frozen.Token);
@@ -48,11 +48,11 @@ public sealed class LockFailoverTests : IDisposable
         await using var oldLead = await On(1).LeadAsync("e", cancellation: limit.Token);
         var candidate = On(1).LeadAsync("e", cancellation: limit.Token);
 
-        await SignalAsync(1, "-STOP");
+        Signals.Send("STOP", $"{_nodes[1].Id}");
         await using var newLock = await Locks(0).AcquireAsync("a", cancellation: limit.Token);
         await using (var newLead = await On(2).LeadAsync("e", cancellation: limit.Token))
         {
-            await SignalAsync(1, "-CONT");
+            Signals.Send("CONT", $"{_nodes[1].Id}");
             foreach (var lost in (CancellationToken[])[oldLock.Lost, oldLead.Lost])
                 await Task.WhenAny(Task.Delay(Timeout.Infinite, lost)).WaitAsync(limit.Token);
             await using var afterRejoin = await Locks(1).AcquireAsync("b", cancellation: limit.Token);
@@ -70,12 +70,6 @@ public sealed class LockFailoverTests : IDisposable
 
     private ClusterLocks Locks(int node) => On(node).Locks;
 
-    private async Task SignalAsync(int node, string signal)
-    {
-        using var kill = Process.Start("/bin/kill", [signal, $"{_nodes[node].Id}"]);
-        await kill.WaitForExitAsync();
-    }
-
     private async Task StartAsync(string fencing)
     {
         var id = Environment.ProcessId;
@@ -83,7 +77,7 @@ public sealed class LockFailoverTests : IDisposable
         await File.WriteAllTextAsync(
             _folder.At("cluster.yaml"),
             $"name: locks\nkey-file: key\n{fencing}\nnodes:\n{string.Concat(nodes)}");
-        (await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"))).Dispose();
+        (await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"))).Dispose();
         _folder.Script("fence/fence_test", """
             cd "$(dirname "$0")/.."
             while IFS== read -r key value; do

@@ -6,6 +6,7 @@ namespace Ocf.Tests;
 /// LK25: system calls on two mounts, <c>a</c> and <c>b</c>. To the kernel these are unrelated file systems, as those of
 /// two nodes are, so only the cluster can make their locks exclude each other.
 /// </summary>
+[Needs(Need.Namespaces, Need.Fuse, Need.Python)]
 public sealed class LockMountTests : IDisposable
 {
     private const string Prelude = """
@@ -100,7 +101,6 @@ public sealed class LockMountTests : IDisposable
     /// <param name="script">Python. If it prints a line, the node crashes.</param>
     private async Task RunAsync(string script, params string[] options)
     {
-        Assert.SkipUnless(File.Exists("/dev/fuse") && Environment.IsPrivilegedProcess, "a mount needs FUSE and root");
         string[] command = ["lock", "mount", "--socket", _local.Socket, .. options];
         OcfProgram Mount(string name) => new([.. command, Directory.CreateDirectory(_folder.At(name)).FullName]);
         using OcfProgram a = Mount("a"), b = Mount("b");
@@ -122,7 +122,7 @@ public sealed class LockMountTests : IDisposable
         {
             a.Interrupt();
             b.Interrupt();
-            await Task.WhenAll(a.EndAsync(30), b.EndAsync(30));
+            await Task.WhenAll(a.EndAsync(90), b.EndAsync(90));
         }
 
         Assert.Empty(Directory.GetFileSystemEntries(_folder.At("a")));

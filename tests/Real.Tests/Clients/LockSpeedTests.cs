@@ -2,6 +2,8 @@ namespace Ocf.Tests;
 
 /// <summary>LK18, LK23: what a lock costs, beside PostgreSQL, and what a recovery does.</summary>
 [Collection(typeof(AloneCollection))]
+[Needs(Need.Databases)]
+[Slow]
 public sealed class LockSpeedTests
 {
     [Fact]

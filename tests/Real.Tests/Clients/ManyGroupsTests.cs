@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using Ocf.Client;
-using Ocf.Real;
 
 namespace Ocf.Tests;
 
 /// <summary>GM10: the stated numbers of groups and members, on real nodes and through their local socket.</summary>
+[Slow]
 public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
 {
     private const int Groups = 10_000;
@@ -14,21 +14,20 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
 
     private Cluster Other => new(Folder.At("b.sock"));
 
+    /// <summary><c>GroupLimitTests</c> shows on a simulated clock that they cause no packets.</summary>
     [Fact]
     public async Task Ten_thousand_idle_groups_of_a_dotnet_program_cost_little()
     {
         await StartAsync("a b", Text("a b", "web", network: 190) + "timing: {token: 10s}\n");
         var cluster = new Cluster(Socket);
         await (await JoinAsync(cluster, 0)).DisposeAsync();
-        var (idle, before) = (await CountPacketsAsync(), (A: MemoryOf("a"), B: MemoryOf("b")));
+        var before = (A: MemoryOf("a"), B: MemoryOf("b"));
         var places = new List<Group>();
         foreach (var some in Enumerable.Range(0, Groups).Chunk(100))
             places.AddRange(await Task.WhenAll(some.Select(number => JoinAsync(cluster, number))));
         await UntilAsync(Groups);
-        var (packets, grown) = (await CountPacketsAsync(), (A: MemoryOf("a") - before.A, B: MemoryOf("b") - before.B));
-        output.WriteLine($"packets in two seconds: {idle}, then {packets}; more bytes on each node: {grown}");
-        // A few heartbeats may fall into one count and not into the other. The simulated nodes are counted exactly.
-        Assert.InRange(packets, 0, idle + 10);
+        var grown = (A: MemoryOf("a") - before.A, B: MemoryOf("b") - before.B);
+        output.WriteLine($"more bytes on each node: {grown}");
         Assert.InRange(Math.Max(grown.A, grown.B), long.MinValue, 40_000_000);
         await Task.WhenAll(places.Select(place => place.DisposeAsync().AsTask()));
         await UntilAsync(groups: 0);
@@ -72,21 +71,5 @@ public sealed class ManyGroupsTests(ITestOutputHelper output) : ChangingCluster
     {
         using var process = Process.GetProcessById(Nodes[node].Id);
         return process.WorkingSet64;
-    }
-
-    private async Task<long> CountPacketsAsync()
-    {
-        await Task.Delay(500); // The last acknowledgements.
-        var before = await CountAllPacketsAsync();
-        await Task.Delay(2000);
-        return await CountAllPacketsAsync() - before;
-    }
-
-    private async Task<long> CountAllPacketsAsync()
-    {
-        using var client = await ControlClient.ConnectAsync(Socket, default);
-        Assert.NotNull(client);
-        var counters = (await client.WatchAsync(default).FirstAsync()).Counters;
-        return counters.PacketsSent + counters.PacketsReceived;
     }
 }

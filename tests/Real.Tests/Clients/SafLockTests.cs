@@ -22,7 +22,7 @@ public sealed class SafLockTests : IDisposable
         Assert.Equal(SafLockStatus.NotQueued, (await other.LockAsync(Exclusive, SafLockFlags.NoQueue)).Status);
         var writing = other.LockAsync(Exclusive);
         Assert.Equal(SafLockStatus.DuplicateExclusive, (await other.LockAsync(Exclusive)).Status);
-        foreach (var _ in readers) Assert.True(await told.WaitAsync(TimeSpan.FromSeconds(30)));
+        foreach (var _ in readers) Assert.True(await told.WaitAsync(TimeSpan.FromMinutes(2)));
         foreach (var reader in readers) await reader.DisposeAsync();
         await (await writing).DisposeAsync();
         Assert.Equal((SafLockStatus.Granted, 0), ((await other.LockAsync(Exclusive)).Status, told.CurrentCount));

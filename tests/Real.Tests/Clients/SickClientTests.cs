@@ -12,6 +12,7 @@ namespace Ocf.Tests;
 /// nodes. With <c>OCF_FIGURES=1</c> the delays of the others are measured in a lab, for
 /// <c>reports/sick-clients.md</c>.
 /// </summary>
+[Slow]
 public sealed class SickClientTests : ChangingCluster
 {
     private const int Rate = 2000;
@@ -39,7 +40,7 @@ public sealed class SickClientTests : ChangingCluster
         killed.Kill();
         await PhaseAsync("a member is killed with SIGKILL", 20);
         await UntilGroupHasAsync(3);
-        using (var signal = Process.Start("/bin/kill", ["-STOP", $"{stopped.Id}"])) await signal.WaitForExitAsync();
+        Signals.Send("STOP", $"{stopped.Id}");
         await PhaseAsync("a member is stopped with SIGSTOP", 60);
         stopped.Kill();
         await UntilGroupHasAsync(2);

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Client;
 using Ocf.Groups;
 
@@ -10,6 +11,7 @@ public sealed class StateWaitTests : IDisposable
     private static readonly TimeSpan StateTimeout = TimeSpan.FromSeconds(5);
     private static readonly GroupOptions Keeping = new() { State = () => new byte[] { 7 } };
 
+    private readonly FakeTimeProvider _time = new();
     private readonly LocalNode _local = new LocalNode().Start();
 
     private Cluster Cluster => new(_local.Socket);
@@ -24,10 +26,14 @@ public sealed class StateWaitTests : IDisposable
         await using var donor = await JoinFirstAsync();
         var options = Keeping with
         {
-            StateTimeout = StateTimeout, Handler = hasHandler ? (_, _) => { } : null,
+            StateTimeout = StateTimeout, Time = _time, Handler = hasHandler ? (_, _) => { } : null,
         };
         await using var joiner = await Cluster.JoinAsync("g", options);
-        var refused = await RefusalOf(joiner);
+        await joiner.SendAsync("is in");
+        await joiner.SendAsync("has asked the donor");
+        var refusal = RefusalOf(joiner);
+        while (await Task.WhenAny(refusal, Task.Delay(10)) != refusal) _time.Advance(StateTimeout);
+        var refused = await refusal;
         Assert.Equal(RefusalReason.TryAgain, refused.Reason);
         Assert.Contains($"{donor.Own?.Id} on {donor.Own?.Node} has not given the state for", refused.Message);
         var gone = donor.ReadAsync().OfType<GroupMembers>().SelectMany(members => members.Gone);
@@ -53,9 +59,11 @@ public sealed class StateWaitTests : IDisposable
     public async Task A_member_that_has_got_the_state_stays_beyond_the_timeout()
     {
         await using var donor = await JoinFirstAsync(Keeping with { Handler = (_, _) => { } });
-        await using var joiner = await Cluster.JoinAsync("g", Keeping with { StateTimeout = StateTimeout });
+        await using var joiner = await Cluster.JoinAsync(
+            "g", Keeping with { StateTimeout = StateTimeout, Time = _time });
         await joiner.ReadAsync().OfType<GroupState>().FirstAsync().AsTask().WaitAsync(Patience);
-        await Task.Delay(StateTimeout * 1.2);
+        await joiner.SendAsync("has the state");
+        _time.Advance(StateTimeout * 2);
         await joiner.SendAsync("still a member");
     }
 

@@ -4,6 +4,7 @@ using Ocf.Groups;
 namespace Ocf.Tests;
 
 /// <summary>A party has the nodes fenced that are late at its barrier.</summary>
+[Slow]
 public sealed class StragglerTests : ChangingCluster
 {
     /// <summary>BA5. Both cases share one cluster, because its start takes most of the time.</summary>

@@ -3,6 +3,7 @@ using Ocf.Client;
 namespace Ocf.Tests;
 
 /// <summary>Programs on each of three real nodes, which are processes of their own.</summary>
+[Slow]
 public sealed class ThreeNodeProgramTests : ChangingCluster
 {
     private static readonly string[] Names = ["a", "b", "c"];

@@ -14,6 +14,8 @@ namespace Ocf.Tests;
 /// and a network switch, all on the loopback. They need the packages that <c>./test</c> installs. With
 /// <c>OCF_FIGURES=1</c> each device is also measured for the simulator.
 /// </summary>
+[Needs(Need.FenceAgents)]
+[Slow]
 public sealed class DebianFenceAgentTests : IDisposable
 {
     private static readonly IPAddress Address = IPAddress.Loopback;
@@ -54,6 +56,7 @@ public sealed class DebianFenceAgentTests : IDisposable
     }
 
     [Fact]
+    [Needs(Need.Namespaces, Need.NetworkTools)]
     public async Task Fence_kdump_confirms_a_node_whose_crash_kernel_reports()
     {
         var agent = _folder.Script("fence_kdump", $"""
@@ -100,6 +103,7 @@ public sealed class DebianFenceAgentTests : IDisposable
 
     /// <summary>FE1: the switch is a network namespace with an SNMP agent, and its port is a real interface.</summary>
     [Fact]
+    [Needs(Need.Namespaces, Need.NetworkTools)]
     public async Task Fence_ifmib_shuts_the_port_of_a_network_switch()
     {
         File.WriteAllText(_folder.At("snmpd.conf"), "rwcommunity private\n");
@@ -117,9 +121,8 @@ public sealed class DebianFenceAgentTests : IDisposable
 
     private async Task AssertSwitches(FencingDevice device, Func<bool> isOn)
     {
-        // The device has only just been started.
-        for (var i = 0; i < 20 && (await Ask(device, PowerAction.Check)).Outcome != PowerOutcome.On; i++)
-            await Task.Delay(250);
+        await Patience.UntilAsync(
+            async () => (await Ask(device, PowerAction.Check)).Outcome == PowerOutcome.On, "the device has started");
         Assert.Equal(PowerOutcome.Off, (await Ask(device, PowerAction.Off)).Outcome);
         Assert.False(isOn());
         Assert.Equal(PowerOutcome.Off, (await Ask(device, PowerAction.Status)).Outcome);

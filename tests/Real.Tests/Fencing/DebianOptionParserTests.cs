@@ -12,6 +12,7 @@ namespace Ocf.Tests;
 /// Debian's option parser reads our input for every installed fence agent as it is meant. No agent is run: options and
 /// actions come from the manual pages, which are generated from the meta-data, and the parser has no network.
 /// </summary>
+[Needs(Need.Namespaces, Need.FenceAgents)]
 public sealed class DebianOptionParserTests
 {
     private static readonly KeyValuePair<string, string>[] Mistakes =

@@ -3,6 +3,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>FE14: the modes of <c>ocf fence device test</c>, with a switch whose plugs end processes.</summary>
+[Slow]
 public sealed class DeviceTestCommandTests : ChangingCluster
 {
     private readonly string _text = Text("a b c", "web", network: 110).Replace(

@@ -12,7 +12,7 @@ public sealed class FenceRunnerTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
     private readonly ChildRunner _children = new();
-    private TimeSpan _timeout = TimeSpan.FromSeconds(15);
+    private TimeSpan _timeout = TimeSpan.FromSeconds(90);
 
     public void Dispose()
     {
@@ -48,7 +48,7 @@ public sealed class FenceRunnerTests : IDisposable
     public async Task No_answer_in_time_is_unknown_never_off()
     {
         _timeout = TimeSpan.FromSeconds(1);
-        Assert.Equal(PowerOutcome.Unknown, (await Ask(PowerAction.Off, "sleep 60")).Outcome);
+        Assert.Equal(PowerOutcome.Unknown, (await Ask(PowerAction.Off, "sleep 600")).Outcome);
     }
 
     [Fact]
@@ -66,7 +66,7 @@ public sealed class FenceRunnerTests : IDisposable
     /// <summary>FE11: a file that cannot reset the machine must not pass for its watchdog.</summary>
     [Theory]
     [InlineData("/nowhere/watchdog", "Could not find")]
-    [InlineData("/dev/null", "it cannot be set to 15 s")]
+    [InlineData("/dev/null", "it cannot be set to 90 s")]
     public async Task What_is_no_watchdog_is_refused(string file, string why)
     {
         var reply = await AskAgent(PowerAction.KeepOn, FencingDevice.WatchdogAgent, ("device", file));
@@ -120,6 +120,6 @@ public sealed class FenceRunnerTests : IDisposable
         var answered = new TaskCompletionSource<PowerReply>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var runner = new FenceRunner(default, cluster, _children, (_, reply) => answered.SetResult(reply));
         runner.Ask(0, new PowerCall(1, cluster.Fencing[0], new NodeId(1), action, _timeout));
-        return await answered.Task.WaitAsync(TimeSpan.FromSeconds(20));
+        return await answered.Task.WaitAsync(TimeSpan.FromMinutes(2));
     }
 }

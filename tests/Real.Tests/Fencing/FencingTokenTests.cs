@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Ocf.Tests;
 
 /// <summary>
@@ -7,6 +5,7 @@ namespace Ocf.Tests;
 /// <c>OCF_FREEZE=60</c> keeps the first node frozen for so many seconds.
 /// </summary>
 [Collection(typeof(AloneCollection))]
+[Slow]
 public sealed class FencingTokenTests : IDisposable
 {
     private static readonly string[] Names = ["a", "b", "c"];
@@ -23,7 +22,7 @@ public sealed class FencingTokenTests : IDisposable
         // An agent that was at work may yet begin a writer.
         while (Left() is { Length: > 0 } left)
             foreach (var process in left)
-                Signal("KILL", process);
+                Signals.Send("KILL", process);
         _folder.Dispose();
     }
 
@@ -38,14 +37,14 @@ public sealed class FencingTokenTests : IDisposable
             "the resource writes", 60);
         var old = Accepted()[^1];
         var writer = File.ReadAllText(_folder.At("a.writer")).Trim();
-        Signal("STOP", $"-{writer}");
+        Signals.Send("STOP", $"-{writer}");
         var frozen = Task.Delay(Freeze, TestContext.Current.CancellationToken);
-        Signal("STOP", $"{_nodes[0].Id}");
+        Signals.Send("STOP", $"{_nodes[0].Id}");
         await Patience.UntilAsync(() => Accepted()[^1] > old, "another node writes", 60);
         await frozen;
-        Signal("CONT", $"-{writer}");
+        Signals.Send("CONT", $"-{writer}");
         await Patience.UntilAsync(() => Lines("refused").Length > 0, "the old writer is refused");
-        Signal("CONT", $"{_nodes[0].Id}");
+        Signals.Send("CONT", $"{_nodes[0].Id}");
         Assert.All(Lines("refused"), token => Assert.Equal($"{old}", token));
         using var late = await OcfProgram.RunAsync(
             60, "fence", "storage", "ask", _folder.At("storage"), "deny", "writer", $"{old}", "b");
@@ -68,12 +67,6 @@ public sealed class FencingTokenTests : IDisposable
     private string[] Lines(string file) =>
         File.Exists(_folder.At(file)) ? File.ReadAllText(_folder.At(file)).Split('\n')[..^1] : [];
 
-    private static void Signal(string signal, string process)
-    {
-        using var kill = Process.Start("/bin/kill", [$"-{signal}", "--", process]);
-        kill.WaitForExit();
-    }
-
     private async Task StartAsync()
     {
         var id = Environment.ProcessId;
@@ -84,7 +77,7 @@ public sealed class FencingTokenTests : IDisposable
             "name: tokens\nkey-file: key\nfencing: [{id: pdu, agent: fence_liar}]\n"
             + "resources: [{id: writer, agent: \"ocf:test:writer\", prefer: {a: 100}}]\n"
             + $"nodes:\n{string.Concat(nodes)}");
-        (await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"))).Dispose();
+        (await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"))).Dispose();
         _folder.Script("fence/fence_liar", $$"""
             while IFS== read -r key value; do
                 case $key in

@@ -7,7 +7,8 @@ namespace Ocf.Tests;
 /// FE11: the watchdog of a machine, which is a virtual one with a kernel of its own. Needs the packages that
 /// <c>./test</c> installs.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Root, Need.Qemu)]
 public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -38,7 +39,7 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
     /// <returns>What the machine has printed until it ended.</returns>
     private async Task<string> RunAsync(string script, string device, params string[] more)
     {
-        using (var key = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("cluster.key")))
+        using (var key = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("cluster.key")))
             Assert.Equal(0, await key.EndAsync(0));
         await File.WriteAllTextAsync(_folder.At("cluster.yaml"), $$$"""
             ocf: 1

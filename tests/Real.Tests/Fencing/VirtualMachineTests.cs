@@ -4,6 +4,7 @@ namespace Ocf.Tests;
 /// What needs a kernel of its own. The emulation takes minutes, so these tests run with <c>-explicit on</c> only.
 /// </summary>
 [Trait("run", "on-request")]
+[Needs(Need.Root, Need.Qemu)]
 public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
 {
     private static readonly string Runtime = Environment.GetEnvironmentVariable("DOTNET_ROOT") ?? "/usr/share/dotnet";

@@ -6,7 +6,8 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>CF10: each node takes other addresses up at a moment of its own.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Ipv6)]
 public sealed class AddressChangeTests
 {
     /// <summary>The first change is to IPv6. The last goes back to addresses at which the nodes listen still.</summary>
@@ -23,10 +24,10 @@ public sealed class AddressChangeTests
             {
                 var node = cluster[i];
                 node.Take(node.Configuration, node.Network.PrepareFor(new EndPoints([endPoints])));
-                await Task.Delay(node.Configuration.Timing.Token * tokens);
+                await cluster.PassAsync(node.Configuration.Timing.Token * tokens);
             }
 
-        await Patience.UntilAsync(
+        await cluster.UntilAsync(
             () => !IPGlobalProperties.GetIPGlobalProperties().GetActiveUdpListeners().Intersect(second).Any(),
             "the former addresses are free");
         await cluster.AgreeOnAsync(0, 1, 2);

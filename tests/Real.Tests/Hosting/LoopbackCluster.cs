@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Text;
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
@@ -9,8 +10,12 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>Nodes of one cluster in this process, with real sockets on the loopback and real files.</summary>
+/// <remarks>Their clock moves only while a test waits here, so a stalled machine makes no node look silent.</remarks>
 internal sealed class LoopbackCluster : IDisposable
 {
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(10);
+
+    private readonly FakeTimeProvider _time = new();
     private readonly TemporaryFolder _folder = new();
     private readonly ClusterConfiguration _configuration;
     private readonly RealNode?[] _nodes;
@@ -42,6 +47,9 @@ internal sealed class LoopbackCluster : IDisposable
 
     public RealNode this[int node] => _nodes[node] ?? throw new InvalidOperationException($"n{node} is not running");
 
+    /// <summary>For a test that waits elsewhere.</summary>
+    public bool HasRealClock { get; init; }
+
     /// <summary>The log of all nodes.</summary>
     public MemoryStream Log { get; } = new();
 
@@ -52,7 +60,10 @@ internal sealed class LoopbackCluster : IDisposable
     public void Start(int node, byte key = 3, Func<ClusterConfiguration, ClusterConfiguration>? change = null)
     {
         var secret = ClusterKey.FromSecret(Enumerable.Repeat(key, 32).ToArray(), "loopback");
-        var place = new RealNodePlace(_folder.At($"n{node}"), new EndPoints(Networks), secret);
+        var place = new RealNodePlace(_folder.At($"n{node}"), new EndPoints(Networks), secret)
+        {
+            Time = HasRealClock ? TimeProvider.System : _time,
+        };
         var configuration = change?.Invoke(_configuration) ?? _configuration;
         var log = new NodeLog(Stream.Synchronized(Log), LogFormat.Text, $"n{node}");
         var started = new RealNode(configuration, new NodeId((byte)node), place, new NodeEvents(configuration, log));
@@ -81,7 +92,7 @@ internal sealed class LoopbackCluster : IDisposable
     {
         var wanted = members.Aggregate(NodeSet.Empty, (set, node) => set + new NodeId((byte)node));
         var seen = "";
-        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began).TotalSeconds < 20;)
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience.Limit;)
         {
             var views = new List<View?>();
             foreach (var node in _nodes)
@@ -89,7 +100,7 @@ internal sealed class LoopbackCluster : IDisposable
                     views.Add(await node.AskAsync(stack => stack.Of<Membership>().View));
             seen = string.Join(", ", views);
             if (views[0] is { } first && first.Nodes == wanted && views.All(view => view?.Id == first.Id)) return first;
-            await Task.Delay(10);
+            await PassAsync(Step);
         }
 
         throw new Xunit.Sdk.XunitException($"no common view of {wanted}: {seen}");
@@ -99,16 +110,37 @@ internal sealed class LoopbackCluster : IDisposable
     public async Task HearAsync(int node, string stranger)
     {
         var seen = "";
-        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began).TotalSeconds < 20;)
+        for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience.Limit;)
         {
             var status = await this[node].AskAsync(stack => new StatusWriter(this[node]).Take(stack, false));
             seen = string.Join('\n', status.Strangers) + "\n" + Encoding.UTF8.GetString(Log.ToArray());
             if (status.Strangers.Any(text => text.Contains(stranger)) && seen.Contains($" n{node} error: ")) return;
-            await Task.Delay(10);
+            await PassAsync(Step);
         }
 
         throw new Xunit.Sdk.XunitException($"n{node} does not say '{stranger}': {seen}");
     }
+
+    /// <summary>Every node has a turn after each step of the clock.</summary>
+    public async Task PassAsync(TimeSpan span)
+    {
+        for (; span > TimeSpan.Zero; span -= Step)
+        {
+            _time.Advance(Step);
+            foreach (var node in _nodes.OfType<RealNode>()) await node.AskAsync(_ => true).WaitAsync(Patience.Limit);
+            await Task.Delay(Step); // Disks and handshakes take real time.
+        }
+    }
+
+    public Task UntilAsync(Func<bool> condition, string what) => UntilAsync(() => Task.FromResult(condition()), what);
+
+    public Task UntilAsync(Func<Task<bool>> condition, string what) => Patience.UntilAsync(
+        async () =>
+        {
+            await PassAsync(5 * Step);
+            return await condition();
+        },
+        what);
 
     public void Dispose()
     {

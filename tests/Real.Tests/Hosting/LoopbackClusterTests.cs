@@ -13,6 +13,7 @@ public sealed class LoopbackClusterTests
     [InlineData("::1")]
     public async Task Three_nodes_agree_on_a_view_and_on_the_next_ones(string address)
     {
+        if (address == "::1") TestMachine.Require(Need.Ipv6);
         using var cluster = new LoopbackCluster(3, IPAddress.Parse(address));
         cluster.StartAll();
         var first = await cluster.AgreeOnAsync(0, 1, 2);

@@ -8,6 +8,7 @@ namespace Ocf.Tests;
 /// What threads hand over to a node's thread arrives, whatever the order in which they come: Microsoft Coyote decides
 /// it, step by step. That it would find a lost wake-up is proved by two that are planted.
 /// </summary>
+[Slow]
 public sealed class MailboxTests
 {
     private const uint Schedules = 80;

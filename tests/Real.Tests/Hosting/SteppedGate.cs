@@ -21,7 +21,7 @@ internal enum GateDefect
 /// </summary>
 internal sealed class SteppedGate(Func<int, int> choose, GateDefect defect = GateDefect.None) : IGate
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly List<Stepped> _threads = [];
     private readonly SemaphoreSlim _back = new(0);

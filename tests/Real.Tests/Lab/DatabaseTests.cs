@@ -5,6 +5,8 @@ namespace Ocf.Tests;
 /// the packages that <c>./test</c> installs. <c>OCF_FAILOVERS=50</c> has the primary fail so often.
 /// </summary>
 [Collection(typeof(AloneCollection))]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services, Need.Databases)]
+[Slow]
 public sealed class DatabaseTests(ITestOutputHelper output) : IDisposable
 {
     private const int UsualFailovers = 2;

@@ -8,6 +8,8 @@ namespace Ocf.Tests;
 /// namespaces. Needs root, and the packages that <c>./test</c> installs.
 /// </summary>
 [Collection(typeof(AloneCollection))]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services, Need.Databases)]
+[Slow]
 public sealed partial class DebianClusterTests(ITestOutputHelper output) : IDisposable
 {
     private const int Promised = 30;

@@ -4,7 +4,8 @@ namespace Ocf.Tests;
 /// A file system, a database and an address fail over after faults of five kinds, on three machines made of namespaces.
 /// Needs root. <c>OCF_FAILOVERS</c> gives the length of the series.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services)]
 public sealed class FailoverSeriesTests(ITestOutputHelper output) : IDisposable
 {
     private static readonly string Kept = Path.GetFullPath(Beside.Me("../../../artifacts/failover-series"));

@@ -1,7 +1,8 @@
 namespace Ocf.Tests;
 
 /// <summary>The commands of operators do on real nodes what the same scenario claims in the simulator.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
 public sealed class LabOperatorTests(ITestOutputHelper output)
 {
     [Theory]

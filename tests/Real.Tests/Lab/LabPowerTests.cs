@@ -6,6 +6,8 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>A machine of the lab gets power whatever else the kernel is busy with. Needs root.</summary>
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+[Slow]
 public sealed class LabPowerTests
 {
     /// <summary>The kernel's list of children has gaps while processes end, so it cannot say which is new.</summary>

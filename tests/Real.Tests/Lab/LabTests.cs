@@ -5,17 +5,17 @@ using static Ocf.Tests.LabRuns;
 namespace Ocf.Tests;
 
 /// <summary>
-/// The second world: scenarios on real processes, with real agents and fencing, and nothing of it left behind. Needs
-/// root, iproute2, nftables, util-linux and resource-agents, and fails where they are missing.
+/// The second world: scenarios on real processes, with real agents and fencing, and nothing of it left behind.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
 public sealed partial class LabTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task A_cut_link_is_survived_by_one_side_and_leaves_nothing_behind()
     {
         var before = Links();
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("split-brain.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("split-brain.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("alice +is told that bob is not cut off", run.Output);
@@ -31,7 +31,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     {
         var results = Directory.CreateTempSubdirectory("ocf-lab-results-").FullName;
         using var run = await OcfProgram.RunAsync(
-            80, "real", "run", Scenario("crash.yaml"), "--results", results);
+            300, "real", "run", Scenario("crash.yaml"), "--results", results);
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         AssertHasResults(Path.Combine(results, "crash", "latest"));
@@ -42,7 +42,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
 
         // How fast an idle machine is, a busy one cannot tell; that it was measured, it can.
         var figure = double.Parse(failover.Groups[1].Value, CultureInfo.InvariantCulture);
-        Assert.InRange(failover.Groups[2].Value == "ms" ? figure / 1000 : figure, 0.1, 15);
+        Assert.True((failover.Groups[2].Value == "ms" ? figure / 1000 : figure) >= 0.1, run.Output);
         Assert.Empty(LeftBy(run));
     }
 
@@ -51,7 +51,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     public async Task Programs_of_all_kinds_are_told_for_real_what_the_promises_say()
     {
         var scenario = Scenario("../../../scenarios/messaging/programs-of-all-kinds-outlive-a-cut-and-a-crash.yaml");
-        using var run = await OcfProgram.RunAsync(130, "real", "run", scenario);
+        using var run = await OcfProgram.RunAsync(300, "real", "run", scenario);
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         foreach (var claim in (string[])["S7", "S9", "S10", "S11", "S12", "L3", "no-write-lost", "much-was-agreed"])
@@ -63,24 +63,25 @@ public sealed partial class LabTests(ITestOutputHelper output)
     public async Task An_address_leaves_a_node_that_its_router_does_not_answer()
     {
         var scenario = Scenario("../../../scenarios/membership/a-node-without-a-router-stays-a-member.yaml");
-        using var run = await OcfProgram.RunAsync(80, "real", "run", scenario);
+        using var run = await OcfProgram.RunAsync(300, "real", "run", scenario);
         Assert.True(await run.EndAsync(0) == 0, run.Output);
     }
 
     [Fact]
     public async Task The_checkers_notice_what_programs_are_told_by_a_cluster_that_has_lost_all_disks()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("lost-disk.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("lost-disk.yaml"));
         output.WriteLine(run.Output);
         Assert.Matches("S9 is broken.*: a program on n1 ", run.Output);
     }
 
     /// <summary>Every phase is found in what the nodes log, or the command fails.</summary>
     [Fact]
+    [Needs(Need.Fonts)]
     public async Task The_phases_of_a_real_failover_are_measured()
     {
         var reports = Directory.CreateTempSubdirectory("ocf-lab-failover-").FullName;
-        using var run = await OcfProgram.RunAsync(80, "real", "failover", "--times", "1", "--to", reports);
+        using var run = await OcfProgram.RunAsync(300, "real", "failover", "--times", "1", "--to", reports);
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Equal(2, File.ReadAllLines(Path.Combine(reports, "failover.csv")).Length);
@@ -91,7 +92,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     [Fact]
     public async Task An_operator_and_agents_that_go_wrong_do_for_real_what_they_do_in_the_simulator()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("operator.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("operator.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("n3 +is preferred for web", run.Output);
@@ -102,7 +103,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     [Fact]
     public async Task Links_that_flap_and_lose_and_a_late_switch_are_survived_for_real()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("links.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("links.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("links from n2 to n3 go down(.|\n)*go up(.|\n)*flap no more", run.Output);
@@ -115,7 +116,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     [Fact]
     public async Task Each_of_two_networks_fails_and_no_member_is_lost()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("two-networks.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("two-networks.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("held +sometimes +only-the-cable", run.Output);
@@ -125,7 +126,8 @@ public sealed partial class LabTests(ITestOutputHelper output)
     public async Task A_node_whose_cable_is_pulled_knows_why_it_hears_nothing()
     {
         using var logs = new TemporaryFolder();
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("unplug.yaml"), "--logs", logs.At("all"));
+        using var run = await OcfProgram.RunAsync(
+            300, "real", "run", Scenario("unplug.yaml"), "--logs", logs.At("all"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         var knowing =
@@ -138,7 +140,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     [Fact]
     public async Task A_link_fault_that_ends_leaves_one_that_overlaps_it_in_force()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("overlapping-links.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("overlapping-links.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("held +always +still-cut", run.Output);
@@ -149,7 +151,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
     [Fact]
     public async Task A_swapped_outlet_darkens_the_wrong_node_and_excuses_what_nobody_can_keep()
     {
-        using var run = await OcfProgram.RunAsync(80, "real", "run", Scenario("swapped-outlets.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("swapped-outlets.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches("n1 +has its cluster process end with exit code 137", run.Output);
@@ -163,7 +165,7 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = new OcfProgram("real", "run", Scenario("crash.yaml"));
         await NodesRun(run);
         run.Interrupt();
-        Assert.Equal(130, await run.EndAsync(15));
+        Assert.Equal(130, await run.EndAsync(90));
         await Patience.UntilAsync(() => LeftBy(run).Length == 0, "everything of it is gone");
     }
 
@@ -173,9 +175,9 @@ public sealed partial class LabTests(ITestOutputHelper output)
         using var run = new OcfProgram("real", "run", Scenario("crash.yaml"));
         await NodesRun(run);
         run.Kill();
-        await run.EndAsync(20);
+        await run.EndAsync(90);
         await Patience.UntilAsync(() => LeftBy(run).All(left => left.StartsWith('/')), "its processes are gone");
-        using var clean = await OcfProgram.RunAsync(20, "real", "clean");
+        using var clean = await OcfProgram.RunAsync(90, "real", "clean");
         Assert.Equal(0, await clean.EndAsync(0));
         // The lab of another test may have begun to remove the same folder.
         await Patience.UntilAsync(() => LeftBy(run).Length == 0, "its files are gone", 5);

@@ -4,6 +4,8 @@ namespace Ocf.Tests;
 /// FE2, FE3, FE5 on real nodes: each fault of the fence devices, on the first level or on both, with quorum or without.
 /// <c>OCF_TRUTH_TABLE=1</c> runs all rows, which takes minutes.
 /// </summary>
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+[Slow]
 public sealed class LabTruthTableTests
 {
     private const string Recovered =

@@ -3,14 +3,15 @@ using static Ocf.Tests.LabRuns;
 namespace Ocf.Tests;
 
 /// <summary>A rolling upgrade in a lab. Needs what <see cref="LabTests"/> need.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Git, Need.History)]
 public sealed class LabUpgradeTests(ITestOutputHelper output)
 {
     [Fact]
     public async Task Nodes_of_an_earlier_release_are_upgraded_one_by_one_while_machines_crash()
     {
         await Releases.BuildEarlierAsync();
-        using var run = await OcfProgram.RunAsync(170, "real", "run", Scenario("upgrade.yaml"));
+        using var run = await OcfProgram.RunAsync(300, "real", "run", Scenario("upgrade.yaml"));
         output.WriteLine(run.Output);
         Assert.Equal(0, await run.EndAsync(0));
         foreach (var node in (string[])["n1", "n2", "n3"])

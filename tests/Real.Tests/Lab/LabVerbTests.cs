@@ -5,7 +5,7 @@ using Ocf.Sim.Tests;
 namespace Ocf.Tests;
 
 /// <summary>The examples of all verbs, which the simulator carries out too, are done and undone for real.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
 public sealed class LabVerbTests(ITestOutputHelper output)
 {
     /// <summary>
@@ -20,6 +20,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
     ];
 
     [Fact]
+    [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
     public async Task The_lab_does_every_verb_or_says_why_not()
     {
         var steps = new List<string>();
@@ -57,6 +58,7 @@ public sealed class LabVerbTests(ITestOutputHelper output)
     [InlineData("sim", "at: 0s, rolling: {each: [{wait: {until: fenced(n1)}}]}", "rolling")]
     public async Task A_run_whose_steps_are_not_done_at_its_limit_is_undecided(string world, string step, string verb)
     {
+        if (world == "real") TestMachine.Require(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents);
         using var folder = new TemporaryFolder();
         var scenario = VerbExamples.Scenario([step]).Replace("limit: 4m", "limit: 3s");
         await File.WriteAllTextAsync(folder.At("stuck.yaml"), scenario);

@@ -4,7 +4,8 @@ namespace Ocf.Tests;
 /// The samples with PostgreSQL as they are, after the preparation of <c>docs/POSTGRESQL.md</c>, with Debian's resource
 /// agents and fence agents. Needs root, and the packages that <c>./test</c> installs.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents, Need.Services, Need.Databases)]
 public sealed class PostgreSqlSampleTests(ITestOutputHelper output)
 {
     [Theory]

@@ -28,6 +28,7 @@ public sealed class SampleClusterTests
     }
 
     [Theory, MemberData(nameof(Samples))]
+    [Needs(Need.ResourceAgents)]
     public void Debians_agents_get_their_required_parameters(string sample) => Assert.Empty(
         from resource in Read(sample).Resources
         where resource.Agent.StartsWith("ocf:heartbeat:")

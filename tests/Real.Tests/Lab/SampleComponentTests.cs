@@ -5,11 +5,13 @@ namespace Ocf.Tests;
 /// checker, metric, facts, workload, verb, status and story. One scenario runs it in both worlds, as a plug-in of the
 /// program that is deployed.
 /// </summary>
+[Slow]
 public sealed class SampleComponentTests(ITestOutputHelper output)
 {
     [Theory, InlineData("sim"), InlineData("real")]
     public async Task A_component_from_outside_runs_and_is_judged(string world)
     {
+        if (world == "real") TestMachine.Require(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents);
         using var plugins = new SamplePlugins("ViewCount", "view-count", "sample");
         var scenario = Path.Combine(plugins.Folder, "sample.yaml");
         await File.WriteAllTextAsync(scenario, $$"""

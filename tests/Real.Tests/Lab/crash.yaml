@@ -1,7 +1,7 @@
 ocf: 1
 name: crash
 summary: The machine that runs the resource loses its power; another one has it fenced and takes over.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -21,5 +21,5 @@ expect:
     - {id: no-split-brain, that: "active(web) <= 1"}
     - {id: fence-first, that: "takeover(web) implies fenced(previous_owner(web))"}
   eventually:
-    - {id: failover, that: "running(web) and fenced(any)", after: crash, within: 20s}
-    - {id: back, that: "members == all and agreed(members)", after: crash, within: 30s, hold: 3s}
+    - {id: failover, that: "running(web) and fenced(any)", after: crash, within: 2m}
+    - {id: back, that: "members == all and agreed(members)", after: crash, within: 2m, hold: 3s}

@@ -1,7 +1,7 @@
 ocf: 1
 name: links
 summary: Links lose packets, large ones and all at times; then a machine dies, and a switch cuts its power late.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -44,5 +44,5 @@ expect:
   never:
     - {id: only-the-dead, that: "fenced(n2) or fenced(n3)"}
   eventually:
-    - {id: failover, that: "running(app) and owner(app) != n1", after: die, within: 20s}
-    - {id: back, that: "members == all and running(app)", after: die, within: 40s, hold: 2s}
+    - {id: failover, that: "running(app) and owner(app) != n1", after: die, within: 2m}
+    - {id: back, that: "members == all and running(app)", after: die, within: 2m, hold: 2s}

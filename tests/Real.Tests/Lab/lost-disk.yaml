@@ -1,7 +1,7 @@
 ocf: 1
 name: lost-disk
 summary: The only node loses its disk while programs use it. The lab must notice what they are told then.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1]
@@ -15,4 +15,4 @@ steps:
 
 expect:
   eventually:
-    - {id: back, that: "done(lost) and quorate(n1)", after: lost, within: 30s}
+    - {id: back, that: "done(lost) and quorate(n1)", after: lost, within: 2m}

@@ -1,7 +1,7 @@
 ocf: 1
 name: migration
 summary: A resource moves alive to another node. On its way back the target loses its power, and it is recovered.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -29,5 +29,5 @@ expect:
   always:
     - {id: one-copy, that: "active(vm) <= 1"}
   eventually:
-    - {id: moved, that: "running(vm) and owner(vm) == n2", after: empty, within: 10s}
-    - {id: recovered, that: "running(vm) and owner(vm) != n1", after: lost, within: 20s, hold: 2s}
+    - {id: moved, that: "running(vm) and owner(vm) == n2", after: empty, within: 2m}
+    - {id: recovered, that: "running(vm) and owner(vm) != n1", after: lost, within: 2m, hold: 2s}

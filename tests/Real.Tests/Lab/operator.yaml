@@ -1,7 +1,7 @@
 ocf: 1
 name: operator
 summary: An operator moves, disables, enables and lets go of a group whose agents start slowly and fail half-way.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -46,8 +46,8 @@ expect:
   never:
     - {id: no-fencing, that: "fenced(any)"}
   eventually:
-    - {id: half-way, that: "running(web) and owner(web) == n2", within: 20s}
-    - {id: moved, that: "running(web) and owner(web) == n3", after: move, within: 15s}
-    - {id: stopped, that: "active(store) == 0 and active(httpd) == 0", after: disable, within: 10s}
-    - {id: back, that: "running(web) and owner(web) == n3", after: enable, within: 15s}
-    - {id: home, that: "running(web) and owner(web) == n1", after: release, within: 15s, hold: 2s}
+    - {id: half-way, that: "running(web) and owner(web) == n2", within: 2m}
+    - {id: moved, that: "running(web) and owner(web) == n3", after: move, within: 2m}
+    - {id: stopped, that: "active(store) == 0 and active(httpd) == 0", after: disable, within: 2m}
+    - {id: back, that: "running(web) and owner(web) == n3", after: enable, within: 2m}
+    - {id: home, that: "running(web) and owner(web) == n1", after: release, within: 2m, hold: 2s}

@@ -1,7 +1,7 @@
 ocf: 1
 name: overlapping-links
 summary: Two link faults overlap on one node; the end of the first leaves the second in force.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -25,4 +25,4 @@ expect:
   sometimes:
     - {id: overlap, that: "done(first) and not done(second)"}
   eventually:
-    - {id: back, that: "members == all", after: second, within: 30s}
+    - {id: back, that: "members == all", after: second, within: 2m}

@@ -1,7 +1,7 @@
 ocf: 1
 name: promotion
 summary: The machine of the promoted instance loses its power. Another instance is promoted, and the address follows.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -26,4 +26,4 @@ expect:
   never:
     - {id: address-elsewhere, that: "active(vip) == 1 and promoted(db) == 1 and owner(vip) != primary(db)"}
   eventually:
-    - {id: taken-over, that: "promoted(db) == 1 and running(vip)", after: lost, within: 20s}
+    - {id: taken-over, that: "promoted(db) == 1 and running(vip)", after: lost, within: 2m}

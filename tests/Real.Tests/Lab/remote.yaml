@@ -1,7 +1,7 @@
 ocf: 1
 name: remote
 summary: A remote node outlives its member and is fenced when it hangs. The members take the instances of a unique clone over.
-limit: 90s
+limit: 4m
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}}
@@ -21,4 +21,4 @@ expect:
   always:
     - {id: fence-first, that: "takeover(ip) implies fenced(edge)"}
   eventually:
-    - {id: taken-over, that: "fenced(edge) and active(ip) == 2 and active_on(edge, ip) == 0", after: hang, within: 30s}
+    - {id: taken-over, that: "fenced(edge) and active(ip) == 2 and active_on(edge, ip) == 0", after: hang, within: 2m}

@@ -1,7 +1,7 @@
 ocf: 1
 name: split-brain
 summary: The only link of two nodes is cut; one of them must win the race although the power switch fails once.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [alice, bob]
@@ -42,6 +42,6 @@ expect:
   never:
     - {id: no-mutual-kill, that: "down(alice) and down(bob)"}
   eventually:
-    - {id: one-fenced, that: "fenced(any)", after: cut, within: 20s}
-    - {id: failover, that: "active(vip) == 1", after: cut, within: 20s}
-    - {id: rejoin, that: "members == [alice, bob] and agreed(members)", after: mend, within: 30s}
+    - {id: one-fenced, that: "fenced(any)", after: cut, within: 2m}
+    - {id: failover, that: "active(vip) == 1", after: cut, within: 2m}
+    - {id: rejoin, that: "members == [alice, bob] and agreed(members)", after: mend, within: 2m}

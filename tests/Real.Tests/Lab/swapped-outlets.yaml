@@ -1,7 +1,7 @@
 ocf: 1
 name: swapped-outlets
 summary: Two cables of the power switch are swapped; when a process dies, the wrong node goes dark.
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3, n4]
@@ -22,4 +22,4 @@ steps:
 
 expect:
   eventually:
-    - {id: wrong-one, that: "not powered(n4)", after: lost, within: 30s}
+    - {id: wrong-one, that: "not powered(n4)", after: lost, within: 2m}

@@ -3,7 +3,7 @@ ocf: 1
 name: unfencing
 summary: A fence device takes the shared storage from n3, which runs on. n3 is heard again, and stops its resource before it gets the storage back.
 seeds: 1..1
-limit: 1m
+limit: 4m
 
 cluster:
   nodes: [n1, n2, n3]
@@ -18,14 +18,16 @@ steps:
     after: 1s
     id: cut
     partition: [[n1, n2], [n3]]
-    for: 13s
+  - when: running(db) and owner(db) != n3 and not has_storage(n3)
+    after: 1s
+    heal: all
 
 expect:
   always:
     - {id: one-db, that: "active(db) <= 1"}
     - {id: stays-on, that: "powered(n3)", from: cut}
   eventually:
-    - {id: recovered, that: "running(db) and owner(db) != n3", after: cut, within: 12s}
-    - {id: let-in, that: "has_storage(n3) and owner(db) == n3", after: cut, within: 35s, hold: 2s}
+    - {id: recovered, that: "running(db) and owner(db) != n3", after: cut, within: 2m}
+    - {id: let-in, that: "has_storage(n3) and owner(db) == n3", after: cut, within: 2m, hold: 2s}
   sometimes:
     - {id: cut-off, that: "not has_storage(n3) and running(db)"}

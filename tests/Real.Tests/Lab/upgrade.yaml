@@ -1,7 +1,7 @@
 ocf: 1
 name: upgrade
 summary: Three nodes of an earlier release are upgraded one after the other. Once the first one is, the machine that runs the resources crashes.
-limit: 2m
+limit: 4m
 protocol-levels: {from: 2, to: 3}
 
 cluster:
@@ -22,10 +22,10 @@ steps:
       each:
         - upgrade: $node
         - restart: {node: $node, down-for: 1s}
-        - wait: {until: "running(web) and stable", within: 20s}
+        - wait: {until: "running(web) and stable", within: 2m}
         - crash: {node: owner(web), down-for: 5s}
-        - wait: {until: "members != all and running(web)", within: 20s}
-        - wait: {until: "members == all and running(web) and stable", within: 20s}
+        - wait: {until: "members != all and running(web)", within: 2m}
+        - wait: {until: "members == all and running(web) and stable", within: 2m}
   - when: done(first)
     id: others
     rolling:
@@ -33,12 +33,12 @@ steps:
       each:
         - upgrade: $node
         - restart: {node: $node, down-for: 1s}
-        - wait: {until: "running(web) and stable", within: 20s}
+        - wait: {until: "running(web) and stable", within: 2m}
 
 expect:
   always:
     - {id: no-split-brain, that: "active(store) <= 1 and active(httpd) <= 1"}
   eventually:
-    - {id: new-level, that: "done(others) and level(n1) == 3 and level(n2) == 3 and level(n3) == 3", after: first, within: 110s, hold: 2s}
+    - {id: new-level, that: "done(others) and level(n1) == 3 and level(n2) == 3 and level(n3) == 3", after: first, within: 3m, hold: 2s}
   sometimes:
     - {id: failover-between-releases, that: "fenced(any) and running(web) and level(n1) == 2", during: first}

@@ -23,7 +23,7 @@ public sealed class PacketTrainTests
         PathsOf(network).Sockets[0].Socket.SetRawSocketOption(socketLevel, noChecksums, BitConverter.GetBytes(1));
         using var poller = new Poller();
         network.Start(poller);
-        Assert.NotEmpty((await peer.ReceiveAsync().WaitAsync(TimeSpan.FromSeconds(20))).Buffer);
+        Assert.NotEmpty((await peer.ReceiveAsync().WaitAsync(TimeSpan.FromMinutes(2))).Buffer);
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_paths")]

@@ -16,6 +16,7 @@ public sealed class SeveralNetworksTests
     private static readonly IPEndPoint Absent = new(IPAddress.Parse("192.0.2.1"), 5415);
 
     [Fact]
+    [Needs(Need.Ipv6)]
     public async Task A_network_is_added_and_the_first_one_is_removed_while_the_nodes_run()
     {
         using var cluster = new LoopbackCluster(3, IPAddress.Loopback);
@@ -23,11 +24,11 @@ public sealed class SeveralNetworksTests
         await cluster.AgreeOnAsync(0, 1, 2);
         var (first, second) = (cluster.Networks[0], LoopbackCluster.FreeEndPoints(3, IPAddress.IPv6Loopback));
         await TakeAsync(["old", "new"], new EndPoints(first, second));
-        await Task.Delay(cluster[0].Configuration.Timing.Token * 1.5);
-        await Patience.UntilAsync(async () => await ImpairedAsync(cluster[0]) == 0, "both networks are well");
+        await cluster.PassAsync(cluster[0].Configuration.Timing.Token * 1.5);
+        await cluster.UntilAsync(async () => await ImpairedAsync(cluster[0]) == 0, "both networks are well");
         await TakeAsync([], new EndPoints([second]));
 
-        await Patience.UntilAsync(
+        await cluster.UntilAsync(
             () => !IPGlobalProperties.GetIPGlobalProperties().GetActiveUdpListeners().Intersect(first).Any(),
             "the addresses of the removed network are free");
         await cluster.AgreeOnAsync(0, 1, 2);
@@ -39,7 +40,7 @@ public sealed class SeveralNetworksTests
             {
                 var node = cluster[i];
                 node.Take(node.Configuration with { Networks = names }, node.Network.PrepareFor(endPoints));
-                await Task.Delay(node.Configuration.Timing.Token / 5);
+                await cluster.PassAsync(node.Configuration.Timing.Token / 5);
             }
         }
     }
@@ -55,12 +56,12 @@ public sealed class SeveralNetworksTests
         var hints = 0;
         cluster[0].Network.FoundClosed += _ => Interlocked.Increment(ref hints);
 
-        await Patience.UntilAsync(
+        await cluster.UntilAsync(
             () => LogOf(cluster).Contains("n1: alive: it misses packets of this node on the network net1"),
             "the sender is told of the bad network");
         Assert.Equal(0, hints);
         cluster.Crash(1);
-        await Patience.UntilAsync(() => hints > 0, "the closed port is a hint");
+        await cluster.UntilAsync(() => hints > 0, "the closed port is a hint");
     }
 
     [Fact]

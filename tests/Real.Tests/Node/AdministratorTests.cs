@@ -4,6 +4,7 @@ using Ocf.Client;
 namespace Ocf.Tests;
 
 /// <summary>RM7: an administrator changes what the cluster runs with commands, each in one place.</summary>
+[Slow]
 public sealed class AdministratorTests : ChangingCluster
 {
     /// <summary>Another one than that of the tests that run at the same time.</summary>
@@ -11,6 +12,7 @@ public sealed class AdministratorTests : ChangingCluster
 
     /// <summary>All commands of the pages that need a cluster, in their order.</summary>
     [Fact]
+    [Needs(Need.ResourceAgents)]
     public async Task The_commands_of_the_pages_do_as_they_say()
     {
         await StartAsync("alice bob");
@@ -28,15 +30,16 @@ public sealed class AdministratorTests : ChangingCluster
 
     /// <summary>RM15.</summary>
     [Fact]
+    [Needs(Need.ResourceAgents)]
     public async Task The_cluster_says_why_a_resource_moved_and_what_a_lost_node_would_mean()
     {
         await StartAsync("alice bob");
         await RunAsync("resource", "move", "web", "bob");
         await RunAsync("node", "standby", "bob");
         await RunAsync("node", "unstandby", "bob");
-        var failed = await FirstAnswerAsync("simulate", "-L", "--node-fail", "bob", "--socket", Socket);
+        var failed = await RunAsync("simulate", "-L", "--node-fail", "bob");
         Assert.Matches("(?s)Fencing bob.*web: Started alice", failed);
-        var later = await FirstAnswerAsync("simulate", "-L", "--node-down", "alice", "--over-time", "--socket", Socket);
+        var later = await RunAsync("simulate", "-L", "--node-down", "alice", "--over-time");
         Assert.EndsWith("* web: Started bob, never down\n", later);
         var foreseen = await TryAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");
         Assert.Contains("start vip on alice\n", foreseen);
@@ -128,24 +131,28 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("Started alice (unmanaged)");
         File.Delete(Folder.At("alice/running-web"));
         await RunAsync("resource", "update", "web", "meta", "maintenance=");
-        for (var tries = 0; Count("start", "web") < 2; tries++, await Task.Delay(100)) Assert.InRange(tries, 0, 900);
+        await Patience.UntilAsync(() => Count("start", "web") >= 2, "web is started again");
     }
 
     [Fact]
     public async Task A_shell_completes_the_names_of_the_cluster()
     {
         await StartAsync("alice");
+        Cli.ClusterNames.Patience = Patience.Limit;
         foreach (var typed in (string[])
             ["resource delete @ web", "resource trace @ web", "constraint add @ order web", "fence @ alice",
                 "node attribute @ --node alice"])
         {
             // The last letter is missing.
             var line = $"ocf {typed[..^1].Replace("@", $"--socket {Socket}")}";
-            Assert.Contains(typed.Split(' ')[^1], (await FirstAnswerAsync("completion", "--of", line)).Split('\n'));
+            var offered = new StringWriter();
+            await Cli.CommandLine.RunAsync(["completion", "--of", line], new Cli.Terminal(offered, TextWriter.Null));
+            Assert.Contains(typed.Split(' ')[^1], offered.ToString().Split('\n'));
         }
     }
 
     [Fact]
+    [Needs(Need.ResourceAgents)]
     public async Task What_is_wrong_changes_nothing()
     {
         await StartAsync("alice");
@@ -241,19 +248,7 @@ public sealed class AdministratorTests : ChangingCluster
         await base.StartAsync(nodes, Text(nodes, "web", Network).Replace("prefer: {a: 100}, ", ""));
     }
 
-    private Task<string> TryAsync(params string[] command) =>
-        FirstAnswerAsync([.. command, "--dry-run", "--socket", Socket]);
-
-    /// <summary>These commands give up when a node needs more than a second, as it may on a busy machine.</summary>
-    private static async Task<string> FirstAnswerAsync(params string[] arguments)
-    {
-        for (var tries = 1;; tries++)
-        {
-            using var program = await OcfProgram.RunAsync(90, arguments);
-            if (program.Error == "" && program.Output.Trim() != "") return program.Output;
-            Assert.True(tries < 20, $"{program}");
-        }
-    }
+    private Task<string> TryAsync(params string[] command) => RunAsync([.. command, "--dry-run"]);
 
     private async Task RefusesAsync(int code, string why, string command)
     {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Ocf.Client;
 using Ocf.Real;
 
@@ -44,7 +45,7 @@ public abstract class ChangingCluster : IDisposable
     {
         // The nodes also ask it whether it is well.
         Folder.Script("fence/fence_test", $"grep -qx action=off && echo fenced >> {Folder.At("fenced")}\nexit 0");
-        (await OcfProgram.RunAsync(20, "node", "keygen", Folder.At("key"))).Dispose();
+        (await OcfProgram.RunAsync(90, "node", "keygen", Folder.At("key"))).Dispose();
         foreach (var node in nodes.Split(' '))
         {
             await StartNodeAsync(node, text);
@@ -98,7 +99,7 @@ public abstract class ChangingCluster : IDisposable
     private protected async Task LeaveAsync(string node)
     {
         await RunAsync("node", "leave", node);
-        Assert.Equal(0, await Nodes[node].EndAsync(30));
+        Assert.Equal(0, await Nodes[node].EndAsync(90));
     }
 
     private protected async Task<string> RunAsync(params string[] arguments)
@@ -142,9 +143,9 @@ public abstract class ChangingCluster : IDisposable
     private protected async Task UntilStatusSaysAsync(string text)
     {
         var seen = "";
-        for (var tries = 0; tries < 60; tries++)
+        for (var waited = Stopwatch.StartNew(); waited.Elapsed < Patience.Limit;)
         {
-            using var status = await OcfProgram.RunAsync(20, "status", "--socket", Socket);
+            using var status = await OcfProgram.RunAsync(90, "status", "--socket", Socket);
             seen = status.ToString();
             if (seen.Contains(text)) return;
             await Task.Delay(500);

@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 /// <summary>
 /// CF4, CF9 and CF10: an administrator changes the configuration of a running cluster with <c>ocf config</c>.
 /// </summary>
-[Long]
+[Slow(BeginsFirst = true)]
 public sealed class ConfigurationChangeTests : ChangingCluster
 {
     [Fact]

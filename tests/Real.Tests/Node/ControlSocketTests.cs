@@ -79,7 +79,7 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task A_watcher_hears_of_the_view()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var client = await ControlClient.ConnectAsync(Path, CancellationToken.None);
         Assert.NotNull(client);
         await foreach (var status in client.WatchAsync(patience.Token))
@@ -120,7 +120,7 @@ public sealed class ControlSocketTests : IDisposable
     [Fact]
     public async Task A_client_waits_while_the_node_has_not_let_in_those_before()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         using var busy = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
         busy.Bind(new UnixDomainSocketEndPoint(Path + ".busy"));
         busy.Listen(1);
@@ -144,7 +144,7 @@ public sealed class ControlSocketTests : IDisposable
     {
         using var client = await ControlClient.ConnectAsync(Path, CancellationToken.None);
         Assert.NotNull(client);
-        return await client.AskAsync(request).WaitAsync(TimeSpan.FromSeconds(20));
+        return await client.AskAsync(request).WaitAsync(TimeSpan.FromMinutes(2));
     }
 
     private async Task<string> Say(string text)
@@ -155,7 +155,7 @@ public sealed class ControlSocketTests : IDisposable
         try
         {
             await socket.SendAsync(Encoding.UTF8.GetBytes(text));
-            var count = await socket.ReceiveAsync(buffer).WaitAsync(TimeSpan.FromSeconds(20));
+            var count = await socket.ReceiveAsync(buffer).WaitAsync(TimeSpan.FromMinutes(2));
             return Encoding.UTF8.GetString(buffer, 0, count);
         }
         catch (SocketException)

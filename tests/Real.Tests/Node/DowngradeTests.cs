@@ -3,6 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Tests;
 
 /// <summary>An earlier release starts on the store of today's.</summary>
+[Slow]
+[Needs(Need.Git, Need.History)]
 public sealed class DowngradeTests : IDisposable
 {
     private static readonly string Risen = $"the cluster is at protocol level {ProtocolLevel.Newest}";
@@ -19,12 +21,12 @@ public sealed class DowngradeTests : IDisposable
         {
             await SaysAsync(newer, Risen);
             newer.Interrupt();
-            Assert.Equal(0, await newer.EndAsync(20));
+            Assert.Equal(0, await newer.EndAsync(90));
         }
 
         var before = Contents();
         using var older = Start(earlier);
-        Assert.Equal(74, await older.EndAsync(20));
+        Assert.Equal(74, await older.EndAsync(90));
         Assert.Matches("run the newer release again|it was written by a newer one, run that", older.Error);
         Assert.Equal(before, Contents());
     }
@@ -76,7 +78,7 @@ public sealed class DowngradeTests : IDisposable
         await File.WriteAllTextAsync(
             _folder.At("cluster.yaml"),
             $"name: few\nkey-file: key\nnodes:\n{string.Concat(lines)}properties: {{fencing-enabled: false}}\n");
-        using var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"));
+        using var made = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"));
         return release.Program;
     }
 

@@ -4,6 +4,7 @@ namespace Ocf.Tests;
 /// A node in a container is often process 1 there. On a terminal the runtime then collects every child that ends, in a
 /// race with the node.
 /// </summary>
+[Needs(Need.Namespaces)]
 public sealed class FirstProcessTests : IDisposable
 {
     private const int Resources = 30;
@@ -35,7 +36,7 @@ public sealed class FirstProcessTests : IDisposable
             resources:
             {{string.Concat(resources)}}
             """);
-        using var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key"));
+        using var made = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key"));
         var program = Path.Combine(AppContext.BaseDirectory, "ocf");
         using var node = new OcfProgram(
             "/usr/bin/script", new DirectoryInfo(_folder.Path), "--quiet", "--command",

@@ -17,7 +17,7 @@ public sealed class KilledNodeTests : IDisposable
                 monitor) echo "monitor $$" >> {log}; [ -e {_folder.At("state")} ] || exit 7 ;;
                 start)
                     echo "begins $$" >> {log}
-                    [ "$(grep -c begins {log})" = 2 ] || sleep 60
+                    [ "$(grep -c begins {log})" = 2 ] || sleep 600
                     touch {_folder.At("state")}
                     echo "ends $$" >> {log}
                     ;;
@@ -37,7 +37,7 @@ public sealed class KilledNodeTests : IDisposable
             resources:
               - {id: slow, agent: "ocf:test:slow", start-timeout: 20s}
             """);
-        using (var made = await OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key")))
+        using (var made = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key")))
             Assert.True(made.HasExited, made.ToString());
         string[] Begun() => [.. File.ReadAllLines(log).Where(line => line.StartsWith("begins "))];
 

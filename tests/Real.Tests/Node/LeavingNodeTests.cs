@@ -5,6 +5,7 @@ using Ocf.Nodes;
 namespace Ocf.Tests;
 
 /// <summary>MB8, MB9: programs, such as that of docs/MEMBERSHIP.md, are asked before real nodes leave.</summary>
+[Slow]
 public sealed class LeavingNodeTests : ChangingCluster
 {
     [Fact]
@@ -28,7 +29,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         Assert.Equal(0, Count("stop", "web"));
         File.Delete(backup);
         foreach (var each in (OcfProgram[])[onA, onB, forced, .. Nodes.Values])
-            Assert.True(await each.EndAsync(30) == 0, $"{each}");
+            Assert.True(await each.EndAsync(90) == 0, $"{each}");
         Assert.Equal("Staying\nStart\nCompleted\n", onA.Output);
         Assert.Equal("Staying\nValidate\nAborted\nStart\nCompleted\n", onB.Output);
 
@@ -48,7 +49,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         Assert.Contains("the program 'replica' on a objects: it lags", refused.Error);
 
         using var locked = await OcfProgram.RunAsync(60, "node", "lock", "--socket", Folder.At("c.sock"));
-        Assert.Equal(("lock: done\n", 0), (locked.Output, await Nodes["c"].EndAsync(30)));
+        Assert.Equal(("lock: done\n", 0), (locked.Output, await Nodes["c"].EndAsync(90)));
         await watching.WaitAsync(TimeSpan.FromMinutes(1));
         Assert.Equal([" Staying", "c Validate", "c Aborted", "c Start", "c Completed"], steps);
 
@@ -88,7 +89,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         using var second = await OcfProgram.RunAsync(
             60, "node", "leave", "--force", "--timeout", "1", "--socket", Socket);
         Assert.Contains("leave: not known to be done: ", second.Error);
-        Assert.Equal((0, 0), (await first.EndAsync(30), await Nodes["a"].EndAsync(30)));
+        Assert.Equal((0, 0), (await first.EndAsync(90), await Nodes["a"].EndAsync(90)));
         Assert.Contains("this node waits no longer for the program 'backup'", Nodes["a"].Error);
     }
 }

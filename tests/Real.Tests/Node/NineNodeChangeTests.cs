@@ -4,6 +4,7 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>CF10 in a large lab. Five changes of nine nodes take minutes, so it runs on request.</summary>
+[Needs(Need.Namespaces, Need.NetworkTools)]
 public sealed class NineNodeChangeTests : ChangingCluster
 {
     private const string Nine = "a b c d e f g h i";

@@ -30,7 +30,7 @@ public sealed class NodeStartTests : IDisposable
                 params: {state: "{{state}}"}
               - {id: gone, agent: "ocf:test:absent"}
             """);
-        using var made = OcfProgram.RunAsync(20, "node", "keygen", _folder.At("key")).Result;
+        using var made = OcfProgram.RunAsync(90, "node", "keygen", _folder.At("key")).Result;
     }
 
     public void Dispose() => _folder.Dispose();
@@ -42,7 +42,7 @@ public sealed class NodeStartTests : IDisposable
         await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the resource is started");
         Assert.False(node.HasExited, node.ToString());
         Assert.True(File.Exists(_folder.At("data/journal")));
-        using var status = await OcfProgram.RunAsync(20, "status", "--socket", _folder.At("control.sock"));
+        using var status = await OcfProgram.RunAsync(90, "status", "--socket", _folder.At("control.sock"));
         Assert.Contains("still\t(ocf:test:still):\t Start", status.Output);
     }
 
@@ -57,7 +57,7 @@ public sealed class NodeStartTests : IDisposable
         foreach (var format in new[] { "text", "json", "xml", "oneline" })
         {
             using var status = await OcfProgram.RunAsync(
-                20, "status", "-o", format, "--socket", _folder.At("control.sock"));
+                90, "status", "-o", format, "--socket", _folder.At("control.sock"));
             Assert.Contains(sentence, status.Output);
         }
     }
@@ -72,7 +72,7 @@ public sealed class NodeStartTests : IDisposable
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
         const string sentence = "resource agent ocf:test:absent, of gone: there is no parameter 'fil'";
         await Patience.UntilAsync(() => node.Error.Contains(sentence) || node.HasExited, "it is told");
-        using var status = await OcfProgram.RunAsync(20, "status", "--socket", _folder.At("control.sock"));
+        using var status = await OcfProgram.RunAsync(90, "status", "--socket", _folder.At("control.sock"));
         Assert.Contains(sentence, status.Output);
     }
 
@@ -107,7 +107,7 @@ public sealed class NodeStartTests : IDisposable
     {
         Directory.CreateDirectory(_folder.At("data/" + file));
         using var node = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
-        Assert.Contains(await node.EndAsync(20), new[] { 74, 78 });
+        Assert.Contains(await node.EndAsync(90), new[] { 74, 78 });
         Assert.Contains(words, node.Error);
         Assert.Contains(_folder.At("data"), node.Error);
     }
@@ -115,7 +115,7 @@ public sealed class NodeStartTests : IDisposable
     [Fact]
     public async Task A_folder_in_the_place_of_the_cluster_file_is_named()
     {
-        using var node = await OcfProgram.RunAsync(20, "node", "run", "--config", _folder.Path);
+        using var node = await OcfProgram.RunAsync(90, "node", "run", "--config", _folder.Path);
         Assert.Contains($"{_folder.Path}: this is a directory, not a cluster file", node.Error);
     }
 
@@ -123,7 +123,7 @@ public sealed class NodeStartTests : IDisposable
     public async Task A_cluster_file_whose_key_is_missing_is_good_with_a_warning()
     {
         File.Delete(_folder.At("key"));
-        using var check = await OcfProgram.RunAsync(20, "sim", "validate", _folder.At("cluster.yaml"));
+        using var check = await OcfProgram.RunAsync(90, "sim", "validate", _folder.At("cluster.yaml"));
         Assert.Contains("1 good, 0 bad", check.Output);
         Assert.Contains($"there is no key file; make one with: ocf node keygen {_folder.At("key")}", check.Error);
     }
@@ -141,7 +141,7 @@ public sealed class NodeStartTests : IDisposable
                 () => node.HasExited || (File.Exists(journal) && new FileInfo(journal).Length > 40), "the first start");
         File.WriteAllText(file, text.Replace("former", "newcomer"));
         using var again = Start(_folder.At("data"), _folder.At("control.sock"), _folder.At("ocf"));
-        Assert.Equal(74, await again.EndAsync(20));
+        Assert.Equal(74, await again.EndAsync(90));
         Assert.Contains("number 7 was that of node former and is now that of newcomer", again.Error);
     }
 
@@ -149,11 +149,12 @@ public sealed class NodeStartTests : IDisposable
     public async Task A_socket_with_too_long_a_path_is_refused_with_the_limit()
     {
         using var node = Start(_folder.At("data"), _folder.At(new string('s', 120)), _folder.At("ocf"));
-        Assert.Equal(78, await node.EndAsync(20));
+        Assert.Equal(78, await node.EndAsync(90));
         Assert.Contains("a socket's path has at most 107 bytes", node.Error);
     }
 
     [Fact]
+    [Needs(Need.Namespaces)]
     public async Task A_full_disk_is_told_as_such()
     {
         var disk = Directory.CreateDirectory(_folder.At("disk")).FullName;
@@ -162,7 +163,7 @@ public sealed class NodeStartTests : IDisposable
         {
             await File.WriteAllBytesAsync(Path.Combine(disk, "ballast"), new byte[64 << 10]);
             using var node = Start(disk, _folder.At("control.sock"), _folder.At("ocf"));
-            Assert.Equal(74, await node.EndAsync(20));
+            Assert.Equal(74, await node.EndAsync(90));
             Assert.Contains("space", node.Error);
             Assert.Contains(disk, node.Error);
         }

@@ -7,6 +7,8 @@ namespace Ocf.Tests;
 /// <summary>
 /// The real cluster of the README, set up as it says, each node on a machine with the address named there.
 /// </summary>
+[Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
+[Slow]
 public sealed partial class ReadmeClusterTests : IDisposable
 {
     /// <summary>Runs in namespaces of its own, which end with it. All machines hang on one wire.</summary>
@@ -48,7 +50,7 @@ public sealed partial class ReadmeClusterTests : IDisposable
         {
             Assert.Contains("./ocf " + command, page);
             using var program = new OcfProgram(new DirectoryInfo(_folder.Path), command.Split(' '));
-            Assert.Equal(0, await program.EndAsync(30));
+            Assert.Equal(0, await program.EndAsync(90));
         }
 
         var seen = await RunMachinesAsync();

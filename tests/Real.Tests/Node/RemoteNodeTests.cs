@@ -1,6 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>RM1, RM7: an administrator of a cluster with a remote node and a globally unique clone.</summary>
+[Slow]
 public sealed class RemoteNodeTests : ChangingCluster
 {
     /// <summary>Another one than that of the tests that run at the same time.</summary>
@@ -10,7 +11,7 @@ public sealed class RemoteNodeTests : ChangingCluster
     public async Task A_remote_node_takes_up_a_new_configuration_and_runs_the_instances_of_a_clone()
     {
         var text = Text("a edge", "web", Network).Replace("edge: {", "edge: {remote: true, ");
-        (await OcfProgram.RunAsync(20, "node", "keygen", Folder.At("key"))).Dispose();
+        (await OcfProgram.RunAsync(90, "node", "keygen", Folder.At("key"))).Dispose();
         Folder.Script("fence/fence_test", "exit 0");
         await StartNodeAsync("a", text);
         await StartNodeAsync("edge", text);
@@ -30,7 +31,7 @@ public sealed class RemoteNodeTests : ChangingCluster
         await UntilStatusSaysAsync("* ip-0\t(ocf:test:still):\t Started edge");
         await UntilStatusSaysAsync("* ip-1\t(ocf:test:still):\t Started edge");
         Assert.True(File.Exists(Folder.At("edge/running-ip1")));
-        using var refused = await OcfProgram.RunAsync(20, "state", "get", "x", "--socket", Folder.At("edge.sock"));
+        using var refused = await OcfProgram.RunAsync(90, "state", "get", "x", "--socket", Folder.At("edge.sock"));
         Assert.Contains("ask on a member", refused.Error);
         await LeaveAsync("edge");
         await UntilStatusSaysAsync("RemoteOFFLINE: [ edge ]");

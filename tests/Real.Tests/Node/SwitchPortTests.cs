@@ -3,6 +3,8 @@ using Ocf.Client;
 namespace Ocf.Tests;
 
 /// <summary>Three real nodes, and faults of the ports of their switch.</summary>
+[Needs(Need.Namespaces, Need.NetworkTools)]
+[Slow]
 public sealed class SwitchPortTests : ChangingCluster
 {
     [Fact]

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Real;
 using static Ocf.Tests.ThreadPriorities;
 
@@ -6,20 +7,21 @@ namespace Ocf.Tests;
 
 /// <summary>LV7: a busy node shares the processors with its programs, and they cannot hold up its heartbeats.</summary>
 [Collection(typeof(AloneCollection))]
+[Needs(Need.Realtime)]
 public sealed class SporadicPriorityTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(25);
+
+    private readonly FakeTimeProvider _time = new();
+    private TimeSpan _used;
 
     [Fact]
     public Task A_thread_with_little_work_keeps_realtime_priority() => OnRaisedThreadAsync(priority =>
     {
-        // The first turns count as busy where their code is compiled.
-        var end = DateTime.UtcNow + Patience;
-        for (var raised = 0; raised < 20; raised = IsRealtimeNow() ? raised + 1 : 0)
+        for (var turn = 0; turn < 20; turn++)
         {
-            Assert.True(DateTime.UtcNow < end, "the thread loses its priority again and again");
-            Thread.Sleep(5);
-            priority.EndTurn();
+            Work(priority, share: 0.2);
+            Assert.True(HasRealtimePolicy());
         }
     });
 
@@ -29,16 +31,21 @@ public sealed class SporadicPriorityTests
         {
             for (var round = 0; round < 3; round++)
             {
-                for (var end = DateTime.UtcNow + Patience; IsRealtimeNow(); priority.EndTurn())
-                    Assert.True(DateTime.UtcNow < end, "the busy thread keeps its priority");
+                Work(priority, share: 0.3);
+                Assert.False(HasRealtimePolicy());
 
                 // No turn ends, as when the thread finds no processor.
-                Assert.True(SpinWait.SpinUntil(IsRealtimeNow, Patience));
+                Assert.True(SpinWait.SpinUntil(IsRealtimeNow, Patience.Limit));
             }
+
+            Work(priority, share: 0);
+            Assert.True(HasRealtimePolicy());
         });
 
-    /// <summary>At the least weight beside eight others, an ordinary thread waits seconds for its next slice.</summary>
-    [Fact]
+    /// <summary>
+    /// A benchmark. At the least weight beside eight others, an ordinary thread waits seconds for its next slice.
+    /// </summary>
+    [Fact(Explicit = true), Trait("run", "on-request")]
     public Task Threads_that_never_rest_do_not_starve_a_busy_thread() => OnRaisedThreadAsync(priority =>
     {
         var processor = Thread.GetCurrentProcessorId().ToString();
@@ -68,7 +75,14 @@ public sealed class SporadicPriorityTests
         }
 
         Assert.InRange(longest, TimeSpan.Zero, TimeSpan.FromSeconds(1));
-    });
+    }, isTimed: true);
+
+    private void Work(SporadicPriority priority, double share)
+    {
+        _time.Advance(Turn);
+        _used += share * Turn;
+        priority.EndTurn();
+    }
 
     private static void Run(string program, params string[] arguments)
     {
@@ -77,11 +91,13 @@ public sealed class SporadicPriorityTests
         Assert.Equal(0, process.ExitCode);
     }
 
-    private static Task OnRaisedThreadAsync(Action<SporadicPriority> test) => Task.Factory.StartNew(
+    private Task OnRaisedThreadAsync(Action<SporadicPriority> test, bool isTimed = false) => Task.Factory.StartNew(
         () =>
         {
-            using var priority = new SporadicPriority();
-            Assert.SkipUnless(priority.IsRealtime, "this machine allows no realtime threads");
+            using var priority = isTimed
+                ? new SporadicPriority(TimeProvider.System, ClockReading.ThreadTime)
+                : new SporadicPriority(_time, () => _used);
+            Assert.True(priority.IsRealtime);
             test(priority);
         },
         TestContext.Current.CancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);

@@ -4,6 +4,7 @@ using static Ocf.Tests.ThreadPriorities;
 namespace Ocf.Tests;
 
 /// <summary>LV7: an ordinary thread of a node cannot hold up its heartbeats on a busy machine.</summary>
+[Needs(Need.Realtime)]
 public sealed class SystemGateTests
 {
     [Fact]
@@ -19,10 +20,10 @@ public sealed class SystemGateTests
         });
         gate.Enter();
         node.Start();
-        var isRaised = SpinWait.SpinUntil(() => IsRealtimeNow() || !Volatile.Read(ref isRealtime), 20_000);
+        var isRaised = SpinWait.SpinUntil(() => IsRealtimeNow() || !Volatile.Read(ref isRealtime), Patience.Limit);
         gate.Exit();
         node.Join();
-        Assert.SkipUnless(isRealtime, "this machine allows no realtime threads");
+        Assert.True(isRealtime);
         Assert.True(isRaised);
     }
 }

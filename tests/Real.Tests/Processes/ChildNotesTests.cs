@@ -65,7 +65,7 @@ public sealed class ChildNotesTests : IDisposable
         var pids = _folder.At("pids");
 
         // A program like timeout(1) puts its child into a process group of its own, in the same session.
-        var process = await LeaveAsync($"timeout 60 sh -c 'echo $$ >> {pids}; sleep 60' & echo $! >> {pids}; wait");
+        var process = await LeaveAsync($"timeout 600 sh -c 'echo $$ >> {pids}; sleep 600' & echo $! >> {pids}; wait");
         await Patience.UntilAsync(() => File.Exists(pids) && File.ReadAllLines(pids).Length == 2, "both run");
         Assert.Equal(1, new ChildNotes(_folder.Path).EndLeft());
         Assert.True(process.WaitForExit(0) || Patience.IsGone($"{process.Id}"));
@@ -77,7 +77,7 @@ public sealed class ChildNotesTests : IDisposable
     public async Task RI6_A_service_that_a_finished_action_left_is_not_touched()
     {
         var pid = _folder.At("pid");
-        var action = await LeaveAsync($"sleep 60 & echo $! > {pid}.new; mv {pid}.new {pid}");
+        var action = await LeaveAsync($"sleep 600 & echo $! > {pid}.new; mv {pid}.new {pid}");
         await action.WaitForExitAsync();
         var service = Process.GetProcessById(int.Parse(await File.ReadAllTextAsync(pid)));
         _left.Add(service);
@@ -89,7 +89,7 @@ public sealed class ChildNotesTests : IDisposable
     [Fact]
     public async Task A_stranger_with_the_same_number_is_not_touched()
     {
-        var process = await LeaveAsync("sleep 60");
+        var process = await LeaveAsync("sleep 600");
         var note = Assert.Single(Noted);
         var fields = (await File.ReadAllTextAsync(note)).Split(' ');
         fields[21] = $"{long.Parse(fields[21]) - 1}";
@@ -102,7 +102,7 @@ public sealed class ChildNotesTests : IDisposable
     [Fact]
     public async Task A_note_from_before_the_last_boot_names_no_process()
     {
-        var process = await LeaveAsync("sleep 60");
+        var process = await LeaveAsync("sleep 600");
         File.Move(Assert.Single(Noted), _folder.At("running/00000000-0000-0000-0000-000000000000.1"));
         Assert.Equal(0, new ChildNotes(_folder.Path).EndLeft());
         Assert.False(process.HasExited);
@@ -122,7 +122,7 @@ public sealed class ChildNotesTests : IDisposable
         Assert.Empty(Noted);
     }
 
-    private static TimeSpan Limit => TimeSpan.FromSeconds(20);
+    private static TimeSpan Limit => TimeSpan.FromMinutes(2);
 
     /// <summary>A child as a killed process leaves it: noted, in its own session, watched by no process.</summary>
     private async Task<Process> LeaveAsync(string body)

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Microsoft.Extensions.Time.Testing;
 using Ocf.Real;
 
 namespace Ocf.Tests;
@@ -7,7 +7,10 @@ namespace Ocf.Tests;
 public sealed class ChildRunnerTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
-    private readonly ChildRunner _runner = new();
+    private readonly FakeTimeProvider _time = new();
+    private readonly ChildRunner _runner;
+
+    public ChildRunnerTests() => _runner = new ChildRunner { Time = _time };
 
     public void Dispose()
     {
@@ -31,6 +34,7 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
+    [Needs(Need.Procps)]
     public async Task A_child_starts_with_default_signals_in_its_own_session()
     {
         var result = await Run("grep SigIgn /proc/self/status; ps -o pid=,sid= -p $$ | tr -s ' '");
@@ -42,6 +46,7 @@ public sealed class ChildRunnerTests : IDisposable
     }
 
     [Fact]
+    [Needs(Need.Realtime, Need.Procps)]
     public async Task A_child_has_the_priority_of_the_process_whichever_thread_has_made_the_runner()
     {
         ChildRunner? made = null;
@@ -51,7 +56,7 @@ public sealed class ChildRunnerTests : IDisposable
         });
         node.Start();
         node.Join();
-        Assert.SkipWhen(made is null, "this machine allows no realtime threads");
+        Assert.NotNull(made);
         using var runner = made;
         var script = _folder.Script("script", $"ps -o class= -p $$,{Environment.ProcessId} | uniq | wc -l");
         Assert.Equal("1\n", (await runner.RunAsync(Spec(script, 20_000))).Output);
@@ -71,27 +76,13 @@ public sealed class ChildRunnerTests : IDisposable
 
     /// <summary>Seen on a busy build server, where another thread's fork held the new file open.</summary>
     [Fact]
-    public async Task A_program_that_is_open_for_writing_for_a_moment_is_tried_again()
+    public void A_program_that_is_open_for_writing_for_a_moment_is_tried_again()
     {
         var path = _folder.Script("fresh", "exit 0");
-        ChildResult? result = null;
-        await Patience.UntilAsync(TryAsync, "the file is open for less time than the runner tries");
-        Assert.Equal(new ChildResult(ChildEnd.Exited, 0, "", ""), result);
-
-        async Task<bool> TryAsync()
-        {
-            Task<ChildResult> started;
-            var open = Stopwatch.StartNew();
-            using (new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite))
-            {
-                started = _runner.RunAsync(Spec(path, 20_000));
-                Thread.Sleep(10);
-            }
-
-            open.Stop();
-            result = await started;
-            return open.ElapsedMilliseconds < 30;
-        }
+        using var writer = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
+        var busy = Spawn.Start(Spec(path, 20_000), 0, 1, 2);
+        const int process = 42;
+        Assert.Equal(process, RunningChild.RetryWhileBusy(new Queue<int>([busy, busy, process]).Dequeue));
     }
 
     [Fact]
@@ -117,8 +108,8 @@ public sealed class ChildRunnerTests : IDisposable
     public async Task A_timeout_kills_the_whole_group_even_what_ignores_the_first_signal()
     {
         var pids = _folder.At("pids");
-        var script = $"trap '' TERM; (trap '' TERM; sleep 60) & echo $! >> {pids}; echo $$ >> {pids}";
-        var result = await TimeOutAfter(script);
+        var script = $"trap '' TERM; (trap '' TERM; sleep 600) & echo $! >> {pids}; echo $$ >> {pids}";
+        var result = await TimeOutAfter(script, graces: 1);
         Assert.Equal(ChildEnd.TimedOut, result.End);
         foreach (var pid in await File.ReadAllLinesAsync(pids)) await Patience.UntilGoneAsync(pid);
     }
@@ -126,8 +117,8 @@ public sealed class ChildRunnerTests : IDisposable
     [Fact]
     public async Task A_timed_out_group_may_clean_up_first()
     {
-        var result = await TimeOutAfter("trap 'echo cleaned; exit 0' TERM");
-        Assert.Equal((ChildEnd.TimedOut, "ready\ncleaned\n"), (result.End, result.Output));
+        var result = await TimeOutAfter("trap 'echo cleaned; exit 0' TERM", graces: 0);
+        Assert.Equal((ChildEnd.TimedOut, "cleaned\n"), (result.End, result.Output));
     }
 
     [Fact]
@@ -148,7 +139,7 @@ public sealed class ChildRunnerTests : IDisposable
             .Select(_ => _runner.RunAsync(Spec(script, 30_000))).ToList();
         await Patience.UntilAsync(() => begun.GetFiles().Length == ChildRunner.MaxRunning, "every turn is taken");
         var ending = Spec(_folder.Script("urgent", $": > {end}"), 30_000);
-        var urgent = await _runner.RunAsync(ending with { IsUrgent = true });
+        var urgent = await _runner.RunAsync(ending with { IsUrgent = true }).WaitAsync(Patience.Limit);
         Assert.Equal((ChildEnd.Exited, ""), (urgent.End, urgent.Error));
         Assert.All(await Task.WhenAll(slow), result => Assert.Equal((ChildEnd.Exited, 0), (result.End, result.Code)));
     }
@@ -159,7 +150,7 @@ public sealed class ChildRunnerTests : IDisposable
         var pid = _folder.At("pid");
         using (var runner = new ChildRunner())
         {
-            var script = _folder.Script("stay", $"echo $$ > {pid}.new; mv {pid}.new {pid}; sleep 60");
+            var script = _folder.Script("stay", $"echo $$ > {pid}.new; mv {pid}.new {pid}; sleep 600");
             runner.Run(Spec(script, 60_000), _ => { });
             while (!File.Exists(pid)) await Task.Delay(10);
         }
@@ -169,14 +160,14 @@ public sealed class ChildRunnerTests : IDisposable
 
     /// <summary>
     /// As with an agent that sleeps on a lost file server, where no signal arrives. The script ends by itself
-    /// in half a minute, so that a runner that waits for its exit is caught, and not waited for.
+    /// in two minutes, so that a runner that waits for its exit is caught, and not waited for.
     /// </summary>
     [Fact]
     public async Task What_cannot_be_killed_is_answered_and_reaped_once_it_ends()
     {
-        using var runner = new ChildRunner(notes: new ChildNotes(_folder.Path), signal: (_, _) => 0);
+        using var runner = new ChildRunner(notes: new ChildNotes(_folder.Path), signal: (_, _) => 0) { Time = _time };
         var (spec, pid, end) = Unkillable(timeout: 100);
-        var result = await runner.RunAsync(spec);
+        var result = await TimeOutAsync(runner, spec, pid, graces: 2);
         Assert.Equal((ChildEnd.TimedOut, "asleep\n"), (result.End, result.Output));
         var process = (await File.ReadAllTextAsync(pid)).Trim();
         Assert.False(Patience.IsGone(process));
@@ -206,7 +197,7 @@ public sealed class ChildRunnerTests : IDisposable
     {
         var (pid, end) = (_folder.At("pid"), _folder.At("end"));
         var script = $"echo asleep; echo $$ > {pid}.new; mv {pid}.new {pid}; "
-            + $"i=0; while [ ! -e {end} ] && [ $i -lt 300 ]; do sleep 0.1; i=$((i + 1)); done";
+            + $"i=0; while [ ! -e {end} ] && [ $i -lt 1200 ]; do sleep 0.1; i=$((i + 1)); done";
         return (Spec(_folder.Script("stuck", script), timeout), pid, end);
     }
 
@@ -214,15 +205,29 @@ public sealed class ChildRunnerTests : IDisposable
         new(path, [argument], ["PATH=/usr/bin:/bin", "NAME=value"], input, TimeSpan.FromMilliseconds(timeout), false);
 
     private Task<ChildResult> Run(string body, int timeout = 20_000, string input = "", string argument = "") =>
-        _runner.RunAsync(Spec(_folder.Script("script", body), timeout, input, argument));
+        _runner.RunAsync(Spec(_folder.Script("script", body), timeout, input, argument)).WaitAsync(Patience.Limit);
 
-    /// <summary>On a busy machine the timeout may come before the preparation. The next attempt has longer.</summary>
-    private async Task<ChildResult> TimeOutAfter(string preparation, int timeout = 200)
+    private Task<ChildResult> TimeOutAfter(string preparation, int graces)
     {
-        var result = await Run($"{preparation}; sleep 60 & echo ready; wait", timeout);
-        return result.Output.StartsWith("ready") || timeout > 10_000
-            ? result
-            : await TimeOutAfter(preparation, 2 * timeout);
+        var ready = _folder.At("ready");
+        var script = _folder.Script("script", $"{preparation}; sleep 600 & : > {ready}; wait");
+        return TimeOutAsync(_runner, Spec(script, 100), ready, graces);
+    }
+
+    /// <summary>Lets the timeout and some graces pass, once the child has made the file.</summary>
+    private async Task<ChildResult> TimeOutAsync(ChildRunner runner, ChildSpec spec, string file, int graces)
+    {
+        var running = runner.RunAsync(spec);
+        await Patience.UntilAsync(() => File.Exists(file), "the child is prepared");
+        foreach (var span in Enumerable.Repeat(RunningChild.Grace, graces).Prepend(spec.Timeout))
+        {
+            // The runner has one thread, so it has looked at the clock when another child has come and gone.
+            await runner.RunAsync(Spec("/bin/true", 1));
+            _time.Advance(span);
+            await runner.RunAsync(Spec("/bin/true", 1));
+        }
+
+        return await running.WaitAsync(Patience.Limit);
     }
 
     private async Task<(ChildEnd End, int Code)> EndOf(string body)

@@ -12,7 +12,7 @@ public sealed class PresenceWatchTests
     [InlineData("::")]
     public async Task RW4_A_port_is_gone_when_its_listener_is_although_a_connection_lasts(string address)
     {
-        Assert.SkipWhen(address == "::" && !Socket.OSSupportsIPv6, "this machine has no IPv6");
+        if (address == "::") TestMachine.Require(Need.Ipv6);
         using var listener = new TcpListener(IPAddress.Parse(address), 0);
         if (address == "::") listener.Server.DualMode = true;
         listener.Start();
@@ -33,10 +33,11 @@ public sealed class PresenceWatchTests
     }
 
     [Fact]
+    [Needs(Need.Cgroups)]
     public async Task RW4_A_control_group_is_gone_with_its_last_process()
     {
         var group = Cgroup.Own?.Below($"ocf-test-{Guid.NewGuid():N}");
-        Assert.SkipUnless(group?.TryCreate() == true, "this machine gives the test no control groups");
+        Assert.True(group?.TryCreate());
         try
         {
             using var service = Process.Start("sleep", "300");

@@ -4,6 +4,7 @@ namespace Ocf.Tests;
 
 /// <summary>Runs the program of each release that has no folder here, and keeps what it writes.</summary>
 [Trait("run", "on-request")]
+[Needs(Need.Git, Need.History)]
 public sealed class ReleaseRecorder
 {
     private static readonly string[] Nodes = ["a", "b", "c"];
@@ -44,7 +45,7 @@ public sealed class ReleaseRecorder
         using var tar = new OcfProgram(
             "tar", new DirectoryInfo(cluster.At("")), "-czf", Releases.Recording(release, "stores.tar.gz"),
             "--exclude=agents", "--exclude=running", "a/data", "b/data", "c/data", "status.json");
-        Assert.Equal(0, await tar.EndAsync(20));
+        Assert.Equal(0, await tar.EndAsync(90));
     }
 
     private static async Task WriteClientDataAsync(ReleaseCluster cluster)

@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>Programs and scripts that were written against a release keep working.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
 public sealed class ReleasedInterfaceTests
 {
     private static readonly Lazy<Task<SortedSet<string>>> Keys =
@@ -12,10 +12,12 @@ public sealed class ReleasedInterfaceTests
         AssertKept(release, "commands.txt", ProgramSurface.CommandsOf(Releases.Root));
 
     [Theory, MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
+    [Needs(Need.ResourceAgents)]
     public async Task No_json_key_is_gone_or_has_another_type(string release) =>
         AssertKept(release, "json-keys.txt", await Keys.Value);
 
     [Fact]
+    [Needs(Need.Git, Need.History)]
     public async Task The_packed_libraries_keep_their_api()
     {
         // These two reference all other packed libraries.

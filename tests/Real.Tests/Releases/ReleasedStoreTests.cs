@@ -5,6 +5,7 @@ using Ocf.Kernel;
 namespace Ocf.Tests;
 
 /// <summary>Today's nodes start on the data directories that <see cref="ReleaseRecorder"/> has kept.</summary>
+[Slow]
 public sealed class ReleasedStoreTests : IDisposable
 {
     private readonly ReleaseCluster _cluster = new("a", "b", "c");

@@ -27,10 +27,8 @@ public static class Releases
     public static Task<EarlierRelease> BuildAsync(string release) =>
         BuildAsync(new EarlierRelease(Commits.Single(commit => commit.StartsWith(release))), "Cli");
 
-    /// <summary>An exported tree or a shallow clone has no history to take it from.</summary>
     private static async Task<EarlierRelease> BuildAsync(EarlierRelease release, string project)
     {
-        Assert.SkipUnless(await release.IsKnownAsync(), "the history of this tree lacks the earlier release");
         Assert.Null(await release.BuildAsync(project));
         return release;
     }

@@ -3,7 +3,8 @@ using Ocf.Kernel;
 namespace Ocf.Tests;
 
 /// <summary>Nodes of the last release are replaced one by one, under clients of both releases.</summary>
-[Long]
+[Slow(BeginsFirst = true)]
+[Needs(Need.Git, Need.History)]
 public sealed class RollingUpgradeTests : IDisposable
 {
     private static readonly string[] Nodes = ["a", "b", "c"];

@@ -4,6 +4,8 @@ using Ocf.Real;
 namespace Ocf.Tests;
 
 /// <summary>Real processes whose disk reports errors: nothing is acknowledged that may not be durable.</summary>
+[Needs(Need.Strace)]
+[Slow]
 public sealed class DiskFaultTests : IDisposable
 {
     private readonly ReleaseCluster _cluster = new("a");

@@ -8,6 +8,7 @@ using Ocf.Scenarios;
 namespace Ocf.Tests;
 
 /// <summary>Stores of the first release: node a has a snapshot and a journal, node c only a journal.</summary>
+[Slow]
 public sealed class StoreMigrationTests : IDisposable
 {
     private readonly ReleaseCluster _cluster = new("a", "b", "c");
@@ -24,6 +25,7 @@ public sealed class StoreMigrationTests : IDisposable
     [InlineData("a", "journal.new", "rename", "error=EIO")]
     [InlineData("c", "snapshot.new", "rename", "signal=KILL")]
     [InlineData("c", "journal.new", "fsync", "signal=KILL")]
+    [Needs(Need.Strace)]
     public async Task An_interrupted_migration_ends_as_an_undisturbed_one(
         string node, string file, string call, string effect)
     {

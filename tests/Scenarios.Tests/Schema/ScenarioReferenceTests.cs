@@ -11,8 +11,8 @@ public sealed class ScenarioReferenceTests
     public static TheoryData<string> Verbs => [.. StandardVerbs.All.Kinds.Select(verb => verb.Name)];
 
     [Fact]
-    public void The_page_in_the_tree_is_the_one_that_is_made() =>
-        GeneratedFile.AssertCurrent(ScenarioReference.Markdown(), Path.Combine(Repository.Root, "docs", "SCENARIOS.md"));
+    public void The_page_in_the_tree_is_the_one_that_is_made() => GeneratedFile.AssertCurrent(
+        ScenarioReference.Markdown(), Path.Combine(Repository.Root, "docs", "SCENARIOS.md"));
 
     [Fact]
     public void Every_key_says_what_it_means_and_every_word_too() => Assert.Empty(Unexplained("the file", Schema));

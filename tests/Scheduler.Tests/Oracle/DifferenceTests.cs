@@ -6,9 +6,9 @@ public sealed class DifferenceTests
     private const int Clusters = 30;
 
     [Fact]
+    [Needs(Need.Pacemaker)]
     public void Random_clusters_end_up_as_with_crm_simulate()
     {
-        Assert.SkipUnless(CrmSimulate.IsInstalled, "needs Debian's package pacemaker-cli-utils");
         var (different, _) = Differences.Among(Enumerable.Range(1, Clusters));
         Assert.True(different.Count <= Clusters / 10, $"differ: {string.Join(' ', different)}");
     }

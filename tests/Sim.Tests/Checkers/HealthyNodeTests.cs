@@ -1,10 +1,12 @@
 using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>L2 judges by the real links of nodes: the node with the bad ones may be fenced, and no other.</summary>
+[Slow]
 public sealed class HealthyNodeTests
 {
     [Fact]

@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>The long search, and what it measures.</summary>
+[Slow]
 public sealed class MuseumSearch
 {
     private const int Most = 5_000;

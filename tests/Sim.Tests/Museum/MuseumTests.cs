@@ -1,4 +1,5 @@
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
@@ -7,6 +8,7 @@ namespace Ocf.Sim.Tests;
 /// knows of it. The search begins with the seed in <c>reports/museum.csv</c>, which a change of the swarm or of a
 /// protocol makes stale. <c>OCF_FIGURES=1</c> searches from the first seed, shrinks what it finds and writes that file.
 /// </summary>
+[Slow]
 public sealed class MuseumTests(ITestOutputHelper output)
 {
     private const int Seeds = 5000;

@@ -4,10 +4,12 @@ using Ocf.Kernel;
 using Ocf.Nodes;
 using Ocf.Plugins;
 using Ocf.Scenarios;
+using Ocf.Tests;
 
 namespace Ocf.Sim.Tests;
 
 /// <summary>Every step of a node, and every state in which a crash in it may leave the disk.</summary>
+[Slow]
 public sealed class CrashStatesTests
 {
     private const string Alone = """

@@ -27,10 +27,14 @@ public sealed class ScenarioFilesTests
     public void Holds(string file)
     {
         var scenario = ScenarioTexts.File(Path.Combine(RootOf(AppContext.BaseDirectory), file));
-        var sample = scenario.Seeds.Ranges.Select(range => range with { Count = Math.Min(range.Count, Seeds) });
+        var isQuick = Sweep.IsQuick && scenario.Outcome == Outcome.Pass;
+        var most = isQuick ? 1UL : Seeds;
+        var sample = scenario.Seeds.Ranges.Select(range => range with { Count = Math.Min(range.Count, most) });
         var seeds = Sweep.IsWhole ? scenario.Seeds : new SeedSet([.. sample]);
         var result = SeedSweep.Run(scenario, seeds.All(), workers: 2);
         if (result.Verdict == Verdict.Held) return;
+        // One seed says nothing about percentiles, or about what happens only sometimes.
+        if (isQuick && !result.Failures.Any()) return;
         Assert.Fail(string.Join('\n', Reasons(result)));
     }
 

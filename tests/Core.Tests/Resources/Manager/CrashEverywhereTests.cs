@@ -12,6 +12,7 @@ namespace Ocf.Tests.Resources;
 /// and afterwards everything must run again. Each build strikes after every write, agent call and message, but only
 /// after a sample of the alarms and heartbeats (<see cref="Sweep"/>).
 /// </summary>
+[Slow]
 public sealed class CrashEverywhereTests
 {
     /// <summary>A prime, so that the sample does not keep step with the heartbeats.</summary>

@@ -55,16 +55,19 @@ public sealed class ContractTests : IDisposable
         Assert.Equal(id, rules.First(rule => rule.Verdict == RuleVerdict.Failed).Id);
     }
 
-    /// <summary>On a busy machine the kill may miss the time of the lock, which leaves no mistake to find.</summary>
+    /// <summary>The test takes the lock for the start, so that a kill at any moment leaves it behind.</summary>
     [Fact]
     public async Task A_stop_that_fails_on_the_lock_of_a_killed_start_is_found()
     {
         var body = ModelAgent.Body("""
-            [ $1 != start ] || { mkdir $f.lock || exit 1; sleep 0.5; rmdir $f.lock; }
+            [ $1 != start ] || { sleep 0.1; [ ! -e $f.lock ] || { sleep 90; rmdir $f.lock; }; }
             [ $1 != stop ] || [ ! -e $f.lock ] || exit 1
             """);
-        var rules = await RunAsync(body);
-        for (var tries = 1; tries < 5 && !Directory.Exists(_folder.At("r.lock")); tries++) rules = await RunAsync(body);
+        var rules = await RunAsync(body, tell: rule =>
+        {
+            if (rule.Id == "demote-demoted") Directory.CreateDirectory(_folder.At("r.lock"));
+            if (rule.Id == "start-killed") Directory.Delete(_folder.At("r.lock"));
+        });
         Assert.Equal("start-killed", rules.First(rule => rule.Verdict == RuleVerdict.Failed).Id);
     }
 

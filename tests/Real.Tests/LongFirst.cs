@@ -6,16 +6,12 @@ using Xunit.v3;
 
 namespace Ocf.Tests;
 
-/// <summary>Its tests take a minute or more. They begin first, so that nothing waits for them alone.</summary>
-[AttributeUsage(AttributeTargets.Class)]
-public sealed class LongAttribute : Attribute;
-
 public sealed class LongFirst : ITestCollectionOrderer
 {
     private static readonly string[] Long =
     [
         .. from type in typeof(LongFirst).Assembly.GetTypes()
-           where type.GetCustomAttribute<LongAttribute>() is not null
+           where type.GetCustomAttribute<SlowAttribute>() is { BeginsFirst: true }
            select $" {type.FullName} ",
     ];
 

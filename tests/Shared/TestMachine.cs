@@ -1,0 +1,80 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace Ocf.Tests;
+
+/// <summary>Probes this machine for the needs of tests. No probe uses the product, so a bug causes no skip.</summary>
+internal static class TestMachine
+{
+    private const string Privileged = "run as root, on a host or in a privileged container";
+
+    private const string Prelude = """
+        exec > /dev/null 2>&1
+        has() { for each; do command -v "$each" || return; done; }
+        """;
+
+    private static readonly ConcurrentDictionary<Need, Lazy<bool>> Probed = [];
+
+    /// <summary>For a fixture, which must not fail where its tests are skipped.</summary>
+    public static bool Has(Need need) => Probed.GetOrAdd(need, _ => new(() => Succeeds(Describe(need).Probe))).Value;
+
+    /// <summary>What <see cref="NeedsAttribute"/> does, for a need of only some rows of a theory.</summary>
+    public static void Require(params Need[] needs)
+    {
+        foreach (var (what, remedy, _) in needs.Where(need => !Has(need)).Select(Describe))
+        {
+            var reason = $"needs {what}: {remedy}";
+            Assert.False(Environment.GetEnvironmentVariable("OCF_SKIPS") == "fail", reason);
+            Assert.Skip(reason);
+        }
+    }
+
+    private static (string What, string Remedy, string Probe) Describe(Need need) => need switch
+    {
+        Need.Root => ("root", "run as root", "[ $(id -u) = 0 ]"),
+        Need.Namespaces => ("namespaces and mounts", Privileged, "unshare --net --pid --fork --mount-proc mount"),
+        Need.NetworkTools => ("network tools", "apt-get install iproute2 nftables procps", "has ip nft ps"),
+        Need.Realtime => ("realtime priority", Privileged, "chrt --rr 1 true"),
+        Need.Cgroups => ("a writable cgroup v2", Privileged, """
+            top=$(findmnt -nfo TARGET -t cgroup2) && new=$top$(sed -n 's/^0:://p' /proc/self/cgroup)/ocf-probe-$$ &&
+                mkdir "$new" && rmdir "$new"
+            """),
+        Need.Fuse => ("FUSE", "modprobe fuse, or pass /dev/fuse to the container", "[ -w /dev/fuse ]"),
+        Need.Ipv6 => ("IPv6", "sysctl net.ipv6.conf.lo.disable_ipv6=0", "grep -w lo /proc/net/if_inet6"),
+        Need.Git => ("git", "apt-get install git", "has git"),
+        Need.History => ("the history of the releases", "run in a git clone, after git fetch --unshallow",
+            "git cat-file -e 5b75f6fe403d1acacfd2104de464dc53bbd16c50"),
+        Need.Compiler => ("a C compiler", "apt-get install gcc libc6-dev", "echo '#include <stdio.h>' | gcc -E -"),
+        Need.Python => ("Python", "apt-get install python3", "has python3"),
+        Need.Procps => ("ps", "apt-get install procps", "has ps"),
+        Need.Strace => ("strace, with the right to attach", "apt-get install strace, and run as root",
+            "strace true && { [ $(id -u) = 0 ] || ! grep -v 0 /proc/sys/kernel/yama/ptrace_scope; }"),
+        Need.Fonts => ("a font", "apt-get install fonts-dejavu-core", "find /usr/share/fonts | grep 'ttf$'"),
+        Need.Chromium => ("Chromium", "apt-get install chromium", "has /usr/bin/chromium"),
+        Need.Databases => ("PostgreSQL and MariaDB", "apt-get install postgresql mariadb-server",
+            "has /usr/lib/postgresql/*/bin/initdb /usr/sbin/mariadbd"),
+        Need.ResourceAgents => ("resource agents", "apt-get install resource-agents pacemaker-resource-agents",
+            "cd /usr/lib/ocf/resource.d && ls heartbeat/Dummy heartbeat/iSCSITarget pacemaker/Stateful"),
+        Need.Services => ("the services that agents manage", "run ./test as root on Debian, which installs them",
+            "has nginx redis-server apache2 rsync iptables ping arping netstat socat wget fuser mkfs.ext4"),
+        Need.FenceAgents => ("fence agents and devices", "apt-get install fence-agents openipmi ipmitool snmpd snmp",
+            "has /usr/sbin/fence_ipmilan ipmi_sim ipmitool snmpd snmpget"),
+        Need.Pacemaker => ("the tools of Pacemaker", "apt-get install pacemaker-cli-utils libxml2-utils",
+            "has crm_simulate xmllint"),
+        Need.Qemu => ("an emulator", "apt-get install qemu-system-x86 busybox-static cpio kmod",
+            "has qemu-system-x86_64 busybox cpio modprobe apt-get"),
+        _ => throw new ArgumentOutOfRangeException(nameof(need)),
+    };
+
+    private static bool Succeeds(string probe)
+    {
+        using var shell = Process.Start(
+            new ProcessStartInfo("/bin/sh", ["-c", $"{Prelude}\n{probe}"])
+            {
+                WorkingDirectory = AppContext.BaseDirectory,
+            });
+        Assert.NotNull(shell);
+        shell.WaitForExit();
+        return shell.ExitCode == 0;
+    }
+}
