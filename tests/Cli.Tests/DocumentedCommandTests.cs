@@ -31,12 +31,13 @@ public sealed class DocumentedCommandTests
         "./ocf rehearse samples/pacemaker/drbd-pair.xml samples/pacemaker/drbd-pair.conf",
     ];
 
-    [Fact]
-    public async Task What_the_pages_say_can_be_typed()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task What_the_pages_say_can_be_typed(bool ofAgents)
     {
+        if (ofAgents) TestMachine.Require(Need.ResourceAgents);
         var commands = Pages().SelectMany(DocumentedPage.CommandsOf).Distinct().ToArray();
         Assert.Contains("./ocf sim run scenarios/two-node-split-brain.yaml", commands);
-        foreach (var command in commands)
+        foreach (var command in commands.Where(command => command.StartsWith("./ocf agent ") == ofAgents))
         {
             if (command.StartsWith("./ocf ")) AssertParses(command);
             if (Elsewhere.ContainsKey(command) || NeedsCluster(command)) continue;

@@ -46,18 +46,20 @@ public sealed class HostileInputTests
         Assert.InRange(understood, count / 20, count * 19 / 20);
     }
 
+    private static (Event? Read, long Memory) Measure(byte[] bytes)
+    {
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var read = (Event?)Composition.Codec.DecodeMessage(bytes) ?? Composition.Codec.DecodeRecord(bytes);
+        return (read, GC.GetAllocatedBytesForCurrentThread() - before);
+    }
+
     private static Event? Read(byte[] bytes)
     {
         try
         {
             // The runtime allocates now and then on its own account, but not each time.
-            for (var attempt = 0; attempt < 3; attempt++)
-            {
-                var before = GC.GetAllocatedBytesForCurrentThread();
-                var read = (Event?)Composition.Codec.DecodeMessage(bytes) ?? Composition.Codec.DecodeRecord(bytes);
-                var memory = GC.GetAllocatedBytesForCurrentThread() - before;
-                if (memory <= MemoryOfNothing + MemoryOfOneByte * bytes.Length) return read;
-            }
+            var (read, memory) = new[] { Measure(bytes), Measure(bytes), Measure(bytes) }.MinBy(each => each.Memory);
+            if (memory <= MemoryOfNothing + MemoryOfOneByte * bytes.Length) return read;
         }
         catch (Exception fault) when (fault is not Xunit.Sdk.XunitException)
         {

@@ -14,8 +14,10 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     : IClassFixture<DatabaseStoreTests.Servers>, IDisposable
 {
     private readonly LocalNode _local = new LocalNode().Start();
-    private readonly PostgreSqlStore _orders = new("orders", servers.PostgreSql);
-    private readonly MariaDbStore _stock = new("stock", servers.MariaDb);
+
+    private PostgreSqlStore Orders => field ??= new("orders", servers.PostgreSql);
+
+    private MariaDbStore Stock => field ??= new("stock", servers.MariaDb);
 
     private ClusterTransactions Transactions => new Cluster(_local.Socket).Transactions;
 
@@ -33,7 +35,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     public async Task What_the_only_database_refuses_is_rolled_back(string sql)
     {
         await using var transaction = await Transactions.BeginAsync();
-        var connection = await transaction.OpenAsync(_orders);
+        var connection = await transaction.OpenAsync(Orders);
         await Xunit.Record.ExceptionAsync(() => RunAsync(connection, sql));
         await Assert.ThrowsAsync<TransactionRolledBackException>(() => transaction.CommitAsync());
     }
@@ -64,8 +66,8 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     public async Task Effects_without_a_transaction_id_are_not_committed_in_phase_one(string sql, string reason)
     {
         await using var transaction = await Transactions.BeginAsync();
-        await RunAsync(await transaction.OpenAsync(_orders), sql);
-        await RunAsync(await transaction.OpenAsync(_stock), "INSERT INTO t VALUES (3)");
+        await RunAsync(await transaction.OpenAsync(Orders), sql);
+        await RunAsync(await transaction.OpenAsync(Stock), "INSERT INTO t VALUES (3)");
         var refusal = await Assert.ThrowsAsync<TransactionRolledBackException>(() => transaction.CommitAsync());
         Assert.Contains(reason, refusal.Message);
         foreach (var source in new[] { servers.PostgreSql, servers.MariaDb })
@@ -78,11 +80,11 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     public async Task A_branch_that_only_reads_lets_the_others_commit(string sql, int number)
     {
         await using var transaction = await Transactions.BeginAsync();
-        await RunAsync(await transaction.OpenAsync(_orders), sql);
-        await RunAsync(await transaction.OpenAsync(_stock), $"INSERT INTO t VALUES ({number})");
+        await RunAsync(await transaction.OpenAsync(Orders), sql);
+        await RunAsync(await transaction.OpenAsync(Stock), $"INSERT INTO t VALUES ({number})");
         await transaction.CommitAsync();
         Assert.Equal(1, await CountAsync($"SELECT COUNT(*) FROM t WHERE number = {number}"));
-        Assert.Empty(await _orders.ListPreparedAsync(default));
+        Assert.Empty(await Orders.ListPreparedAsync(default));
     }
 
     /// <summary>PostgreSQL commits on foreign servers before it checks its own transaction.</summary>
@@ -92,7 +94,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     {
         const string skew = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; INSERT INTO sums SELECT COUNT(*) FROM sums";
         await using var transaction = await Transactions.BeginAsync();
-        await RunAsync(await transaction.OpenAsync(_orders), $"{skew}; INSERT INTO {table} VALUES ({number})");
+        await RunAsync(await transaction.OpenAsync(Orders), $"{skew}; INSERT INTO {table} VALUES ({number})");
         await using var other = await servers.PostgreSql.OpenConnectionAsync();
         await RunAsync(other, $"BEGIN; {skew}; COMMIT");
         var expected = kept == 0 ? typeof(TransactionRolledBackException) : typeof(OutcomeUnknownException);
@@ -104,7 +106,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     [Fact]
     public async Task What_was_ended_by_hand_is_told_and_remembered()
     {
-        var watched = new WatchedStore(_orders, passed =>
+        var watched = new WatchedStore(Orders, passed =>
         {
             if (passed is not { Order: WatchedStore.Commit, IsAfter: false }) return;
             using var list = servers.PostgreSql.CreateCommand("SELECT gid FROM pg_prepared_xacts");
@@ -115,7 +117,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         {
             var branch = (WatchedStore.Branch)await transaction.JoinAsync(watched);
             await RunAsync(((DatabaseBranch)branch.Inner).Connection, "INSERT INTO t VALUES (1)");
-            await RunAsync(await transaction.OpenAsync(_stock), "INSERT INTO t VALUES (1)");
+            await RunAsync(await transaction.OpenAsync(Stock), "INSERT INTO t VALUES (1)");
             await Assert.ThrowsAsync<TransactionMixedException>(() => transaction.CommitAsync());
         }
 
@@ -149,7 +151,7 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
     [Fact]
     public async Task What_is_prepared_survives_the_pool_of_its_connection()
     {
-        var branch = (DatabaseBranch)await _stock.BeginAsync("pool/1", default);
+        var branch = (DatabaseBranch)await Stock.BeginAsync("pool/1", default);
         await RunAsync(branch.Connection, "INSERT INTO t VALUES (2)");
         await branch.PrepareAsync(default);
         await branch.DisposeAsync();
@@ -157,8 +159,8 @@ public sealed class DatabaseStoreTests(DatabaseStoreTests.Servers servers)
         const string attached = "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_mysql_thread_id <> 0";
         using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while (await CountAsync(attached) > 0) await Task.Delay(200, patience.Token);
-        Assert.Contains("pool/1", await _stock.ListPreparedAsync(default));
-        Assert.True(await _stock.CommitAsync("pool/1", default));
+        Assert.Contains("pool/1", await Stock.ListPreparedAsync(default));
+        Assert.True(await Stock.CommitAsync("pool/1", default));
         Assert.Equal(1, await CountAsync("SELECT COUNT(*) FROM t WHERE number = 2"));
     }
 
