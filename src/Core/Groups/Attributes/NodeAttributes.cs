@@ -129,8 +129,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             : _changes.IsFull ? StateOutcome.Busy
             : isOwn || _isQuorate ? default(StateOutcome?)
             : StateOutcome.Unavailable;
-        // That an outdated copy has the value proves nothing: a ticket may have been granted since.
-        var isCopyGood = isOwn ? IsOwnCopyGood : _isCurrent && !_isCatchingUp;
+        // That an outdated copy has the value proves nothing: a ticket may have been granted since, and a primary
+        // sets the promotion scores of other nodes.
+        var isCopyGood = !_isCatchingUp && (isOwn ? IsOwnCopyGood : _isCurrent);
         if (refusal is null && isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value)
             refusal = StateOutcome.Done;
         if (refusal is { } known)

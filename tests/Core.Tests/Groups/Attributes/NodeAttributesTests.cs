@@ -51,6 +51,23 @@ public sealed class NodeAttributesTests
         Assert.NotEqual(StateOutcome.Done, OutcomeOf(cluster.Nodes[2], call));
     }
 
+    [Fact]
+    public void A_node_that_missed_a_change_of_its_own_attribute_does_not_drop_a_write()
+    {
+        var cluster = Formed();
+        Set(cluster.Nodes[0], OfFirst, "-INFINITY");
+        cluster.RunSeconds(1);
+        cluster.Isolate(0);
+        cluster.RunSeconds(4);
+        Set(cluster.Nodes[1], OfFirst, "100");
+        cluster.RunSeconds(1);
+        Assert.Equal("100", Find(cluster.Nodes[2], OfFirst));
+        Set(cluster.Nodes[0], OfFirst, "-INFINITY");
+        cluster.Heal();
+        cluster.RunSeconds(10);
+        Assert.All(cluster.Nodes, node => Assert.Equal("-INFINITY", Find(node, OfFirst)));
+    }
+
     /// <summary>The former primary of a database must not forbid the new one to be the primary.</summary>
     [Fact]
     public void What_a_lost_node_said_of_another_does_not_undo_what_was_said_since()
