@@ -6,10 +6,15 @@ internal static class WorkloadFeature
     /// <summary>Few runs have so many requests, because they take several times as long.</summary>
     public static Feature Busy { get; } = new("busy clients", 10, _ => { });
 
+    /// <summary>They hold a lock or a lead for longer than a failover takes.</summary>
+    public static Feature Slow { get; } = new("slow clients", 6, _ => { }) { Excludes = [Busy.Name] };
+
     public static Feature Of(WorkloadKind kind) => new($"workload {kind.Name}", 8, draft =>
     {
         var (id, isBusy) = ($"drawn-{kind.Name}", draft.Has(Busy));
-        var more = kind.Command is null ? $", keys: {(isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2"))}" : "";
+        // With more keys than clients, some keys are used on one node only.
+        var keys = isBusy ? draft.OneOf("2", "4") : draft.OneOf("1", "2", "4");
+        var more = kind.Command is null ? $", keys: {keys}" : "";
         if (kind.UsesResource)
         {
             // The clients of a service need it running. Commands are about a resource that they cannot disturb.
@@ -20,7 +25,7 @@ internal static class WorkloadFeature
 
         // The search for a linearization grows exponentially with the clients.
         var clients = isBusy && !kind.HasHistory ? draft.OneOf("8", "15") : draft.OneOf("2", "3", "5");
-        var think = isBusy ? "300ms" : draft.OneOf("500ms", "1s", "2s");
+        var think = isBusy ? "300ms" : draft.Has(Slow) ? "8s" : draft.OneOf("500ms", "1s", "2s");
         draft.AddWorkload(
             $"id: {id}, kind: {kind.Name}, clients: {clients}, "
             + $"think: 'exp({think})', from: 1s, until: {Draft.End}{more}");

@@ -50,9 +50,11 @@ internal static class ResourceFeatures
 
     private static void AddDatabase(Draft draft)
     {
+        // Without replication all instances have the same promotion score, so that any other score decides.
+        var mode = draft.OneOf("sync", "sync", "async", "none");
         draft.Add(
             "resources",
-            $"id: db, agent: 'ocf:heartbeat:pgsql', params: {{rep_mode: {draft.OneOf("sync", "sync", "async")}}}, "
+            $"id: db, agent: 'ocf:heartbeat:pgsql', params: {{rep_mode: {mode}}}, "
             + $"monitor: 3s, clone: {{promotable: true, notify: {draft.OneOf("true", "false")}}}");
         if (draft.OneOf("alone", "address") == "alone") return;
         draft.Add("resources", "id: vip, agent: 'ocf:heartbeat:IPaddr2'");

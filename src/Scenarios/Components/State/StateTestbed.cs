@@ -26,6 +26,12 @@ public static class StateTestbed
 
     public static TestbedSlice Slice { get; } = new("state")
     {
+        Features =
+        [
+            // Most nodes have a leader at any moment, and other candidates wait for each lead.
+            new("long-lived leaders", 3, draft => draft.AddWorkload(
+                $"id: leaders, kind: state-holder, clients: 12, keys: 4, think: 5s..15s, until: {Draft.End}")),
+        ],
         Promises = [StateAgreement],
         Metrics = [Revision],
         Observes = [typeof(StateApplied)],

@@ -14,7 +14,7 @@ public static class StepsTestbed
 
     public static TestbedSlice Slice { get; } = new("steps")
     {
-        Features = ChaosFeatures.All,
+        Features = [.. ChaosFeatures.All, .. OutageFeatures.All],
         Facts =
         [
             Fact.OfStep(

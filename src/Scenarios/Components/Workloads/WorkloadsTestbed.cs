@@ -18,7 +18,7 @@ public static class WorkloadsTestbed
 
     public static TestbedSlice Slice { get; } = new("workloads")
     {
-        Features = [WorkloadFeature.Busy],
+        Features = [WorkloadFeature.Busy, WorkloadFeature.Slow],
         Metrics = [ClientUnavailableSeconds, ClientLatency],
         Workloads = [WorkloadKind.KvRegister],
     };

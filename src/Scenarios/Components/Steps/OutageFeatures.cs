@@ -1,0 +1,82 @@
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Faults that last long or come together. Those of a swarm are mostly short and independent, so they seldom
+/// let a node miss much, or hit the others just when it returns.
+/// </summary>
+internal static class OutageFeatures
+{
+    public static IReadOnlyList<Feature> All { get; } =
+    [
+        new("an outage", 5, AddOutage)
+        {
+            IsLate = true, Fits = draft => draft.Members.Length > 1, Excludes = ["failover without fencing"],
+        },
+        new("a replaced disk", 8, AddNewDisk)
+        {
+            IsLate = true,
+            Fits = draft => draft.Members.Length > 1,
+            Excludes = ["failover without fencing", "a node that never starts"],
+        },
+        new("out of memory", 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
+        new("slow monitors of clones", 5, AddSlowMonitors) { IsLate = true },
+    ];
+
+    /// <summary>The first member breaks ties, and is the likeliest coordinator and primary.</summary>
+    private static string DrawVictim(Draft draft) => draft.OneOf(draft.Members[0], draft.OneOf(draft.Members));
+
+    /// <summary>Early, so that the node is back while clients still work, even if it is fenced.</summary>
+    private static void AddNewDisk(Draft draft)
+    {
+        var node = DrawVictim(draft);
+        draft.AddStep($"at: 2s..10s, disk: {{node: {node}, how: replaced, takes: 2s}}");
+        draft.AddStep($"at: 15s, power-on: {node}");
+    }
+
+    private static void AddOutage(Draft draft)
+    {
+        var node = DrawVictim(draft);
+        var others = $"[{string.Join(", ", draft.Members.Where(each => each != node))}]";
+        var (begin, end) = draft.OneOf("long", "short") == "long" ? (10, 34) : (16, 24);
+        var during = $"at: {begin}s, for: {end - begin}s";
+        draft.AddStep($"{during}, unplug: {node}");
+        if (draft.OneOf("works", "works", "stalls") == "stalls")
+            draft.AddStep($"at: {begin - 3}s..{begin}s, for: {end - begin}s, disk: {{node: {node}, how: stall}}");
+        switch (draft.OneOf("alone", "cascade", "devices"))
+        {
+            case "cascade":
+                draft.AddStep($"at: {begin + 2}s..{begin + 8}s, for: 5s..15s, unplug: {others}");
+                break;
+            case "devices":
+                foreach (var device in draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>())
+                    if (device.TextOf("agent") == "sim:power-switch")
+                        draft.AddStep($"{during}, fail-device: {{device: {device.TextOf("id")}}}");
+                break;
+        }
+
+        draft.AddStep($"at: {end}s, power-on: {node}");
+        if (draft.OneOf("", "kill", "crash") is not "" and var verb)
+            draft.AddStep($"at: {end - 1}s, {verb}: {{node: {others}, down-for: 1s..5s}}");
+    }
+
+    /// <summary>The daemon of a node dies with its plain services, and restarts before it is fenced.</summary>
+    private static void AddOutOfMemory(Draft draft)
+    {
+        var (node, at) = (DrawVictim(draft), draft.OneOf("5s", "12s", "25s"));
+        draft.AddStep($"at: {at}, kill: {{node: {node}, down-for: 100ms..1s}}");
+        foreach (var resource in draft.Cluster.ItemsOf("resources").OfType<YamlMapping>())
+            if (resource.Find("agent") is not null && resource.Find("clone") is null)
+                draft.AddStep($"at: {at}, fail-resource: {{id: {resource.TextOf("id")}, how: die, node: {node}}}");
+    }
+
+    /// <summary>Other actions wait behind a monitor, and the cluster may change meanwhile.</summary>
+    private static void AddSlowMonitors(Draft draft)
+    {
+        var monitored = draft.Cluster.ItemsOf("resources").OfType<YamlMapping>()
+            .Where(each => each.Find("monitor") is not null && each.Find("clone") is not null);
+        foreach (var resource in monitored)
+            draft.AddStep(
+                "at: 4s..10s, for: 30s, "
+                + $"fail-resource: {{id: {resource.TextOf("id")}, action: monitor, how: slow, takes: 3s..12s}}");
+    }
+}
