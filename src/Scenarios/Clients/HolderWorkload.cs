@@ -24,7 +24,9 @@ internal sealed class HolderWorkload(IProgramStage stage, Workload workload) : P
         {
             _key = key;
             _link = workload.Stage.Connect(node, this);
-            _link.Ask(1, new HoldEntry(key, "", IsExclusive: true));
+            var hold = new HoldEntry(key, "", IsExclusive: true);
+            workload.Stage.Note(node, new ProgramTalked(this, hold));
+            _link.Ask(1, hold);
         }
 
         public void Told(ClientAnswer answer, bool isLast)
@@ -56,6 +58,7 @@ internal sealed class HolderWorkload(IProgramStage stage, Workload workload) : P
             if (_isOver) return;
             _isOver = true;
             _link?.Close();
+            workload.Stage.Note(node, new ProgramTalked(this, null));
             if (_holds is { } holder) workload.Stage.HoldersOf(_key).Remove(holder);
             workload.BeginAnother(dice);
         }

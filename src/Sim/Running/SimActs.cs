@@ -126,7 +126,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         if (request is FenceNode { Life: not null } fence && world.Configuration.FindNode(fence.Node) is { } target)
             NoteFencing(target, isConfirmation: fence.IsOff);
         // The answer comes within a step of the node, which a verb must not disturb.
-        new SimCall(Machine(node), answer => script.After(0, () => then(answer))).Ask(request);
+        world.Truth.Prohibitions.Attributes.Ask(Machine(node), request, answer => script.After(0, () => then(answer)));
     }
 
     public int LifeOf(NodeId node) => Machine(node).Life;

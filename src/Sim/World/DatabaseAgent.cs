@@ -118,12 +118,12 @@ internal sealed class DatabaseAgent(World world, SimNode node, int resource, Sim
         var (name, value) = changes.Current;
         if (Find(name) != value)
             world.Tell(node.Id, new Told("attribute", $"sets {name.Name} of {name.Owner} to {value}"));
-        new SimCall(node, answer =>
+        world.Truth.Prohibitions.Attributes.Ask(node, new SetAttribute(name, value, TimeSpan.Zero), answer =>
         {
             if (answer is not AttributeSet set) return;
             if (set.Outcome == StateOutcome.Done || name.Owner == NameOf(node.Id)) Run(changes, then);
             else then(false);
-        }).Ask(new SetAttribute(name, value, TimeSpan.Zero));
+        });
     }
 
     private bool HasGoodStatus(NodeId of) => Find(StatusOf(of)) is var status

@@ -30,6 +30,8 @@ internal sealed class Prohibitions(World world)
     /// <summary>Whether a ticket, ban or disable has forbidden anything so far.</summary>
     public bool AreInUse { get => field || world.Configuration.Tickets.Count > 0; private set; }
 
+    public CommittedAttributes Attributes { get; } = new(world);
+
     /// <summary>A node raises the changes of an entry, and then its position.</summary>
     public void OnRaised(NodeId node, Event raised)
     {
@@ -67,7 +69,8 @@ internal sealed class Prohibitions(World world)
     {
         var order = _orders.GetValueOrDefault((node, call.Definition.Id));
         var place = call is { Action: AgentAction.MigrateTo, Peer: { } peer } ? peer : node;
-        var mayBeForbidden = Activates(call.Action) && _decisions.Count + world.Configuration.Tickets.Count > 0;
+        var mayBeForbidden = Activates(call.Action)
+            && _decisions.Count + world.Configuration.Tickets.Count + world.Configuration.Locations.Count > 0;
         return new BegunAction(
             place, call.Resource, call.Action, order, mayBeForbidden ? [.. Against(call, place, order)] : []);
     }
@@ -93,6 +96,11 @@ internal sealed class Prohibitions(World world)
             && (ban.Until == 0 || world.Nodes[order.From.Index].Date < ban.Until)
             && !commands.MayTakeEffect(OperatorAction.Unmove, group.Index))
             yield return Forbid($"{group.Id} is banned there", isTicket: false, ban.Commit);
+        foreach (var location in order.Configuration?.Locations ?? [])
+        foreach (var rule in location.Rules)
+            if (location.Role is Role.Unknown or Role.Started && location.Resources.Contains(group.Id)
+                && Attributes.FindBan(rule, place) is { } byRule)
+                yield return byRule;
     }
 
     private Prohibition Forbid(string what, bool isTicket, Commit commit)
@@ -106,6 +114,8 @@ internal sealed class Prohibitions(World world)
 
     private void Take(ClusterEntry entry, Commit commit)
     {
+        if (AttributeName.Of(entry.Key) is { } attribute)
+            Attributes.Take(attribute, entry.Value, ViewId.FromPacked(commit.At.Term));
         if (entry.Key.StartsWith(GroupKeys, StringComparison.Ordinal))
             TakeDecisions(entry.Key[GroupKeys.Length..], entry.Value, commit);
         else if (AttributeName.Of(entry.Key) is { } name && name == AttributeName.Ticket(name.Owner))

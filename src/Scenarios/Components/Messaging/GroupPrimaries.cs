@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
@@ -8,6 +9,10 @@ namespace Ocf.Scenarios;
 /// </summary>
 internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
 {
+    /// <summary>Since this protocol level a node on a new disk uses no number of its old one.</summary>
+    private const int NumberingLevel = 3;
+
+    private readonly HashSet<(string Group, ulong Number, NodeId Node)> _formed = [];
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _groups =
         new(StringComparer.Ordinal);
 
@@ -18,15 +23,17 @@ internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
     public string? Look()
     {
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
-            if (truth.NewlyRaised[i].Raised is GroupPrimaryFormed formed && Judge(formed) is { } offence)
+            if (truth.NewlyRaised[i] is (var node, GroupPrimaryFormed formed) && Judge(node, formed) is { } offence)
                 return $"'{formed.Group}' {offence}";
         return null;
     }
 
-    private string? Judge(GroupPrimaryFormed formed)
+    private string? Judge(NodeId node, GroupPrimaryFormed formed)
     {
         if (!_groups.TryGetValue(formed.Group, out var primaries)) _groups.Add(formed.Group, primaries = []);
         var primary = formed.Primary;
+        if (!_formed.Add((formed.Group, primary.Number, node)) && truth.ViewOf(node)?.Level >= NumberingLevel)
+            return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
         if (!primaries.TryAdd(primary.Number, primary))
             return primaries[primary.Number] == primary
                 ? null

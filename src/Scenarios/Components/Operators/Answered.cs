@@ -14,11 +14,19 @@ internal sealed class Answered(ITruth truth) : IChecker
     /// <summary>By key: in which view it was carried out last.</summary>
     private readonly Dictionary<string, ulong> _orders = [];
 
+    private readonly VacantEntries? _entries = truth is IExactTruth exact ? new VacantEntries(exact) : null;
+
     public Aspect Judges => Aspect.Operators | Aspect.Raised;
 
-    public bool IsExercised => truth.HasRequests;
+    public bool IsExercised => truth.HasRequests || _entries is { IsExercised: true };
 
-    public string? Look() => truth.WrongAnswer ?? (truth is IExactTruth exact ? FindRepeated(exact) : null);
+    public string? Look()
+    {
+        _entries?.Look();
+        return truth.WrongAnswer ?? (truth is IExactTruth exact ? FindRepeated(exact) : null);
+    }
+
+    public string? Missing() => _entries?.Missing();
 
     /// <summary>What a coordinator decides that was left behind is void, and no harm.</summary>
     private string? FindRepeated(IExactTruth exact)

@@ -23,7 +23,7 @@ public static class OperatorsTestbed
     {
         Features = OperatorFeatures.All,
         Promises = [Answered],
-        Observes = [typeof(OrderTaken)],
+        Observes = [typeof(OrderTaken), typeof(ProgramTalked)],
         Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],
         Facts =
         [

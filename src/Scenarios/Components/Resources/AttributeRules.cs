@@ -51,7 +51,7 @@ internal sealed class AttributeRules(ClusterConfiguration cluster, IReadOnlyList
         ? false
         : Of(node)?.Any(each => each.Name.Name.StartsWith(Health, StringComparison.Ordinal) && each.Value != "green");
 
-    private bool? Fits(Rule rule, NodeId node) => rule.Conditions
+    public bool? Fits(Rule rule, NodeId node) => rule.Conditions
         .Select(each => each switch
         {
             NestedCondition nested => Fits(nested.Rule, node),

@@ -1,0 +1,41 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// L3 for elections: a healthy majority that has no node left to fence passes an exclusive entry on to a client that
+/// waits for it.
+/// </summary>
+internal sealed class VacantEntries(IExactTruth truth)
+{
+    private readonly OrderedDictionary<object, (NodeId Node, string Key)> _candidates = [];
+
+    public bool IsExercised { get; private set; }
+
+    public void Look()
+    {
+        for (var i = 0; i < truth.NewlyRaised.Count; i++)
+        {
+            if (truth.NewlyRaised[i] is not (var node, ProgramTalked(var client, var what))) continue;
+            if (what is HoldEntry hold) (_candidates[client], IsExercised) = ((node, hold.Key), true);
+            else if (what is null) _candidates.Remove(client);
+        }
+    }
+
+    public string? Missing()
+    {
+        foreach (var (node, key) in _candidates.Values)
+            if (truth.Holders.GetValueOrDefault(key) is not { Count: > 0 } && CanElect(node))
+                return $"a client on {truth.Cluster.NameOf(node)} still waits for '{key}', which no client holds";
+        return null;
+    }
+
+    private bool CanElect(NodeId node)
+    {
+        if (!truth.Quorate(node) || truth.ViewOf(node) is not { Nodes: var members }) return false;
+        var lost = truth.Cluster.MemberNodes - members;
+        return MostVotes.Have(members, truth.Cluster) && members.Those(truth.OwesAnswers) == members
+            && (!truth.Cluster.Properties.FencingEnabled || lost.Those(truth.Fenced) == lost);
+    }
+}

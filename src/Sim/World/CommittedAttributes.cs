@@ -1,0 +1,72 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The attributes that are committed, whatever the copy of any one node has. A transient one ends when its machine
+/// boots, although the log says so only once that node has joined.
+/// </summary>
+internal sealed class CommittedAttributes(World world)
+{
+    private readonly OrderedDictionary<AttributeName, Write> _writes = [];
+
+    public void Take(AttributeName name, string? value, ViewId view) =>
+        _writes[name] = new Write(value, view, world.Simulation.Now, BootOf(name));
+
+    /// <summary>S15: null unless the rule bans from that node by its attributes.</summary>
+    public Prohibition? FindBan(Rule rule, NodeId node)
+    {
+        if (rule is not { Score: Score.MinusInfinity, ScoreAttribute: null, Role: Role.Unknown or Role.Started })
+            return null;
+        var (cluster, conditions) = (world.Configuration, AttributeRules.ConditionsOf(rule));
+        var read = _writes.Keys.Where(name => name.Owner == cluster.NameOf(node)
+            && conditions.Any(each => (each as AttributeCondition)?.Attribute == name.Name)).ToList();
+        var values = read.Select(name => new AttributeValue(name, ValueOf(name))).Where(each => each.Value is not null);
+        if (new AttributeRules(cluster, [.. values], null).Fits(rule, node) != true) return null;
+        var last = read.Select(name => _writes[name]).DefaultIfEmpty().MaxBy(write => write.Time);
+        return new Prohibition("a rule on attributes bans it there", IsTicket: false, last.View, last.Time)
+        {
+            FollowsFromBoot = read.Exists(name => ValueOf(name) != _writes[name].Value),
+        };
+    }
+
+    /// <summary>Makes the request, and judges an answer that confirms the write of an attribute.</summary>
+    public void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)
+    {
+        var askedAt = world.Simulation.Now;
+        new SimCall(node, answer =>
+        {
+            if (request is SetAttribute set && answer is AttributeSet { Outcome: StateOutcome.Done })
+                OnConfirmed(node.Id, set, askedAt);
+            then(answer);
+        }).Ask(request);
+    }
+
+    /// <summary>L3: a node confirms no write by a copy that lacks what was committed before its view.</summary>
+    private void OnConfirmed(NodeId node, SetAttribute set, long askedAt)
+    {
+        if (set.Delay > TimeSpan.Zero || !_writes.TryGetValue(set.Name, out var last)) return;
+        if (last.Time >= askedAt || ValueOf(set.Name) == set.Value) return;
+        if (world.Configuration.RemoteNodes.Contains(node)) return; // It has no views.
+        if (world.Truth.Beliefs.ViewOf(node)?.Id.CompareTo(last.View) <= 0) return;
+        if (world.Truth.MayHaveLostState
+            && world.Exemptions.GrantTo(OperatorsTestbed.Answered.Id, ServiceExemptions.StateLost)) return;
+        world.BlameAnswer(
+            $"{world.Configuration.NameOf(node)} confirms a write of {set.Name.Name} of {set.Name.Owner}, "
+            + "which is not committed");
+    }
+
+    private string? ValueOf(AttributeName name) => _writes[name].Boot == BootOf(name) ? _writes[name].Value : null;
+
+    private int BootOf(AttributeName name) =>
+        name.Scope == AttributeName.Transient && world.Configuration.FindNode(name.Owner) is { } owner
+            ? world.Nodes[owner.Index].PowerLife
+            : 0;
+
+    private readonly record struct Write(string? Value, ViewId View, long Time, int Boot);
+}
