@@ -10,7 +10,7 @@ internal sealed class MutatedWorld : AssemblyLoadContext
     private readonly FieldInfo _active;
     private readonly FieldInfo _left;
     private readonly bool[] _reached;
-    private readonly Func<string, string, int, string> _trial;
+    private readonly Func<string, string, ulong, string> _trial;
 
     public MutatedWorld(byte[] core)
     {
@@ -21,7 +21,7 @@ internal sealed class MutatedWorld : AssemblyLoadContext
         _reached = (bool[])Found(Found(mutation.GetField("Reached")).GetValue(null));
         var here = LoadFromAssemblyPath(typeof(Trial).Assembly.Location);
         _trial = Found(Found(here.GetType(typeof(Trial).FullName ?? "")).GetMethod(nameof(Trial.Text)))
-            .CreateDelegate<Func<string, string, int, string>>();
+            .CreateDelegate<Func<string, string, ulong, string>>();
     }
 
     /// <summary>Which mutants the last trials came to.</summary>
@@ -29,7 +29,10 @@ internal sealed class MutatedWorld : AssemblyLoadContext
 
     public long Left => (long)Found<object>(_left.GetValue(null));
 
-    public Trial Try(int mutant, long bound, string root, string file, int seed)
+    public Trial Try(int mutant, long bound, string root, string file, int seed) =>
+        TrySeed(mutant, bound, root, file, Trial.SeedAt(root, file, seed));
+
+    public Trial TrySeed(int mutant, long bound, string root, string file, ulong seed)
     {
         _active.SetValue(null, mutant);
         _left.SetValue(null, bound);

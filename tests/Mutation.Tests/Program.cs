@@ -10,8 +10,8 @@ internal static class Program
           --sample N   try N of the mutants, the first of a fixed shuffle
           --again      try those that survived before against the scenarios that are new since
           no folder    only write reports/mutation.md from reports/mutation.csv
-        swarm [--runs N] [ID...], mutants made by hand; without one all that were not found in as many runs
-          --runs N     give a mutant up after so many runs of the swarm (default: 50000)
+        swarm [--runs N] [ID...], mutants made by hand; without one all that are new or have a stale seed
+          --runs N     give a mutant up after so many runs of the swarm (default: 20000)
         """;
 
     public static string Root { get; } = FindRoot();
@@ -21,8 +21,9 @@ internal static class Program
         return arguments switch
         {
             ["mutate", .. var rest] => Mutate(rest),
-            ["swarm", "--runs", var runs, .. var ids] when int.TryParse(runs, out var most) => Hunt(most, ids),
-            ["swarm", .. var ids] => Hunt(SwarmTable.UsualRuns, ids),
+            ["swarm", "--runs", var runs, .. var ids] when int.TryParse(runs, out var most) && most > 0 =>
+                Hunt(most, ids),
+            ["swarm", .. var ids] => Hunt(StoredSeed.MostRuns, ids),
             _ => await Xunit.Runner.InProc.SystemConsole.ConsoleRunner.Run(arguments).ConfigureAwait(true),
         };
     }
@@ -58,8 +59,7 @@ internal static class Program
             return 64;
         }
 
-        SwarmTable.Measure(runs, ids);
-        return 0;
+        return new SwarmSearch(runs).Run(ids) ? 0 : 1;
     }
 
     private static string FindRoot([CallerFilePath] string here = "") =>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Ocf.Scenarios;
 using Ocf.Sim;
 
@@ -15,15 +16,14 @@ public sealed record Trial(string Said, string Trace, long Steps, string Shown)
     public const string TimedOut = "timed out";
     public const string FailsAsItShould = "fails-as-it-should";
 
-    private static readonly Dictionary<string, Scenario> Files = [];
+    private static readonly ConcurrentDictionary<string, Scenario> Files = [];
 
     public IEnumerable<string> AllShown => Shown.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>A trial as text: types of one world mean nothing in another.</summary>
-    /// <param name="seed">Counted from 0 in the seeds of the scenario, and on from its last one.</param>
-    public static string Text(string root, string file, int seed)
+    public static string Text(string root, string file, ulong seed)
     {
-        var (said, trace, steps, shown) = Run(root, file, seed);
+        var (said, trace, steps, shown) = Run(Read(root, file), seed);
         return $"{said}|{trace}|{steps}|{shown}";
     }
 
@@ -33,12 +33,16 @@ public sealed record Trial(string Said, string Trace, long Steps, string Shown)
 
     public static int SeedsOf(string root, string file) => Read(root, file).Seeds.All().Take(50).Count();
 
-    public static Trial Run(string root, string file, int seed)
+    public static Trial Run(string root, string file, int seed) => Run(Read(root, file), SeedAt(root, file, seed));
+
+    /// <param name="place">Counted from 0 in the seeds of the scenario, and on from its last one.</param>
+    public static ulong SeedAt(string root, string file, int place) => SeedAt(Read(root, file).Seeds, place);
+
+    private static Trial Run(Scenario scenario, ulong seed)
     {
-        var scenario = Read(root, file);
         try
         {
-            var run = ScenarioRunner.Run(scenario, SeedAt(scenario.Seeds, seed));
+            var run = ScenarioRunner.Run(scenario, seed);
             return new Trial(Why(scenario, run), $"{run.TraceHash:x16}", run.Steps, ShownBy(scenario, run));
         }
         catch (TimeoutException)
@@ -51,13 +55,12 @@ public sealed record Trial(string Said, string Trace, long Steps, string Shown)
         }
     }
 
-    private static Scenario Read(string root, string file)
+    public static Scenario Read(string root, string file)
     {
         if (Files.TryGetValue(file, out var scenario)) return scenario;
         var read = ScenarioReader.Read(File.ReadAllBytes(Path.Combine(root, file)), file);
         scenario = read.Value ?? throw new InvalidOperationException(string.Join('\n', read.Diagnostics));
-        Files.Add(file, scenario);
-        return scenario;
+        return Files.GetOrAdd(file, scenario);
     }
 
     private static ulong SeedAt(SeedSet seeds, int place) => (ulong)place < seeds.Count
@@ -69,7 +72,8 @@ public sealed record Trial(string Said, string Trace, long Steps, string Shown)
         if (run.Bug != "") return "an invariant of Core";
         if (scenario.Outcome != Outcome.Pass) return Held;
         if (run.Verdict == Verdict.Held) return Exceeds(scenario, run) ?? Held;
-        return string.Join(' ', run.Verdict == Verdict.Failed ? Broken(run) : run.Undecided.Select(open => open.Id));
+        return string.Join(
+            ' ', run.Verdict == Verdict.Failed ? Broken(run) : run.Undecided.Select(open => $"{open.Id}-undecided"));
     }
 
     // One run is enough to exceed a maximum of all runs; percentiles take more than the few seeds that are tried here.

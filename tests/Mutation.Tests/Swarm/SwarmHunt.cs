@@ -1,10 +1,9 @@
 namespace Ocf.Tests;
 
-/// <summary>Looks for hand-made mutants with the swarm that draws its clusters, and with nothing else.</summary>
-internal sealed class SwarmHunt
+/// <summary>Searches for hand-made mutants with the seeds of their swarm, and with nothing else.</summary>
+/// <param name="core">With the hand-made mutants. Two hunts at the same time need a world each.</param>
+internal sealed class SwarmHunt(byte[] core)
 {
-    public const string Swarm = "scenarios/hosting/any-cluster-survives-random-faults.yaml";
-
     /// <summary>Many times what a run of the sound code takes.</summary>
     private const long MostSteps = 50_000_000;
 
@@ -13,39 +12,40 @@ internal sealed class SwarmHunt
     /// <summary>The numbers below are those of the mutants that <see cref="Mutator"/> makes.</summary>
     private const int FirstSwitch = 60_000;
 
-    private readonly MutatedWorld _world;
+    private readonly MutatedWorld _world = new(core);
 
-    /// <param name="core">With the hand-made mutants. Two hunts at the same time need a world each.</param>
-    public SwarmHunt(byte[] core) => _world = new MutatedWorld(core);
-
-    public static IReadOnlyList<SwarmMutant> Mutants { get; } = [.. NodeMutants.All, .. ResourceMutants.All];
+    public static List<SwarmMutant> Mutants { get; } = [.. SwarmTable.All.SelectMany(table => table.Mutants)];
 
     /// <summary>The text of a file with all its mutants in it, each behind its switch.</summary>
-    public static string PutMutantsInto(string name, string text)
+    public static string PutMutantsInto(string name, string text) => Mutants
+        .Where(mutant => name == $"src/Core/{mutant.File}")
+        .Aggregate(text, (changed, mutant) => mutant.PutInto(changed, SwitchOf(mutant)));
+
+    /// <summary>
+    /// Those mutants that fail with the seed, each by itself, while the sound code holds. A mutant whose switch the
+    /// sound run never reads would make the same run, so it is not tried.
+    /// </summary>
+    public IReadOnlyList<SwarmRow> Try(string swarm, int seed, IEnumerable<SwarmMutant> mutants)
     {
-        for (var i = 0; i < Mutants.Count; i++)
-            if (name == $"src/Core/{Mutants[i].File}")
-                text = Mutants[i].PutInto(text, FirstSwitch + i);
-        return text;
+        var drawn = Trial.Read(Program.Root, swarm).For((ulong)seed);
+        var fitting = mutants.Where(mutant => mutant.Needs(drawn)).ToList();
+        if (fitting.Count == 0) return [];
+        Array.Clear(_world.Reached);
+        if (Run(None, swarm, seed) is not { Said: Trial.Held, Trace: var trace }) return [];
+        return
+        [
+            .. from mutant in fitting.FindAll(mutant => _world.Reached[SwitchOf(mutant)])
+            let said = Run(SwitchOf(mutant), swarm, seed).Said
+            where mutant.IsShownBy(said)
+            select new SwarmRow(mutant.Id, seed, said, trace),
+        ];
     }
 
-    /// <summary>The first of the seeds with which the mutant fails and the sound code does not.</summary>
-    public SwarmFind? Find(SwarmMutant mutant, IEnumerable<int> seeds)
-    {
-        foreach (var seed in seeds)
-            if (Try(mutant, seed) is { } brokenBy)
-                return new SwarmFind(mutant, seed, brokenBy);
-        return null;
-    }
+    /// <summary>The trace hash of the sound code.</summary>
+    public string TraceOf(string swarm, int seed) => Run(None, swarm, seed).Trace;
 
-    private string? Try(SwarmMutant mutant, int seed)
-    {
-        var said = Run(FirstSwitch + Mutants.Index().First(each => each.Item == mutant).Index, seed);
-        return said != Trial.Held && Run(None, seed) == Trial.Held ? said : null;
-    }
+    private static int SwitchOf(SwarmMutant mutant) => FirstSwitch + Mutants.IndexOf(mutant);
 
-    private string Run(int mutant, int seed) => _world.Try(mutant, MostSteps, Program.Root, Swarm, seed - 1).Said;
+    private Trial Run(int mutant, string swarm, int seed) =>
+        _world.TrySeed(mutant, MostSteps, Program.Root, swarm, (ulong)seed);
 }
-
-/// <summary>The seed that showed a mutant, and what was broken.</summary>
-internal sealed record SwarmFind(SwarmMutant Mutant, int Seed, string BrokenBy);

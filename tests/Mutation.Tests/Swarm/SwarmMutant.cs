@@ -1,15 +1,27 @@
+using Ocf.Scenarios;
+
 namespace Ocf.Tests;
 
-/// <summary>One wrong change of Core, made by hand as a plausible mistake.</summary>
+/// <summary>One wrong change of Core, made by hand.</summary>
 /// <param name="Id">What is wrong, in a few words.</param>
 /// <param name="Part">The component that it is in.</param>
 /// <param name="File">Below <c>src/Core</c>.</param>
 /// <param name="Before">A text that stands in the file once.</param>
-/// <param name="After">What takes its place; <c>ON</c> is true while the mutant is active.</param>
+/// <param name="After">
+/// What takes its place; <c>ON</c> is true while the mutant is active. As the last part of a condition it saves runs.
+/// </param>
 /// <param name="Story">How the mistake could be made, or what it does.</param>
 internal sealed record SwarmMutant(
     string Id, string Part, string File, string Before, string After, string Story)
 {
+    /// <summary>The invariants that fit the fault; empty if any failure does.</summary>
+    public IReadOnlyList<string> Breaks { get; init; } = [];
+
+    /// <summary>The generated scenarios that are worth a run. This saves time, and cannot cause a find.</summary>
+    public Func<Scenario, bool> Needs { get; init; } = _ => true;
+
+    public bool IsShownBy(string said) => Breaks.Count == 0 ? said != Trial.Held : said.Split(' ').Any(Breaks.Contains);
+
     public override string ToString() => Id;
 
     /// <summary>The text of the file with the mutant in it, behind the switch with this number.</summary>

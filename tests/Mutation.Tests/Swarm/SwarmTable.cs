@@ -1,80 +1,65 @@
-using System.Collections.Concurrent;
-
 namespace Ocf.Tests;
 
-/// <summary>One row of <c>reports/swarm.csv</c>.</summary>
+/// <summary>The result of the search for one mutant.</summary>
 /// <param name="Runs">The seeds that were tried; the last one showed the mutant if it was found.</param>
 /// <param name="BrokenBy">What was broken; empty if the mutant was not found.</param>
-internal sealed record SwarmRow(string Id, int Runs, string BrokenBy)
+/// <param name="Trace">The trace hash of the sound code with that seed.</param>
+internal sealed record SwarmRow(string Id, int Runs, string BrokenBy = "", string Trace = "")
 {
     public bool IsFound => BrokenBy != "";
 }
 
-/// <summary>How many runs of the swarm each hand-made mutant took.</summary>
-internal static class SwarmTable
+/// <summary>Hand-made mutants that meet one swarm, and the report of the runs that each took.</summary>
+/// <param name="Name">Of the report.</param>
+internal sealed record SwarmTable(string Name, string Swarm, IReadOnlyList<SwarmMutant> Mutants, string Introduction)
 {
-    public const int UsualRuns = 50_000;
-
-    private const string Introduction = """
+    public static SwarmTable Mistakes { get; } = new(
+        "swarm", "scenarios/hosting/any-cluster-survives-random-faults.yaml",
+        [.. NodeMutants.All, .. ResourceMutants.All],
+        """
         # Hand-made mutants against the swarm
 
-        Each mutant is one plausible mistake in the source of Core. It meets one scenario only,
-        [the swarm that draws its clusters](../scenarios/hosting/any-cluster-survives-random-faults.yaml), with one
-        seed after the other from the first. It is found with the first seed under which it breaks something and the
-        sound code breaks nothing. Written by `dotnet run -c Release --project tests/Mutation.Tests -- swarm`.
+        Each mutant is one plausible mistake in the source of Core. Any failure counts.
+        """);
 
-        """;
+    public static SwarmTable Fixes { get; } = new(
+        "reverted-fixes", "scenarios/everything.yaml", RevertedFixes.All,
+        """
+        # Reverted fixes against the swarm over all features
 
-    private static readonly Lock Writing = new();
+        Each mutant takes the fix of a real fault, or a part of that fix, out of the source of Core. Only the failure
+        of an invariant that fits the fault counts. A seed that lacks the features for the fault is counted, not run.
+        """);
 
-    private static string FileName { get; } = Path.Combine(Program.Root, "reports", "swarm.csv");
+    public static IReadOnlyList<SwarmTable> All { get; } = [Mistakes, Fixes];
 
-    public static IReadOnlyList<SwarmRow> Read() =>
-    [
-        .. Csv.ReadTable(FileName).Select(cells => new SwarmRow(cells[0], int.Parse(cells[2]), cells[3])),
-    ];
+    private string FileName => Path.Combine(Program.Root, "reports", $"{Name}.csv");
 
-    /// <summary>Searches for the named mutants, or goes on with all searches that were given up earlier.</summary>
-    public static void Measure(int runs, IReadOnlyCollection<string> ids)
+    public IReadOnlyList<SwarmRow> Read() =>
+        [.. Csv.ReadTable(FileName).Select(cells => new SwarmRow(cells[0], int.Parse(cells[2]), cells[3], cells[4]))];
+
+    public SwarmRow? RowOf(SwarmMutant mutant) => Read().FirstOrDefault(row => row.Id == mutant.Id);
+
+    /// <summary>Writes the row at once, so that an interrupted search keeps what it has found.</summary>
+    public void Keep(SwarmRow found)
     {
-        var core = new MutatedCore(hasHandMade: true).Compile(Program.Root, folder: null);
-        var known = Read().ToDictionary(row => row.Id);
-        var open = new ConcurrentQueue<SwarmMutant>(SwarmHunt.Mutants.Where(mutant => ids.Count > 0
-            ? ids.Contains(mutant.Id)
-            : known.GetValueOrDefault(mutant.Id) is not { } row || (!row.IsFound && row.Runs < runs)));
-        Parallel.For(0, Environment.ProcessorCount, _ =>
-        {
-            var hunt = new SwarmHunt(core);
-            while (open.TryDequeue(out var mutant))
-            {
-                var tried = ids.Count > 0 ? 0 : known.GetValueOrDefault(mutant.Id)?.Runs ?? 0;
-                var found = hunt.Find(mutant, Enumerable.Range(tried + 1, runs - tried));
-                var row = new SwarmRow(mutant.Id, found?.Seed ?? runs, found?.BrokenBy ?? "");
-                Console.Error.WriteLine($"swarm: {row}");
-                Keep(row);
-            }
-        });
+        var rows = Mutants.Join(
+            Read().Where(other => other.Id != found.Id).Append(found), mutant => mutant.Id, row => row.Id,
+            (mutant, row) => (Mutant: mutant, Row: row)).ToList();
+        File.WriteAllLines(
+            FileName,
+            rows.Select(each => Csv.Line(
+                each.Row.Id, each.Mutant.Part, $"{each.Row.Runs}", each.Row.BrokenBy, each.Row.Trace,
+                each.Mutant.Story)).Prepend("mutant,part,runs,broken,trace,story"));
+        File.WriteAllLines(Path.ChangeExtension(FileName, ".md"), Page(rows));
     }
 
-    private static void Keep(SwarmRow row)
-    {
-        lock (Writing)
-        {
-            var rows = Read().Where(other => other.Id != row.Id).Append(row).ToDictionary(each => each.Id);
-            var known = SwarmHunt.Mutants.Where(mutant => rows.ContainsKey(mutant.Id)).ToList();
-            File.WriteAllLines(
-                FileName,
-                known.Select(mutant => Csv.Line(
-                    mutant.Id, mutant.Part, $"{rows[mutant.Id].Runs}", rows[mutant.Id].BrokenBy, mutant.Story))
-                    .Prepend("mutant,part,runs,broken,story"));
-            File.WriteAllLines(
-                Path.ChangeExtension(FileName, ".md"),
-                [.. Introduction.Split('\n'), .. Table([.. known.Select(mutant => (mutant, rows[mutant.Id]))])]);
-        }
-    }
-
-    private static IEnumerable<string> Table(IReadOnlyList<(SwarmMutant Mutant, SwarmRow Row)> rows) =>
+    private IEnumerable<string> Page(List<(SwarmMutant Mutant, SwarmRow Row)> rows) =>
     [
+        Introduction, "",
+        $"The search tries [{Path.GetFileName(Swarm)}](../{Swarm})",
+        "from seed 1 on. *Runs* is the seed with which the mutant fails and the sound code holds.",
+        "Written by `tests/refresh-seeds`.", "",
         $"Found: {rows.Count(each => each.Row.IsFound)} of {rows.Count}.", "",
         "| mutant | part | what is wrong | broken | runs |",
         "|---|---|---|---|--:|",

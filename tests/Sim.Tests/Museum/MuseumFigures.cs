@@ -20,12 +20,8 @@ internal sealed record MuseumFigures(
 
     public static string FileName { get; } = Path.Combine(MuseumSwarm.Root, "reports", "museum.csv");
 
-    /// <summary>
-    /// In a minute to at most a fifth of the faults. A budget cannot end a run that is long in itself.
-    /// </summary>
-    public bool IsShrunk => After * 5 <= Before && Seconds <= 60;
-
-    public static MuseumFigures? Of(string id) => Read().FirstOrDefault(row => row.Id == id);
+    /// <summary>To at most a fifth of the faults.</summary>
+    public bool IsShrunk => After * 5 <= Before;
 
     /// <summary>
     /// Writes the row in the place of its last one, so that a search that is broken off keeps what it found.

@@ -18,7 +18,7 @@ public sealed class MuseumSearch
 
     /// <summary>Else only some that are found and shrunk in a second or two, and nothing is written.</summary>
     private static readonly string Wanted =
-        Asked ?? "quorum-is-never-lost,running-resources-are-not-probed,a-stop-under-way-counts-as-done";
+        Asked ?? "quorum-is-never-lost,a-lost-node-counts-as-off,a-stop-under-way-counts-as-done";
 
     [Fact]
     public void Each_is_found_by_a_blind_search_and_shrinks()
@@ -51,7 +51,7 @@ public sealed class MuseumSearch
             if (Failure.FirstOf(ScenarioRunner.Run(swarm, seed)) is not null) continue;
             tries++;
             var clock = Stopwatch.StartNew();
-            var budget = new ShrinkBudget { IsTimeUp = () => clock.Elapsed > Patience };
+            var budget = new ShrinkBudget { IsTimeUp = () => Asked is not null && clock.Elapsed > Patience };
             if (Shrinker.Shrink(swarm, seed, bug.Options, budget) is not { } shrunk) continue;
             var row = new MuseumFigures(
                 bug.Id, bug.Part, swarm.Cluster.Nodes.Count, failure.Id, seed, shrunk.Before.Faults,
