@@ -49,7 +49,7 @@ internal static class RevertedFixes
             "isOverdue ? StateCurrency.Stale",
             "isOverdue ? ON ? StateCurrency.Current : StateCurrency.Stale",
             "While the log has no leader, the coordinator plans from its own copy.")
-            { Breaks = ["S14", "S15", "L5"], Needs = ReadsState },
+            { Breaks = ["S14", "S15", "L5"], Needs = run => run.Cluster.Quorum.TwoNode && ReadsState(run) },
         new("joiners-are-not-awaited", "manager", Wait,
             ".Stale.ReadsAttributes",
             ".Stale.ReadsAttributes || ON",

@@ -12,11 +12,16 @@ internal static class OutageFeatures
         {
             IsLate = true, Fits = draft => draft.Members.Length > 1, Excludes = ["failover without fencing"],
         },
+        // In a larger cluster this disk and one that the swarm replaces could be a majority.
         new("a replaced disk", 8, AddNewDisk)
         {
             IsLate = true,
-            Fits = draft => draft.Members.Length > 1,
-            Excludes = ["failover without fencing", "a node that never starts"],
+            Fits = draft => draft.IsPair,
+            Excludes =
+            [
+                "failover without fencing", "a node that never starts", "unequal votes", "watchdogs",
+                "unreliable switches", "a removed node", "a node stays degraded",
+            ],
         },
         new("out of memory", 10, AddOutOfMemory) { IsLate = true, Excludes = ["failover without fencing"] },
         new("slow monitors of clones", 5, AddSlowMonitors) { IsLate = true },
