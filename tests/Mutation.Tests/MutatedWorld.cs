@@ -27,11 +27,6 @@ internal sealed class MutatedWorld : AssemblyLoadContext
     /// <summary>Which mutants the last trials came to.</summary>
     public bool[] Reached => _reached;
 
-    public long Left => (long)Found<object>(_left.GetValue(null));
-
-    public Trial Try(int mutant, long bound, string root, string file, int seed) =>
-        TrySeed(mutant, bound, root, file, Trial.SeedAt(root, file, seed));
-
     public Trial TrySeed(int mutant, long bound, string root, string file, ulong seed)
     {
         _active.SetValue(null, mutant);

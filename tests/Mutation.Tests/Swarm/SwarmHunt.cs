@@ -9,9 +9,6 @@ internal sealed class SwarmHunt(byte[] core)
 
     private const int None = -1;
 
-    /// <summary>The numbers below are those of the mutants that <see cref="Mutator"/> makes.</summary>
-    private const int FirstSwitch = 60_000;
-
     private readonly MutatedWorld _world = new(core);
 
     public static List<SwarmMutant> Mutants { get; } = [.. SwarmTable.All.SelectMany(table => table.Mutants)];
@@ -44,7 +41,7 @@ internal sealed class SwarmHunt(byte[] core)
     /// <summary>The trace hash of the sound code.</summary>
     public string TraceOf(string swarm, int seed) => Run(None, swarm, seed).Trace;
 
-    private static int SwitchOf(SwarmMutant mutant) => FirstSwitch + Mutants.IndexOf(mutant);
+    private static int SwitchOf(SwarmMutant mutant) => Mutants.IndexOf(mutant);
 
     private Trial Run(int mutant, string swarm, int seed) =>
         _world.TrySeed(mutant, MostSteps, Program.Root, swarm, (ulong)seed);

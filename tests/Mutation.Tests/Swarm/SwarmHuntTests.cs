@@ -3,7 +3,7 @@ namespace Ocf.Tests;
 /// <summary>The swarms find the hand-made mutants, with the seeds in their reports.</summary>
 public sealed class SwarmHuntTests
 {
-    private static readonly Lazy<SwarmHunt> Hunt = new(() => new SwarmHunt(TestedCore.Image));
+    private static readonly Lazy<SwarmHunt> Hunt = new(() => new SwarmHunt(MutatedCore.Image));
 
     public static TheoryData<string> Found =>
         [.. SwarmTable.All.SelectMany(table => table.Read()).Where(row => row.IsFound).Select(row => row.Id)];

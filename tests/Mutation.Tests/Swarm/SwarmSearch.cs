@@ -7,11 +7,7 @@ internal sealed class SwarmSearch(int runs)
     private const int Batch = 20;
 
     private readonly SwarmHunt[] _hunts =
-    [
-        .. Enumerable.Repeat(
-            new MutatedCore(hasHandMade: true).Compile(Program.Root, folder: null), Environment.ProcessorCount)
-            .Select(core => new SwarmHunt(core)),
-    ];
+        [.. Enumerable.Range(0, Environment.ProcessorCount).Select(_ => new SwarmHunt(MutatedCore.Image))];
 
     /// <summary>Searches for the named mutants; without a name for those that are new or have a stale seed.</summary>
     /// <returns>Whether all of them were found.</returns>
