@@ -88,7 +88,7 @@ internal sealed class ConfigurationFollower(
         lock (_lock) _followed = ulong.MaxValue;
     }
 
-    /// <summary>Returns when the nodes that the change removes are off, or a later change has come.</summary>
+    /// <summary>Returns when all that the change removes is off or stopped, or a later change has come.</summary>
     private async Task PrepareAsync(Change change, string which)
     {
         for (var isFirst = true; ; isFirst = false)
@@ -102,7 +102,10 @@ internal sealed class ConfigurationFollower(
 
             if (await prepared.ConfigureAwait(false)) return;
             var removed = string.Join(", ", node.Configuration.Names.Except(change.Cluster.Names));
-            if (isFirst) log.Notice("config", $"{which} waits until these nodes have left or are off: {removed}");
+            var awaited = removed == ""
+                ? "the resources that it deletes have stopped here"
+                : $"these nodes have left or are off: {removed}";
+            if (isFirst) log.Notice("config", $"{which} waits until {awaited}");
             await Task.Delay(node.Configuration.Timing.Heartbeat).ConfigureAwait(false);
         }
     }

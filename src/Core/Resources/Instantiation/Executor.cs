@@ -33,14 +33,14 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
-            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted),
+            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(DeletionAnnounced),
         ],
         Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered)],
         Tells = [typeof(FailureNoticed)],
         Commands =
         [
             typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded),
-            typeof(RestartAnnounced),
+            typeof(RestartAnnounced), typeof(DeletionAnnounced),
         ],
     };
 
@@ -67,7 +67,10 @@ public sealed class Executor : IInstantiation, IDescribed
         _alone = new StandAlone(_resources, _calls);
         _orders = new OrderIntake(_resources, _calls, _notices, _alone);
         _watch = new ResourceWatch(_resources, _calls, _alone);
+        Deletions = new Deletions(_resources, _calls);
     }
+
+    internal Deletions Deletions { get; }
 
     public ResourceState StateOf(int resource) => _resources[resource].State;
 
@@ -133,6 +136,9 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case RestartAnnounced:
                 _alone.OnRestartAnnounced(effects);
+                break;
+            case DeletionAnnounced announced:
+                Deletions.OnAnnounced(announced, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);

@@ -13,6 +13,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     : KnownResources(configuration, self)
 {
     private IReadOnlyList<FencingDevice> _cutBy = [];
+    private IReadOnlyList<string> _beingDeleted = [];
     private ulong _settings = SettingList.Of(configuration).Hash;
     private ulong _heard;
     private NamedStatus[] _reported = [];
@@ -101,6 +102,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
                 && (Configuration.FindGroup(group.Id) is not (>= 0 and var known) || Care.IsManaged[known]))],
             Care.IsUnderMaintenance || next.Properties.MaintenanceMode);
         Rearrange(next);
+        _beingDeleted = [];
         (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
         Stopping = All.Count(each => each.State == ResourceState.Stopping);
     }
@@ -119,6 +121,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         (Storage, _cutBy) = changed;
         if (View is not null) ReportAll(View.Coordinator, effects);
     }
+
+    public void Take(DeletionAnnounced announced) => _beingDeleted = announced.Resources;
+
+    public bool IsBeingDeleted(LocalResource resource) => _beingDeleted.Contains(resource.Definition.Id);
 
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
         View is not null && View.Id == view && View.Coordinator == from && !_isOutdated;
@@ -146,7 +152,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>A start is obeyed only with quorum, and only from a known stop.</summary>
     public bool MayStart(LocalResource resource) =>
         MayBegin && !IsLeaving && HasStorage(resource)
-        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false };
+        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false } && !IsBeingDeleted(resource);
 
     /// <summary>What comes alive from another node is as dangerous as a start.</summary>
     public bool MayTakeOver(LocalResource resource) =>
@@ -163,7 +169,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>To accept writes is as dangerous as to start.</summary>
     public bool MayPromote(LocalResource resource) =>
         MayBegin && !IsLeaving && resource.State == ResourceState.Started
-        && resource.Definition.IsPromotable;
+        && resource.Definition.IsPromotable && !IsBeingDeleted(resource);
 
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {
