@@ -151,6 +151,18 @@ internal sealed class OperatorDecisions
         return _log.HasAgreedOn(State);
     }
 
+    /// <summary>
+    /// False while the other half of a split pair may have confirmed orders that this node lacks. The log, which is
+    /// asked if need be, is whole once that node is fenced.
+    /// </summary>
+    public bool TryKnowAllKeys(Effects effects)
+    {
+        if (_view.Configuration is not { Quorum.TwoNode: true, Properties.FencingEnabled: true } pair
+            || _holders.IsLevelOne || _view.Members.Contains(pair.MemberNodes)) return true;
+        _log.AskWhole(effects);
+        return _log.IsWhole;
+    }
+
     public bool HasTaken(string once) => State.Taken.Contains(once) || _performed.Contains(once);
 
     /// <summary>

@@ -60,6 +60,7 @@ internal sealed class OperatorRequests(
         }
 
         var isToBeDone = isNew && !isKnown;
+        if (isToBeDone && request.Once != "" && !decisions.TryKnowAllKeys(effects)) return false;
         // The sender found room for it, but other orders came first.
         if (isToBeDone && !decisions.State.HasRoomFor(request.Action, request.Node, request.Subject, request.Until))
             return false;
