@@ -262,7 +262,7 @@ internal sealed class Coordinator
         KnownOff = _fencing.KnownOff & Configuration.AllNodes,
         Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
-        Missed = Missing.Missed, Flapping = Missing.Flapping,
+        Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
         DeadtimeOver = Missing.IsDeadtimeOver, IsRegrouping = Missing.IsRegrouping,
         Standby = _decisions.State.Emptied, Locked = _decisions.State.Locked,
         Maintenance = _decisions.State.Maintenance,

@@ -16,7 +16,13 @@ public static class FencingNeed
     public static void Find(in Situation situation, Plan plan)
     {
         var properties = situation.Configuration.Properties;
-        if (!properties.FencingEnabled) return;
+        if (!properties.FencingEnabled)
+        {
+            // A lost node counts as off, but a transitional view may lack a node that is plainly alive.
+            plan.NotKnownOff = (situation.Rejoining & situation.Seen) - situation.Members - situation.KnownOff;
+            return;
+        }
+
         var lost = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
         var unseen = lost - situation.Seen;
         if (!properties.StartupFencing)

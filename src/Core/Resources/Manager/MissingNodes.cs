@@ -30,6 +30,9 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public NodeSet Missed { get; private set; }
 
+    /// <summary>See <see cref="Situation.Rejoining"/>.</summary>
+    public NodeSet Rejoining => (_heard & view.Configuration.AllNodes) - view.Members - Missed;
+
     /// <summary>The nodes that are in contact with this one, and this one.</summary>
     public NodeSet Reachable => _contacts?.Reachable ?? NodeSet.Of(view.Self);
 

@@ -72,12 +72,21 @@ internal sealed class ScheduledPlan
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.
-        if (now.State == ResourceState.Started && _steps.Contain(AgentAction.Promote, resource, node)) return false;
+        if (now.State == ResourceState.Started && IsToBePromoted(resource)) return false;
         if (MayFreeSteps(resource, before.State, now.State)) AddNext();
         else _plan.Actions.RemoveAll(_isUnderWay);
         foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
         Invariant.That(_situation.Members.Contains(node));
         return true;
+    }
+
+    /// <summary>Whether the schedule has yet to promote the resource on any node.</summary>
+    private bool IsToBePromoted(int resource)
+    {
+        foreach (var node in _situation.Members)
+            if (_steps.Contain(AgentAction.Promote, resource, node))
+                return true;
+        return false;
     }
 
     /// <summary>
@@ -209,7 +218,9 @@ internal sealed class ScheduledPlan
         var heldBack = _rules.HeldBackBy(resource);
         if (heldBack.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & heldBack);
-        if (!heldBack.IsEmpty) return Obstacle.Of(ObstacleKind.WaitsForFencing, heldBack);
+        var fences = _situation.Configuration.Properties.FencingEnabled;
+        if (!heldBack.IsEmpty)
+            return Obstacle.Of(fences ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, heldBack);
         var changing = BusyWith(resource) | _steps.NodesOf(resource);
         return changing.IsEmpty
             ? Obstacle.Of(ObstacleKind.None)

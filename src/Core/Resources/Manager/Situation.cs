@@ -26,6 +26,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public required NodeSet Missed { get; init; }
 
+    /// <summary>Nodes outside the view that a member hears, and that still have time to join.</summary>
+    internal NodeSet Rejoining { get; init; }
+
     /// <summary>Nodes that were never seen have had <c>dc-deadtime</c> to show up.</summary>
     public required bool DeadtimeOver { get; init; }
 
