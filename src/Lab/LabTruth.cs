@@ -129,6 +129,8 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public bool MayBeStandby(NodeId node) => Wishes.MayBeStandby(node);
 
+    public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
+
     public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
 
     public bool IsWanted(int group) => Wishes.IsWanted(group);

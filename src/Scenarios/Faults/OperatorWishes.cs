@@ -15,6 +15,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     // The matters in which two opposite orders were under way at once.
     private readonly HashSet<(OperatorAction Kind, int Subject)> _open = [];
     private readonly NodeSet[] _banned = new NodeSet[cluster.Groups.Count];
+    private readonly NodeSet[] _surelyBanned = new NodeSet[cluster.Groups.Count];
     private readonly Dictionary<string, int> _attributeChanges = [];
     private OperatorState _state = OperatorState.Initial;
     private NodeSet _everStandby;
@@ -32,7 +33,7 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
     /// <param name="overtakes">
     /// An earlier order about the same thing, through another node, has yet to be answered: either may come last.
     /// </param>
-    public void Add(OperatorAction action, NodeId node, int subject, bool overtakes)
+    public void Add(OperatorAction action, NodeId node, int subject, bool overtakes, bool hasLifetime = false)
     {
         var kind = OperatorActionKind.Of(action);
         if (kind.Change is null) return;
@@ -41,6 +42,9 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
         else _open.Remove(MatterOf(action, node, subject));
         if (action == OperatorAction.Ban) _banned[subject] += node;
         if (action == OperatorAction.Unmove && !overtakes) _banned[subject] = NodeSet.Empty;
+        if (action == OperatorAction.Ban)
+            _surelyBanned[subject] = hasLifetime ? _surelyBanned[subject] - node : _surelyBanned[subject] + node;
+        if (action == OperatorAction.Unmove) _surelyBanned[subject] = NodeSet.Empty;
         var group = isAboutNode ? "" : cluster.Groups[subject].Id;
         _state = _state.After(0, action, node, group);
         // Nothing can be demanded either of what is left alone.
@@ -66,6 +70,9 @@ internal sealed class OperatorWishes(ClusterConfiguration cluster)
 
     public bool IsWanted(int group) => _isWanted[group]
         && !_open.Contains((OperatorAction.Disable, group)) && !_open.Contains((OperatorAction.Unmanage, group));
+
+    public bool IsBanned(int resource, NodeId node) =>
+        _surelyBanned[cluster.FindGroupWith(cluster.Resources[resource].Id)].Contains(node);
 
     /// <summary>A ban with a lifetime counts until <c>unmove</c> too: the coordinator's clock ends it.</summary>
     public bool MayBeBanned(int resource, NodeId node) =>

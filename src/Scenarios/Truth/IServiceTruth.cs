@@ -27,6 +27,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>So many disks were replaced that a commit may be on none of those that are left.</summary>
     bool MayHaveLostState { get; }
 
+    /// <summary>The timing by which a node runs. It may lag behind a change of the configuration.</summary>
+    TimingOptions TimingOf(NodeId node);
+
     /// <summary>Its processor, clock or disk has a fault that outlasts a boot.</summary>
     bool IsDegraded(NodeId node);
 

@@ -83,6 +83,9 @@ public interface ITruth : IFacts
     /// <summary>Whether an operator has banned the group of the resource from the node, until <c>unmove</c>.</summary>
     bool MayBeBanned(int resource, NodeId node) => false;
 
+    /// <summary>The same for a ban without a lifetime, until <c>unmove</c> is given.</summary>
+    bool IsBanned(int resource, NodeId node) => MayBeBanned(resource, node);
+
     /// <summary>
     /// Is there nothing that keeps a resource from running on a node: no fault of its agent, and no action that failed
     /// in the present life of the node? Null where the world cannot know.

@@ -22,6 +22,7 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
     private readonly SortedSet<int> _disabled = [];
     private ClusterConfiguration _edited = world.Edited[0];
     private ClusterChange? _wanted;
+    private (int Group, NodeId Node)? _preferred;
     private bool _isAtWork;
 
     // The change with the newest number may not be agreed on yet.
@@ -140,6 +141,13 @@ internal sealed class ConfigurationOperator(World world, OperatorOrders orders, 
         }
 
         if (change.Preferred is var (preferred, node)) world.Truth.Orders.Add(OperatorAction.Move, node, preferred);
+        // In an opt-in cluster the preference may have been all that admitted the group to its node.
+        if (!next.Properties.SymmetricCluster && _preferred != change.Preferred && _preferred is var (former, place))
+            world.Truth.Orders.Add(OperatorAction.Ban, place, former);
+        _preferred = change.Preferred;
+        // A command may have been confirmed after the last change began, and before the coordinator applied that.
+        world.Operators.Confirmed.ForgetDeleted(world.Files[^1]);
+        world.Operators.Confirmed.ForgetDeleted(next);
         var last = world.Files[^1].AllNodes;
         foreach (var added in next.AllNodes - last) StartWith(next, world.Nodes[added.Index]);
         world.Truth.Orders.Add(world.Edited[^1], _edited);

@@ -19,7 +19,7 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         var about = OperatorWishes.MatterOf(action, node, subject);
         if (!_matters.TryGetValue(about, out var matter)) _matters.Add(about, matter = new Matter());
         matter.Open.RemoveAll(given => given.IsOver);
-        facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0);
+        facts.Wishes.Add(action, node, subject, overtakes: matter.Open.Count > 0, hasLifetime: lifetime != default);
         var until = lifetime == default ? 0 : world.Nodes[node.Index].Date + (long)Math.Ceiling(lifetime.TotalSeconds);
         var order = new Order(new OperatorCommand(action, node, subject) { Until = until }, matter);
         foreach (var earlier in matter.Wanted.FindAll(each => Supersedes(order.Command, each.Command)))
@@ -65,7 +65,8 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
                 else if (overtaken.Count > 0)
                     script.When(() => overtaken.All(each => each.IsOver), () => Repeat(order));
                 else if (matter.Wanted[^1] == order)
-                    facts.Wishes.Add(command.Action, command.Node, command.Resource, overtakes: false);
+                    facts.Wishes.Add(
+                        command.Action, command.Node, command.Resource, overtakes: false, command.Until != 0);
             });
         });
 

@@ -35,6 +35,13 @@ internal sealed class ConfirmedDecisions(World world)
             _inForce.Add((given.Command, view));
     }
 
+    /// <summary>A decision ends with the node or the group that it is about.</summary>
+    public void ForgetDeleted(ClusterConfiguration file)
+    {
+        _inForce.RemoveAll(each => IsAboutDeleted(each.Command, file));
+        _unopposed.RemoveAll(each => IsAboutDeleted(each.Command, file));
+    }
+
     /// <summary>Whether a command that undoes a decision about the group was given, and has no outcome yet.</summary>
     public bool MayTakeEffect(OperatorAction action, int group) => _undoing.Exists(each =>
         each.Command.Action == action && each.Command.Resource == group
@@ -61,6 +68,10 @@ internal sealed class ConfirmedDecisions(World world)
                     + $"'{OperatorActionKind.Of(command.Action).Word}' is done");
         }
     }
+
+    private static bool IsAboutDeleted(OperatorCommand command, ClusterConfiguration file) =>
+        (command.Subject is { } id && file.FindGroupWith(id) < 0)
+        || (command.Action != OperatorAction.Disable && !file.AllNodes.Contains(command.Node));
 
     private static bool Undoes(OperatorCommand later, OperatorCommand order) => (later.Action, order.Action) switch
     {

@@ -134,6 +134,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public bool AreCutForGood(NodeId left, NodeId right) => world.Network.AreCutForGood(left, right);
 
+    public bool IsBanned(int resource, NodeId node) => Wishes.IsBanned(resource, node);
+
     public bool MayBeBanned(int resource, NodeId node) => Wishes.MayBeBanned(resource, node);
 
     public bool IsWanted(int group) => Wishes.IsWanted(group);
@@ -218,6 +220,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
     public bool HasProhibitions => world.Truth.Prohibitions.AreInUse;
 
     public long LastFaultAt => world.Truth.LastFaultAt;
+
+    public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 
     public bool MayHaveLostState => world.Truth.MayHaveLostState;
 

@@ -1,3 +1,5 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Scenarios;
@@ -35,11 +37,21 @@ internal sealed class Answered(ITruth truth) : IChecker
         {
             if (exact.NewlyRaised[i].Raised is not OrderTaken taken) continue;
             if (taken.Epoch < _orders.GetValueOrDefault(taken.Once)) continue;
-            if (exact.OrdersDone.Contains(taken.Once))
+            if (exact.OrdersDone.Contains(taken.Once) && !truth.Exempts(FindExemption(exact.NewlyRaised[i].Node)))
                 return "an order is carried out again, although its program was told that it is done";
             _orders[taken.Once] = taken.Epoch;
         }
 
         return null;
+    }
+
+    /// <summary>Why that coordinator may lack the key of a confirmed order.</summary>
+    private Exemption? FindExemption(NodeId coordinator)
+    {
+        if (truth is IServiceTruth { MayHaveLostState: true }) return ServiceExemptions.StateLost;
+        var actsAlone = truth.Quorate(coordinator)
+            ? HolderExemptions.IsUnfencedPair(truth.Cluster) && truth.ViewOf(coordinator) is { Nodes.Count: 1 }
+            : truth.Cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+        return actsAlone ? ServiceExemptions.LonePartition : null;
     }
 }

@@ -33,6 +33,7 @@ internal sealed class RecoveryDoubts(
         yield return (ReservedCapacity, nodes.Those(node => !runnable.HasRoom(node, group, each =>
             truth.ActiveOn(each.Index) is var active && (active.Contains(node) || active.Count < each.MaxActive))));
         yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
+        yield return (BanInDoubt, nodes.Those(node => truth.MayBeBanned(group.Members[0].Index, node)));
     }
 
     /// <summary>Why the cluster may be unable to touch the group, or a group that is tied to it.</summary>

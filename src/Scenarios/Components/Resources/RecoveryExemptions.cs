@@ -55,6 +55,11 @@ internal static class RecoveryExemptions
         "command-in-doubt",
         "A command that takes back a standby or a disable may have been overtaken, or lost with its node.");
 
+    public static Exemption BanInDoubt { get; } = new(
+        "ban-in-doubt",
+        "A ban may still keep the resource off that node: the coordinator's clock ends its lifetime, or the ban may "
+        + "have overtaken its `unmove`.");
+
     public static Exemption WaitsInPlace { get; } = new(
         "waits-in-place",
         "As in Pacemaker, a resource gets its node before orders count. One that waits for an order may so hold a "
@@ -72,6 +77,6 @@ internal static class RecoveryExemptions
     [
         UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
         AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
-        WaitsInPlace, ReservedCapacity, UnevaluatedRule,
+        BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule,
     ];
 }

@@ -59,7 +59,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     private bool Admits(NodeId node, ResourceGroup group) =>
         NamedNodes.Admit(truth.Cluster, group, node) && rules.Forbid(group, node, Role.Started) != true
         && !truth.IsStandby(node) && _exact?.IsInMaintenance(node) != true
-        && !group.Members.Any(each => _exact?.IsBarred(each.Index, node) == true || truth.MayBeBanned(each.Index, node))
+        && !group.Members.Any(each => _exact?.IsBarred(each.Index, node) == true || truth.IsBanned(each.Index, node))
         && (truth.ActiveOn(group.Members[^1].Index).Contains(node)
             || !(Placers.InstancesOn(node, group, truth) >= group.Instance?.Owner.NodeMax))
         && HasRoom(node, group, each => truth.ActiveOn(each.Index).Contains(node));

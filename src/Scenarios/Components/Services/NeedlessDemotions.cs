@@ -11,7 +11,7 @@ namespace Ocf.Scenarios;
 internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 {
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
-    private readonly long?[] _inquorateSince = new long?[truth.Cluster.Nodes.Count];
+    private readonly long?[] _rejoinBy = new long?[truth.Cluster.Nodes.Count];
     private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
 
     // By node: the last life that began while a fence device could not say whether the node has its storage.
@@ -49,13 +49,13 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
         var nodes = NodeSet.Empty;
         foreach (var node in truth.Cluster.AllNodes)
         {
-            ref var since = ref _inquorateSince[node.Index];
-            if (truth.Now - since > truth.Cluster.Timing.Patience.Ticks || !truth.HasStorage(node)) nodes += node;
+            ref var deadline = ref _rejoinBy[node.Index];
+            if (truth.Now > deadline || !truth.HasStorage(node)) nodes += node;
             if (_quorateLife[node.Index] != truth.LifeOf(node) && truth.IsUp(node) && !truth.AreSwitchesHealthy
                 && truth.Cluster.Fencing.Any(each => each.LeavesPower)) _uncheckedLife[node.Index] = truth.LifeOf(node);
-            if (truth.Quorate(node)) (_quorateLife[node.Index], since) = (truth.LifeOf(node), null);
+            if (truth.Quorate(node)) (_quorateLife[node.Index], deadline) = (truth.LifeOf(node), null);
             else if (_quorateLife[node.Index] == truth.LifeOf(node)) nodes += node;
-            else since = truth.IsUp(node) ? since ?? truth.Now : null;
+            else deadline = truth.IsUp(node) ? deadline ?? truth.Now + truth.TimingOf(node).Patience.Ticks : null;
         }
 
         return nodes;
