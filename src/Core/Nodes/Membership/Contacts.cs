@@ -59,6 +59,9 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// <summary>The best connected group has most votes, with the owner or not. False for an excluded owner.</summary>
     public bool HasMajority => HaveMostVotes(BestGroupOf(_nodes));
 
+    /// <inheritdoc cref="VotesInForce.DueIn"/>
+    public Votes? DueVotes { get; set; }
+
     private LossyNodes Lossy => field ??= new(_broken);
 
     /// <summary>Takes a new picture, or the same at a later time.</summary>
@@ -69,7 +72,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _heard = _nodes = picture.HeardBy(picture.Reachable) + self;
         _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= DoubtsSince ? picture.SlowDisks : NodeSet.Empty;
-        _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, _votes);
+        _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
@@ -140,6 +143,13 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         if (_broken.IsOverdue && _lossy.Contains(First(_broken.GivenUp))) connected -= _broken.GivenUp - self;
         return connected.IsEmpty ? oldest : First(connected);
     }
+
+    /// <summary>
+    /// Peers may have a view by the new votes already. If only the old ones make that view a majority, a node that
+    /// ranked by them would wait for its lead, while its members wait for this node.
+    /// </summary>
+    private Votes RankingVotes(View? view) =>
+        DueVotes is { } due && !HaveMostVotes(view?.Nodes ?? NodeSet.Empty) ? due : _votes;
 
     private NodeId First(NodeSet group)
     {

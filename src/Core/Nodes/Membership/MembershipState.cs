@@ -189,7 +189,12 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     private NodeSet Look(Instant now, Effects effects, out bool isLeftOver)
     {
-        if (Connectivity is { } picture) Contacts.See(now, picture, View, Refused, IsSpent, effects);
+        if (Connectivity is { } picture)
+        {
+            Contacts.DueVotes = Votes.DueIn(picture);
+            Contacts.See(now, picture, View, Refused, IsSpent, effects);
+        }
+
         var group = Contacts.OwnGroup(out isLeftOver);
         Invariant.That(group.Contains(self) && Configured.Contains(group));
         return group;

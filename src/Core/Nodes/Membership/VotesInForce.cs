@@ -39,6 +39,11 @@ internal sealed class VotesInForce(ClusterConfiguration first)
         return true;
     }
 
+    /// <summary>The new votes, if all nodes in contact have applied them and no view here has them yet.</summary>
+    public Votes? DueIn(Connectivity picture) => _next is { } next && AreDue(picture.Reachable - picture.Self, picture)
+        ? new Votes(next.Configuration.Nodes)
+        : null;
+
     /// <summary>The votes that this node proposes to these peers, as a hash.</summary>
     public ulong For(NodeSet peers, Connectivity? picture) =>
         _next is { } next && (AreDue(peers, picture) || !_inForce.Members.Contains(peers))
