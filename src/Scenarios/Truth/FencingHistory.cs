@@ -19,13 +19,16 @@ public sealed class FencingHistory(int nodes)
     /// <summary>Entries ever made; a checker remembers how many it has seen.</summary>
     public long Count { get; private set; }
 
+    /// <summary>The nodes that an operator has ever confirmed as off.</summary>
+    internal NodeSet ByOperator { get; private set; }
+
     public int AttemptsOn(NodeId target) => _attempts[target.Index];
 
     /// <summary>A device or an operator said that it is off, and it has not had power since.</summary>
     public bool IsConfirmed(NodeId target) => _confirmed.Contains(target);
 
     /// <summary>An operator says that the node is off, and it is.</summary>
-    internal void Confirm(NodeId target) => _confirmed += target;
+    internal void Confirm(NodeId target) => (_confirmed, ByOperator) = (_confirmed + target, ByOperator + target);
 
     public void Add(FencingEntry entry)
     {

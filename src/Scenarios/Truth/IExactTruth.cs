@@ -1,5 +1,7 @@
+using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
@@ -14,6 +16,15 @@ public interface IExactTruth : IProgramTruth
 
     /// <summary>The nodes whose last attempt to register on the disk of that poison pill met a fault of it.</summary>
     NodeSet UnregisteredOn(int device) => NodeSet.Empty;
+
+    /// <summary>Whether the node has ever tried to read the disk of that poison pill.</summary>
+    bool HasRead(int device, NodeId node) => true;
+
+    /// <summary>The cluster file that the node has applied last.</summary>
+    ClusterConfiguration FileOn(NodeId node) => Cluster;
+
+    /// <summary>A cluster file with the votes that the view names.</summary>
+    ClusterConfiguration VotesOf(View view) => Cluster;
 
     /// <summary>What programs have been told of their locks.</summary>
     LockLedger Locks { get; }

@@ -44,6 +44,8 @@ internal sealed class PowerDevice : IWorldPart
 
     public NodeSet Unregistered => _sentences.Unregistered;
 
+    public NodeSet Readers => _sentences.Readers;
+
     public bool IsBusy => _queue.Count > 0;
 
     private DeviceModel? Model => _index < _world.Options.Devices.Count ? _world.Options.Devices[_index] : null;

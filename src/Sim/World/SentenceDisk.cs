@@ -19,6 +19,9 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
     /// <summary>The nodes that a fault has kept from registering on the shared disk.</summary>
     public NodeSet Unregistered { get; private set; }
 
+    /// <summary>The nodes that have ever tried to read the disk.</summary>
+    public NodeSet Readers { get; private set; }
+
     /// <summary>The last incarnation of the target that has registered on the disk of the requester.</summary>
     public ulong ReaderFor(PowerSession session, DeviceFaultKind? how) => SlotFor(session, how).Reader;
 
@@ -30,6 +33,7 @@ internal sealed class SentenceDisk(World world, int device, Dice dice) : IWorldP
         var reply = new PowerReply(call.Id, PowerOutcome.On, "");
         if (call.Action == PowerAction.ReadSentence)
         {
+            Readers += session.Requester.Id;
             if (call.Life > 0 && how is not (DeviceFaultKind.Error or DeviceFaultKind.Hang)) slot.Reader = call.Life;
             if (call.Life > 0)
                 Unregistered = ReaderFor(session, how: null) == call.Life

@@ -57,6 +57,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public IReadOnlyList<IClientTimes> Clients { get; init; } = [];
 
+    public bool HasRead(int device, NodeId node) => world.Power[device].Readers.Contains(node);
+
     public NodeSet UnregisteredOn(int device) => world.Power[device].Unregistered;
 
     public bool AreSwitchesHealthy
@@ -203,6 +205,11 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
         && stack.Of<IManager>().IsChanging(known);
 
     public int ChangeOn(NodeId node) => (int)world.Nodes[node.Index].Program.File.Agreed.Number;
+
+    public ClusterConfiguration FileOn(NodeId node) => world.Nodes[node.Index].Program.File;
+
+    public ClusterConfiguration VotesOf(View view) =>
+        world.Files.Find(file => VoteChange.HashOf(file) == view.Votes) ?? FileOn(view.Coordinator);
 
     public int OustedOn(NodeId node) => world.Nodes[node.Index].Programs.Ousted;
 

@@ -5,6 +5,8 @@ namespace Ocf.Sim.Tests;
 /// <summary>For each exemption a scenario that needs it: a file under <c>scenarios</c>, or a text.</summary>
 internal static class ExemptionRuns
 {
+    public const string Pill = "fencing: [{id: pill, agent: fence_poison_pill, timeout: 30s, params: {disk: /dev/a}}]";
+
     private const string Switch = "fencing: [{id: pdu, agent: 'sim:power-switch'}]";
     private const string Unfenced = "properties: {fencing-enabled: false}";
     private const string Pair = $"nodes: [n1, n2], quorum: {{two-node: true}}, {Switch}";
@@ -67,6 +69,15 @@ internal static class ExemptionRuns
         ["node-change-unknown"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "
             + "{after: 1s, power-on: [n2, n3]}"),
+        ["vote-change-unknown"] = Text($"nodes: {{n1: {{votes: 2}}, n2: {{}}, n3: {{}}}}, {Switch}",
+            "{at: 5s, reconfigure: {votes: [1, 1, 1]}}, {when: change(n1) == 1, power-off: all}, "
+            + "{after: 1s, power-on: [n2, n3]}"),
+        ["never-joined"] = Text(Trio, "{at: 0s, for: 10s, power-off: n3}, {at: 5s, power-off: n1}"),
+        ["never-registered"] = Text("nodes: [n1, n2, n3], " + Pill, "{at: 0s, power-off: n3}"),
+        ["primary-in-doubt"] = Text(Trio,
+            "{at: 5s, power-off: n3}, {at: 10s, disk: {node: n1, how: replaced}}, " + Later,
+            workload: "{id: w, kind: quorum-members, clients: 6, keys: 1, think: 5s, until: 40s}"),
+        ["inherited-rule"] = "groups-regain-their-quorum-after-random-faults",
         ["waits-for-all"] = Text(Pair, "{at: 0s, power-off: n2}"),
         ["empty-disks"] = Text(Trio, "{at: 5s, power-off: n1}, {at: 20s, disk: {node: n3, how: replaced}}"),
         ["fencing-unavailable"] = Text(Trio,

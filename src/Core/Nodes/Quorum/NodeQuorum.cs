@@ -50,7 +50,14 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     public bool IsWaiting { get; private set; }
 
     public IEnumerable<string> Warnings =>
-        IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"] : [];
+        IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
+        : View is { } view && !IsQuorate && _rule.IsQuorate(view.Nodes)
+            ?
+            [
+                "has no quorum, because a member with a new data directory has no vote until it has been in a view "
+                + "with quorum; start the absent nodes",
+            ]
+            : [];
 
     /// <summary>Whether these nodes of a quorate view would keep quorum without the others.</summary>
     internal static bool WouldLast(ClusterConfiguration cluster, NodeSet nodes) => cluster.Quorum.TwoNode

@@ -20,6 +20,15 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
     private readonly PrimaryHistory _primaries = new(truth);
     private List<Difference> _differences = [];
 
+    public static Exemption PrimaryInDoubt { get; } = new(
+        "primary-in-doubt",
+        "With dynamic voting, members on all nodes of the last primary may lack quorum after a later attempt, a "
+        + "restart, a new disk or a change of nodes. They must still agree.");
+
+    public static Exemption InheritedRule { get; } = new(
+        "inherited-rule",
+        "Members that name no rule may lack quorum by the rule of a member that is gone. They must still agree.");
+
     public Aspect Judges => Aspect.Raised | Aspect.Views | Aspect.Machines | Aspect.Scenario;
 
     public bool IsExercised { get; private set; }
@@ -31,7 +40,8 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             if (truth.NewlyRaised[i] is (var node, ProgramTalked talked))
                 hasChanged |= Take(node, talked);
         foreach (var difference in _differences)
-            if (difference.CalmSince is { } since && IsOverdue(difference.View, since))
+            if (difference.CalmSince is { } since && IsOverdue(difference.View, since)
+                && !(difference.Exemption is { } exemption && truth.Exemptions.Grant(exemption)))
                 return Describe(difference);
         if (hasChanged && _members.Count + _differences.Count > 0) _differences = [.. FindDifferences()];
         foreach (var difference in _differences)
@@ -60,16 +70,21 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
             var oldest = side.First();
             if (truth.ViewOf(oldest.Node) is not { } view) continue;
             var nodes = side.Aggregate(NodeSet.Empty, (all, member) => all + member.Node);
-            // Members that name no rules have those of a member that may be gone.
             var rules = side.Select(member => member.Join.Rules).FirstOrDefault(named => named != default);
-            var due = Due(side.Key.Group, rules, nodes, view) ?? oldest.Told;
+            var due = Due(side.Key.Group, rules, nodes, view);
+            var exemption = due is null && side.All(member => member.Told == false) ? DoubtAbout(rules) : null;
+            due ??= exemption is null ? oldest.Told : true;
             IsExercised |= due is not null;
             if (side.FirstOrDefault(member => member.Told != due) is not { } wrong) continue;
             yield return _differences.Find(
-                    old => (old.Member, old.View.Id, old.Nodes, old.Due) == (wrong, view.Id, nodes, due))
-                ?? new Difference(wrong, view, nodes, due);
+                    old => (old.Member, old.View.Id, old.Nodes, old.Due, old.Exemption)
+                        == (wrong, view.Id, nodes, due, exemption))
+                ?? new Difference(wrong, view, nodes, due, exemption);
         }
     }
+
+    private static Exemption DoubtAbout(GroupRules rules) =>
+        rules.Quorum == GroupQuorumRule.LastView ? PrimaryInDoubt : InheritedRule;
 
     /// <returns>Null where the rule, or what the nodes can know, leaves it open.</returns>
     private bool? Due(string group, GroupRules rules, NodeSet nodes, View view)
@@ -79,10 +94,9 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
         return rules.Quorum switch
         {
             GroupQuorumRule.Cluster => isQuorate,
-            // A change of the votes counts from a view on that the truth does not know.
-            GroupQuorumRule.Majority when truth.Cluster.Agreed.Number == 0 && truth.ChangeOn(view.Coordinator) == 0 =>
-                MostVotes.Have(nodes, truth.Cluster),
+            GroupQuorumRule.Majority => MostVotes.Have(nodes, truth.VotesOf(view)),
             GroupQuorumRule.LastView => _primaries.MayAct(group, nodes),
+            GroupQuorumRule.Sets => rules.Own?.Sets.Any(nodes.Contains) == true,
             _ => null,
         };
     }
@@ -131,7 +145,7 @@ internal sealed class QuorumOfMembers(IExactTruth truth) : IChecker
     }
 
     /// <param name="Nodes">Those of the view that have members of the group.</param>
-    private sealed record Difference(Member Member, View View, NodeSet Nodes, bool? Due)
+    private sealed record Difference(Member Member, View View, NodeSet Nodes, bool? Due, Exemption? Exemption)
     {
         /// <summary>Null while a fault in the view may explain it.</summary>
         public long? CalmSince { get; set; }

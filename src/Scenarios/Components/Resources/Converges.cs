@@ -60,7 +60,9 @@ internal sealed class Converges(ITruth truth) : IChecker
         if (!truth.HaveOneView(members, sick | truth.RemoteNodes))
             return $"{truth.Cluster.NamesOf(members)} have not come together in one view";
         if (MayWaitForAll(members) && log.Grant(RecoveryExemptions.WaitsForAll)) return null;
-        if (MayWaitForMemory(members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
+        if (MayWaitForMemory(members, members) && log.Grant(RecoveryExemptions.EmptyDisks)) return null;
+        if (NeedsFirstJoin(members) && log.Grant(RecoveryExemptions.NeverJoined)) return null;
+        if (LacksVotes(members) && log.Grant(RecoveryExemptions.VotesUnknown)) return null;
         foreach (var node in core)
             if (!truth.Quorate(node))
                 return $"{truth.Cluster.NameOf(node)} does not take {truth.Cluster.NamesOf(core)} for quorate";
@@ -151,7 +153,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// What a node promised on a disk that is gone, only a majority of the others can tell. Until then its vote does
     /// not count.
     /// </summary>
-    private bool MayWaitForMemory(NodeSet core)
+    private bool MayWaitForMemory(NodeSet core, NodeSet joined)
     {
         var remember = NodeSet.Empty;
         foreach (var node in core)
@@ -161,8 +163,21 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (!truth.AddedNodes.Contains(node) || !view.Newcomers.Contains(node)) remember += node;
         }
 
+        remember &= joined;
         return remember != core && !MostVotes.Have(remember, truth.Cluster);
     }
+
+    /// <summary>Nodes that are all new found the cluster, and with all nodes present every vote counts.</summary>
+    private bool NeedsFirstJoin(NodeSet core)
+    {
+        var joined = truth.Exemptions.Quorums.Joined & core;
+        return !joined.IsEmpty && joined != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
+            && MayWaitForMemory(core, joined);
+    }
+
+    private bool LacksVotes(NodeSet core) => truth is IExactTruth exact && !truth.Cluster.Quorum.TwoNode
+        && core.Those(node => MostVotes.Have(core & exact.FileOn(node).MemberNodes, exact.FileOn(node))).IsEmpty
+        && (truth.AddedNodes | truth.RemovedNodes).IsEmpty;
 
     /// <summary>The core may have most votes only by a list of nodes that is on no disk in the core.</summary>
     private bool MayLackChange(NodeSet core)

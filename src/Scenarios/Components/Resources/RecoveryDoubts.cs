@@ -43,6 +43,7 @@ internal sealed class RecoveryDoubts(
         var resources = tied.SelectMany(each => each.Members).ToList();
         var hasFencing = truth.Cluster.Properties.FencingEnabled;
         if (hasFencing && LacksFenceDevice()) yield return FencingUnavailable;
+        if (hasFencing && NeedsPillForUnstarted()) yield return NeverRegistered;
         if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
             yield return UnfencedCopy;
         if (LacksState() && tied.Exists(NeedsState)) yield return StateNotCurrent;
@@ -68,6 +69,17 @@ internal sealed class RecoveryDoubts(
 
         return !targets.Contains(due);
     }
+
+    private bool NeedsPillForUnstarted() => truth is IExactTruth exact && truth.Cluster.Properties.StartupFencing
+        && !(truth.Cluster.AllNodes - truth.RemovedNodes - core - truth.Exemptions.Quorums.Joined)
+            .Those(node => !IsConfirmedByOperator(node) && HasOnlyUnreadPill(node, exact)).IsEmpty;
+
+    private bool IsConfirmedByOperator(NodeId node) => truth.Fenced(node) && truth.Fencing.ByOperator.Contains(node);
+
+    private bool HasOnlyUnreadPill(NodeId node, IExactTruth exact) =>
+        truth.Cluster.Fencing.Where(device => device.Targets.Contains(node) && !device.IsKdump).ToList()
+            is { Count: > 0 } devices
+        && devices.TrueForAll(device => device.IsPoisonPill && !exact.HasRead(device.Index, node));
 
     /// <summary>The lab knows only that an agent was broken at some time, and not where it failed.</summary>
     private NodeSet FailedOn(IEnumerable<Resource> resources, OnFail response) => resources

@@ -11,11 +11,24 @@ internal static class RecoveryExemptions
     public static Exemption ChangeUnknown { get; } = new(
         "node-change-unknown", "The core is a majority only by a list of nodes that none of its members has applied.");
 
+    public static Exemption VotesUnknown { get; } = new(
+        "vote-change-unknown", "The core is a majority only by votes that none of its members has applied.");
+
     public static Exemption WaitsForAll { get; } = new(
         "waits-for-all", "With `wait-for-all` or `two-node`, a node is missing and no member of the core has quorum.");
 
     public static Exemption EmptyDisks { get; } = new(
         "empty-disks", "The core is a majority only with nodes on new disks, whose votes do not count yet.");
+
+    public static Exemption NeverJoined { get; } = new(
+        "never-joined",
+        "The core is a majority only with nodes that were never in a view with quorum. The others cannot tell such a "
+        + "node from one that has voted without them and lost its disk.");
+
+    public static Exemption NeverRegistered { get; } = new(
+        "never-registered",
+        "Only a poison pill can fence a node that has never joined nor read the pill's disk. It might read another "
+        + "disk, so the cluster waits for `ocf fence confirm`.");
 
     public static Exemption FencingUnavailable { get; } = new(
         "fencing-unavailable",
@@ -77,6 +90,6 @@ internal static class RecoveryExemptions
     [
         UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
         AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
-        BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule,
+        BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule, VotesUnknown, NeverJoined, NeverRegistered,
     ];
 }
