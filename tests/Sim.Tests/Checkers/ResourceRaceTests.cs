@@ -24,6 +24,11 @@ public sealed class ResourceRaceTests
             "{at: 2s, crash: {node: n3, down-for: 1ms, boots-in: 1ms}}", app: "prefer: {n2: 100}"));
 
     [Fact]
+    public void A_remote_node_keeps_the_score_that_it_set_before_it_had_a_copy() => AssertHolds(ExemptionRuns.Text(
+        $"nodes: {{n1: {{}}, n2: {{}}, x1: {{remote: true}}}}, quorum: {{two-node: true}}, {Switch}, "
+        + "timing: {token: 6s}", Idle, more: $"{{{Database}, prefer: {{x1: 100}}}}"));
+
+    [Fact]
     public void A_promotion_counts_the_score_of_the_instance_that_starts_last() => AssertHolds(ExemptionRuns.Text(
         $"{Pair}, {Switch}, constraints: [{{colocation: app with db}}]", Idle,
         app: "meta: {resource-stickiness: 100}", more: $"{{{Database}}}"));

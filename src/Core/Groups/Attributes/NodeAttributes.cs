@@ -28,6 +28,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private HeldAttributes? _held;
     private string _boot = "";
     private bool _isBootTold;
+    private bool _isBootRenewed;
     private bool _isQuorate;
     private bool _isCurrent;
     private bool _isCoordinator;
@@ -187,7 +188,17 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         var isOwn = change.Name.Owner == _self;
         StateCondition[] conditions = isOwn ? [] : [new(key, _known.GetValueOrDefault(key).Revision)];
         change.IsUnderWay = true;
+        // A remote node may write before it has a copy, and a later renewal would remove what it wrote.
+        if (!_isBootTold) RenewBoot(effects);
         effects.Raise(new ComponentCommand(new StateCommand(conditions, [action]), change));
+    }
+
+    /// <summary>Removes this node's transient attributes if they belong to another boot.</summary>
+    private void RenewBoot(Effects effects)
+    {
+        if (_isBootRenewed) return;
+        _isBootRenewed = true;
+        effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Renew, _bootKey, _boot))));
     }
 
     /// <summary>
@@ -219,12 +230,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }
 
-        if (!_isBootTold && _knownBoot != _boot)
-        {
-            var renewal = new StateAction(StateActionKind.Renew, _bootKey, _boot);
-            effects.Raise(new ComponentCommand(StateCommand.Of(renewal)));
-        }
-
+        if (!_isBootTold && _knownBoot != _boot) RenewBoot(effects);
         (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
