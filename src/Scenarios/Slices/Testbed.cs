@@ -97,6 +97,7 @@ public sealed class Testbed
         List<Promise>? excused = null;
         for (var i = 0; i < Excuses.Count; i++)
         {
+            // What depends on the run alone is no property of a fault.
             if (!Excuses[i].Fault(fault) || Excuses[i] is { Where: null, When: not null }) continue;
             if (Excuses[i].Where is { } where && (cluster is null || !where(cluster))) continue;
             foreach (var promise in Promises)

@@ -13,7 +13,7 @@ public sealed class FencedPairTests
 
     [Theory]
     [InlineData(Split)]
-    [InlineData(Split + ", {at: 10s, for: 20s, fence-confirm: {node: n2, how: power-off}}")]
+    [InlineData(Split + ", {at: 10s, for: 20s, fence-confirm: {node: n1, how: power-off}}")]
     [InlineData("{at: 5s, for: 15s, pause: n1}, {at: 15s, restart: n2}")]
     public void It_never_commits_over_what_its_peer_committed(string steps)
     {

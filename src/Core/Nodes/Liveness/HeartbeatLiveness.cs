@@ -103,11 +103,7 @@ public sealed class HeartbeatLiveness(
                 OnReconfigured(input.Now, changed.Next, effects);
                 break;
             case Started started:
-                _incarnation = started.Incarnation;
-                _fitness.Speaks = started.Speaks;
-                _beacon = _beacon with { Level = started.Level };
-                Beat(input.Now, effects);
-                ArmBeat(input.Now, effects);
+                OnStarted(input.Now, started, effects);
                 break;
         }
     }
@@ -243,6 +239,15 @@ public sealed class HeartbeatLiveness(
         var due = _peers[node].LastHeard + _peers.LimitOf(node);
         if (due < now) NoteSilence(now, effects);
         else effects.After(due - now + new TimeSpan(1), new SilenceDue(due));
+    }
+
+    private void OnStarted(Instant now, Started started, Effects effects)
+    {
+        _incarnation = started.Incarnation;
+        _fitness.Speaks = started.Speaks;
+        _beacon = _beacon with { Level = started.Level };
+        Beat(now, effects);
+        ArmBeat(now, effects);
     }
 
     private void OnGoodbye(Instant now, NodeId from, Goodbye goodbye, Effects effects)

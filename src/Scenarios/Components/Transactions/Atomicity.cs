@@ -11,7 +11,7 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
     public static Exemption NoDecider { get; } = new(
         "no-decider",
-        "A branch may stay prepared while no healthy node has quorum, or only one of a pair that may not commit alone.");
+        "A branch may stay prepared while no healthy node has quorum, or one of a pair may not commit alone.");
 
     public Aspect Judges => Aspect.Operators;
 
