@@ -21,13 +21,14 @@ internal static class CommandLine
 
     private static readonly (string Name, Func<Terminal, Command> Create)[] Commands =
     [
-        ("demo", DemoCommand.Create),
-        ("sim", SimulateCommand.Create),
-        ("rehearse", RehearseCommand.Create),
-        ("simulate", TransitionCommand.Create),
+        OfTestbed("demo", "Watch three simulated nodes survive a pulled cable"),
+        OfTestbed("sim", "Run clusters in virtual time, deterministically"),
+        OfTestbed("rehearse", "Learn how long your services would be down, before it happens"),
+        ("simulate", terminal =>
+            terminal.Testbed?.CreateCommand("simulate", terminal) ?? TransitionCommand.Create(terminal, null)),
         ("doctor", DoctorCommand.Create),
         ("import", ImportCommand.Create),
-        ("real", LabCommand.Create),
+        OfTestbed("real", "Run scenarios on real nodes in a lab of namespaces"),
         ("node", NodeCommand.Create),
         ("resource", ResourceCommand.Create),
         ("constraint", ConstraintCommand.Create),
@@ -45,7 +46,7 @@ internal static class CommandLine
         ("transaction", TransactionCommand.Create),
         ("barrier", BarrierCommand.Create),
         ("vote", VoteCommand.Create),
-        ("history", HistoryCommand.Create),
+        OfTestbed("history", "Judge the history of a group of processes"),
         ("status", StatusCommand.Create),
         ("why", WhyCommand.Create),
         ("query", QueryCommand.Create),
@@ -71,9 +72,11 @@ internal static class CommandLine
         return program;
     }
 
+    /// <exception cref="TestbedNeeded">The terminal has no testbed, and the command needs one.</exception>
     public static async Task<int> RunAsync(IReadOnlyList<string> args, Terminal terminal)
     {
         var parsed = Tree(terminal, args.FirstOrDefault()).Parse(args);
+        if (parsed.CommandResult.Command is TestbedCommand) throw new TestbedNeeded();
         var asked = parsed.Action is HelpAction or VersionAction;
         if (!asked && (parsed.Errors.Count > 0 || WhatIsWrong(parsed.CommandResult) is not null))
             return Explain(parsed, terminal);
@@ -93,18 +96,21 @@ internal static class CommandLine
             await terminal.Error.WriteLineAsync($"ocf: {failure.Message}");
             return failure.ExitCode;
         }
-        catch (Exception bug) when (!parsed.GetValue(Debug))
+        catch (Exception bug) when (bug is not TestbedNeeded && !parsed.GetValue(Debug))
         {
             await terminal.Error.WriteLineAsync($"ocf: internal error: {bug.GetType().Name}: {OneLine(bug.Message)}");
             await terminal.Error.WriteLineAsync("ocf: this is a bug of ours; --debug shows where it is");
             return ExitCode.InternalError;
         }
-        catch (Exception bug)
+        catch (Exception bug) when (bug is not TestbedNeeded)
         {
             await terminal.Error.WriteLineAsync($"ocf: internal error: {bug}");
             return ExitCode.InternalError;
         }
     }
+
+    private static (string, Func<Terminal, Command>) OfTestbed(string name, string description) =>
+        (name, terminal => TestbedCommand.Create(terminal, name, description));
 
     /// <summary>What the parser lets pass.</summary>
     private static string? WhatIsWrong(CommandResult command) =>

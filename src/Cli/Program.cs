@@ -1,3 +1,11 @@
 using Ocf.Cli;
 
-return await CommandLine.RunAsync(args, Terminal.OfProcess());
+var terminal = Terminal.OfProcess();
+try
+{
+    return await CommandLine.RunAsync(args, terminal);
+}
+catch (TestbedNeeded)
+{
+    return TestbedProgram.Exec(args, terminal);
+}

@@ -37,7 +37,7 @@ public static class LabLauncher
         string[] command =
         [
             "--pdeathsig", "KILL", "/usr/bin/unshare", "--net", "--pid", "--mount", "--ipc", "--fork",
-            "--kill-child=SIGKILL", "--mount-proc", "--propagation", "private", .. LabProgram.Ours.Command,
+            "--kill-child=SIGKILL", "--mount-proc", "--propagation", "private", InstalledPrograms.Testbed,
             .. arguments, folder.Location,
         ];
         var process = 0;

@@ -39,7 +39,9 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
     private IPlugin Export(string path)
     {
         using var bytes = new MemoryStream(PluginFile.Read(path));
-        var assembly = new AssemblyLoadContext(path, isCollectible: true).LoadFromStream(bytes);
+        var context = new AssemblyLoadContext(path, isCollectible: true);
+        context.Resolving += (_, name) => FindTestbed(name, path);
+        var assembly = context.LoadFromStream(bytes);
         var facts = assembly.GetCustomAttribute<PluginAttribute>()
             ?? throw new PluginRefused($"{path} is not a plug-in: it has no [assembly: Plugin]");
         if (facts.Level != PluginAttribute.CurrentLevel)
@@ -51,6 +53,18 @@ public sealed class PluginUniverse(string folder, IReadOnlyList<string> licenses
                 $"{path} is under the licence '{facts.License}'; accepted are {string.Join(", ", licenses)}");
         return Activator.CreateInstance(facts.Export) as IPlugin
             ?? throw new PluginRefused($"{path} exports {facts.Export}, which is not an IPlugin");
+    }
+
+    /// <summary>
+    /// A plug-in with a part for scenarios needs their library on a node too, whose program does not reference it.
+    /// </summary>
+    private static Assembly? FindTestbed(AssemblyName name, string plugin)
+    {
+        if (name.Name is not ("Ocf.Scenarios" or "Ocf.Sim")) return null;
+        var library = Path.Combine(AppContext.BaseDirectory, $"{name.Name}.dll");
+        return File.Exists(library)
+            ? AssemblyLoadContext.Default.LoadFromAssemblyPath(library)
+            : throw new PluginRefused($"{Path.GetFileName(plugin)} needs {library}; install ocf-testbed beside ocf");
     }
 
     /// <summary>A part of a path that cannot lead out of the folder.</summary>

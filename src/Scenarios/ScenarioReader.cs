@@ -54,7 +54,7 @@ public static class ScenarioReader
         var reader = new ClusterReader(values, testbed.Components);
         if (reader.Read(cluster, name, addressesNeeded: false) is not { } parts) return null;
         var given = testbed;
-        testbed = WithPlugins(testbed, parts.Slices, values, cluster.Mapping.Place);
+        testbed = WithPlugins(testbed, parts, values, cluster.Mapping.Place);
         var names = new ConditionNames(parts.Configuration, stepIds, testbed.Facts);
         var context = new ReadContext(values, parts.Configuration, names, testbed.Verbs)
         {
@@ -78,17 +78,22 @@ public static class ScenarioReader
     }
 
     /// <summary>The words and promises that come with the plug-ins which this cluster runs.</summary>
-    private static Testbed WithPlugins(
-        Testbed testbed, IReadOnlyList<TestbedSlice> slices, ValueReader values, Place cluster)
+    private static Testbed WithPlugins(Testbed testbed, ClusterParts parts, ValueReader values, Place cluster)
     {
-        if (slices.Count == 0) return testbed;
+        if (parts.Plugins.Count == 0) return testbed;
         try
         {
-            return testbed.With(slices);
+            return testbed.With(
+            [
+                .. from each in parts.Plugins
+                   let slice = (each.Plugin as ITestbedPlugin)?.Slice ?? new TestbedSlice(each.Kind.Role)
+                   select slice with { Component = each.Kind },
+            ]);
         }
-        catch (ArgumentException taken)
+        catch (Exception fault)
         {
-            values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {taken.Message}");
+            // A name may be taken, and the code of a plug-in may throw anything.
+            values.Diagnostics.Error(cluster, Codes.BadCluster, $"a plug-in does not fit: {fault.Message}");
             return testbed;
         }
     }

@@ -10,7 +10,7 @@ public sealed class CommandLineTests
     public async Task Every_command_explains_itself()
     {
         var text = new StringBuilder();
-        foreach (var path in Paths(CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null)), []))
+        foreach (var path in Paths(ProgramRun.Tree(), []))
         {
             var help = await ProgramRun.Of([.. path, "--help"]);
             Assert.Equal(ExitCode.Success, help.ExitCode);

@@ -77,7 +77,7 @@ public sealed class DocumentedCommandTests
 
     private static void AssertParses(string command)
     {
-        var tree = CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null));
+        var tree = ProgramRun.Tree();
         var errors = tree.Parse(Arguments(command)).Errors;
         Assert.True(errors.Count == 0, $"{command}: {string.Join(", ", errors)}");
     }

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Runtime.CompilerServices;
 using Ocf.Cli;
 
@@ -8,6 +9,10 @@ internal sealed record ProgramRun(int ExitCode, string Output, string Error)
 {
     public static string Root { get; } = FindRoot();
 
+    /// <summary>The commands of both programs.</summary>
+    public static Command Tree() =>
+        CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null) { Testbed = new TestbedCommands() });
+
     public static Task<ProgramRun> Of(params string[] args) => Of(TextReader.Null, args);
 
     /// <param name="input">What a user types.</param>
@@ -16,7 +21,8 @@ internal sealed record ProgramRun(int ExitCode, string Output, string Error)
         Directory.SetCurrentDirectory(Root); // The test runner stands elsewhere.
         var output = new StringWriter();
         var error = new StringWriter();
-        var code = await CommandLine.RunAsync(args, new Terminal(output, error) { Input = input });
+        var terminal = new Terminal(output, error) { Input = input, Testbed = new TestbedCommands() };
+        var code = await CommandLine.RunAsync(args, terminal);
         return new ProgramRun(code, output.ToString(), error.ToString());
     }
 

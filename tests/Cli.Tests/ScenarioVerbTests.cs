@@ -81,7 +81,7 @@ public sealed class ScenarioVerbTests
     public void Each_command_has_a_verb_or_a_reason()
     {
         // These two build clusters of their own.
-        var all = CommandLine.Tree(new Terminal(TextWriter.Null, TextWriter.Null)).Subcommands
+        var all = ProgramRun.Tree().Subcommands
             .Where(each => each.Name is not ("sim" or "real")).SelectMany(PathsOf).ToArray();
         string[] listed = [.. Steps.Keys, .. WithoutVerb.SelectMany(each => each.Commands)];
         Assert.Empty(all.Except(listed));

@@ -38,7 +38,7 @@ internal sealed class MutatedWorld : AssemblyLoadContext
     {
         if (assemblyName.Name == "Ocf.Core") return _core;
         var path = Path.Combine(AppContext.BaseDirectory, assemblyName.Name + ".dll");
-        return assemblyName.Name is "Ocf.Sim" or "Ocf.Scenarios" ? LoadFromAssemblyPath(path) : null;
+        return assemblyName.Name is "Ocf.Sim" or "Ocf.Scenarios" or "Ocf.Config" ? LoadFromAssemblyPath(path) : null;
     }
 
     private static T Found<T>(T? part)

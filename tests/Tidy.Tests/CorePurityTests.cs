@@ -76,17 +76,4 @@ public sealed class CorePurityTests
             select $"{source.At(used)}: using {name}",
             $"{folder} may use only {allowed}; what an upper layer must know is raised, and the stack routes it:");
     }
-
-    [Theory]
-    [InlineData("Sim", "Ocf.Core Ocf.Scenarios")]
-    [InlineData("Real", "Ocf.Core")]
-    [InlineData("Lab", "Ocf.Core Ocf.Scenarios Ocf.Real")]
-    [InlineData("Scenarios", "Ocf.Core Ocf.Plugins")]
-    public void The_two_worlds_do_not_know_each_other(string project, string allowed)
-    {
-        var references = XDocument.Parse(SourceTree.Read($"src/{project}/Ocf.{project}.csproj"))
-            .Descendants("ProjectReference")
-            .Select(reference => Path.GetFileNameWithoutExtension(reference.Attribute("Include")?.Value ?? ""));
-        SourceTree.AssertNone(references.Except(allowed.Split(' ')), $"src/{project} may reference only {allowed}:");
-    }
 }

@@ -8,6 +8,9 @@ namespace Ocf.Tests;
 /// </summary>
 public sealed class FolderTests
 {
+    /// <summary>The released entry to all services: it creates them, and they send their requests by it.</summary>
+    private const string Facade = "src/Client/Cluster.cs";
+
     public static TheoryData<string> Projects =>
     [
         .. from path in SourceTree.Files("src")
@@ -25,7 +28,7 @@ public sealed class FolderTests
     /// <summary>One use for each pair of folders.</summary>
     private static IEnumerable<Use> UsesIn(string project) =>
         (from name in ProductCode.Names
-         where name.Name.SyntaxTree.FilePath.StartsWith(project + "/")
+         where name.Name.SyntaxTree.FilePath.StartsWith(project + "/") && name.Name.SyntaxTree.FilePath != Facade
          let type = name.Meaning as INamedTypeSymbol ?? name.Meaning.ContainingType
          where type is not null
          from declaration in type.DeclaringSyntaxReferences

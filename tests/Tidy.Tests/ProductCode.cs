@@ -70,9 +70,9 @@ internal static class ProductCode
             .Append(CSharpSyntaxTree.ParseText(Usings, language));
         var platform = ((string?)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") ?? "").Split(Path.PathSeparator);
         var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd('/'))) ?? "Release";
-        var program = Path.Combine(SourceTree.Root, "src/Cli/bin", configuration, "net10.0");
+        var program = Path.Combine(SourceTree.Root, "src/Testbed/bin", configuration, "net10.0");
         var packages = Directory.GetFiles(program, "*.dll")
-            .Where(path => !Path.GetFileName(path).StartsWith("Ocf.") && Path.GetFileName(path) != "ocf.dll");
+            .Where(path => !Path.GetFileName(path).StartsWith("ocf", StringComparison.OrdinalIgnoreCase));
         var references = platform.Concat(packages)
             .GroupBy(Path.GetFileName).Select(same => same.First())
             .Where(path => !Path.GetFileName(path).StartsWith("Ocf."))

@@ -36,6 +36,8 @@ internal static class CompletionCommand
     {
         // The first word is the path by which the program was called.
         var arguments = typed.IndexOf(' ') is > 0 and var end ? typed[end..] : "";
-        return program.Parse("ocf" + arguments).GetCompletions().Select(each => each.Label);
+        var parsed = program.Parse("ocf" + arguments);
+        if (parsed.CommandResult.Command is TestbedCommand && TestbedProgram.IsInstalled) throw new TestbedNeeded();
+        return parsed.GetCompletions().Select(each => each.Label);
     }
 }

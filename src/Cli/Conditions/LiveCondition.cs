@@ -32,7 +32,7 @@ internal sealed class LiveCondition(string text, string? socket)
     {
         try
         {
-            return Condition.Of(text, facts.Cluster, StatusFacts.Askable);
+            return Condition.Of(text, facts.Cluster, LiveFacts.All);
         }
         catch (FormatException fault)
         {

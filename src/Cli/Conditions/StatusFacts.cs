@@ -13,15 +13,7 @@ namespace Ocf.Cli;
 /// </summary>
 internal sealed class StatusFacts(NodeStatus status) : IFacts
 {
-    /// <summary>What only a simulated world or a lab can know, or nothing outside a scenario has.</summary>
-    private static readonly string[] NotKnown =
-        ["up", "down", "powered", "hampered", "agreed", "fence_attempts", "previous_owner", "takeover", "done"];
-
     private View? _view;
-
-    /// <summary>What a condition can ask here.</summary>
-    public static IReadOnlyList<Fact> Askable { get; } =
-        [.. StandardTestbed.Testbed.Facts.Where(fact => !NotKnown.Contains(fact.Name))];
 
     public ClusterConfiguration Cluster { get; } = ClusterOf(status);
 

@@ -14,9 +14,9 @@ internal static class ConfigCommand
         var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' tells it" };
         var force = new Option<bool>("--force") { Description = "Change it although something could be lost" };
         var dryRun = ChangeCommand.DryRunOption();
-        var format = RunOutput.FormatOption("yaml", "json", "xml");
+        var format = FormatOption.Create("yaml", "json", "xml");
         var check = new Command("check", "Find mistakes in a cluster file, without a cluster") { file };
-        check.SetAction(parsed => ValidateCommand.Check([parsed.GetRequiredValue(file)], terminal));
+        check.SetAction(parsed => FileCheck.Run([parsed.GetRequiredValue(file)], terminal));
         return new Command("config", "See and change the configuration of the running cluster")
         {
             check,
@@ -43,7 +43,7 @@ internal static class ConfigCommand
 
         Task ApplyAsync(RunningCluster cluster, string path, bool isForced, bool isTrial) =>
             new ConfigurationApplier(cluster, terminal).ApplyAsync(
-                _ => ScenarioFiles.ReadBytes(path), path, isForced, isTrial);
+                _ => InputFiles.ReadBytes(path), path, isForced, isTrial);
     }
 
     private static string Show(byte[] file, string? format) => format switch

@@ -49,7 +49,7 @@ internal static class DeviceMeasureCommand
     {
         if (path is null) return DeviceModels.Measured;
         var read = DeviceModels.Read(ClusterText.Read(path, terminal), path);
-        ScenarioFiles.Show(read.Diagnostics, terminal);
+        InputFiles.Show(read.Diagnostics, terminal);
         return read.Value ?? throw new CommandFailure(ExitCode.Usage, $"{path} has no times of fence devices");
     }
 

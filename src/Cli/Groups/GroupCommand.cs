@@ -29,8 +29,8 @@ internal static class GroupCommand
                 await using var place = await cluster.ListenAsync(parsed.GetRequiredValue(group), stop);
                 await place.SendAsync(parsed.GetRequiredValue(text));
             }),
-            GroupBench.Create(terminal),
-            GroupReport.Create(terminal),
+            TestbedCommand.Create(terminal, "group bench", "Measure how many messages a second the nodes can carry"),
+            TestbedCommand.Create(terminal, "group report", "Write table and plot of what 'bench' has measured"),
         };
     }
 

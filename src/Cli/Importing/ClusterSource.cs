@@ -29,10 +29,9 @@ internal static class ClusterSource
     public static ClusterConfiguration ReadYaml(string path, string text, Terminal terminal)
     {
         var bytes = System.Text.Encoding.UTF8.GetBytes(text);
-        if (!ClusterFileReader.IsMeant(bytes) && ScenarioReader.Read(bytes, path).Value is { } scenario)
-            return scenario.Cluster;
+        if (!ClusterFileReader.IsMeant(bytes) && OfScenario(bytes, path, terminal) is { } cluster) return cluster;
         var read = ClusterFileReader.Read(bytes, path);
-        ScenarioFiles.Show(read.Diagnostics, terminal);
+        InputFiles.Show(read.Diagnostics, terminal);
         return read.Value?.Cluster ?? throw new CommandFailure(ExitCode.Usage, $"{path} has errors");
     }
 
@@ -63,4 +62,9 @@ internal static class ClusterSource
     }
 
     public static bool IsXml(string text) => text.TrimStart().StartsWith('<');
+
+    /// <summary>Only the testbed can generate a cluster, and it cannot read the standard input a second time.</summary>
+    private static ClusterConfiguration? OfScenario(byte[] bytes, string path, Terminal terminal) =>
+        ClusterFileReader.ReadOfScenario(bytes)
+        ?? (path == "-" ? terminal.Testbed : TestbedProgram.IfInstalled(terminal))?.ClusterOf(bytes, path);
 }

@@ -24,7 +24,7 @@ internal static class ImportCommand
             terminal.Output.Write(text);
             // What an administrator has to mend by hand is said here, and not when the node starts.
             var again = ClusterFileReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "cluster.yaml");
-            ScenarioFiles.Show(again.Diagnostics, terminal);
+            InputFiles.Show(again.Diagnostics, terminal);
             return again.Value is null ? ExitCode.BadConfiguration : ExitCode.Success;
         });
         return command;

@@ -30,7 +30,7 @@ internal static class ScheduleOutput
         output.WriteLine();
     }
 
-    public static void WriteJson(Schedule schedule, Aftermath? aftermath, Stream stream)
+    public static void WriteJson(Schedule schedule, IAftermath? aftermath, Stream stream)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();

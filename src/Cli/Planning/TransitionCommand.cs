@@ -9,7 +9,7 @@ namespace Ocf.Cli;
 /// <summary><c>ocf simulate</c>: what a cluster would do next, and where everything would be after it.</summary>
 internal static class TransitionCommand
 {
-    public static Command Create(Terminal terminal)
+    public static Command Create(Terminal terminal, EventSimulator? simulator)
     {
         var argument = new Argument<string?>("FILE")
         {
@@ -53,11 +53,12 @@ internal static class TransitionCommand
                     ExitCode.Usage, "name either a file, as in 'ocf simulate cib.xml', or the running cluster with -L");
             if (parsed.GetValue(options.OverTime) && parsed.GetValue(format) == "dot")
                 throw new CommandFailure(ExitCode.Usage, "--over-time has no picture; choose -o text or -o json");
+            var overTime = parsed.GetValue(options.OverTime) ? simulator ?? throw new TestbedNeeded() : null;
             if (source is null) RefuseCorosync(parsed.GetValue(options.Corosync));
             var (input, cluster) = source is null
                 ? AskNode(parsed.GetValue(socket), options.Time(parsed), terminal)
                 : Read(source, parsed.GetValue(options.Corosync), options.Time(parsed), terminal);
-            var (schedule, aftermath) = Suppose(input, cluster, options, parsed);
+            var (schedule, aftermath) = Suppose(input, cluster, options, parsed, overTime);
             if (parsed.GetValue(picture) is { } path) Save(schedule, path);
             Write(schedule, aftermath, parsed.GetValue(format), parsed.GetValue(scores), terminal);
             return ExitCode.Success;
@@ -66,19 +67,18 @@ internal static class TransitionCommand
     }
 
     /// <param name="make">Is called only where it is needed: the import of a CIB has remarks of its own.</param>
-    private static (Schedule Next, Aftermath? Later) Suppose(
-        SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed)
+    private static (Schedule Next, IAftermath? Later) Suppose(
+        SchedulerInput input, Func<SupposedCluster> make, TransitionOptions options, ParseResult parsed,
+        EventSimulator? overTime)
     {
         var (events, cluster) = (options.Events(parsed), default(SupposedCluster));
         if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
         var schedule = Scheduler.Plan(events.Apply(input));
-        return parsed.GetValue(options.OverTime)
-            ? (schedule, new Aftermath(new SupposedScenario(cluster ?? make(), input, events).Make()))
-            : (schedule, null);
+        return (schedule, overTime?.Invoke(cluster ?? make(), input, events));
     }
 
     private static void Write(
-        Schedule schedule, Aftermath? aftermath, string? format, bool showsScores, Terminal terminal)
+        Schedule schedule, IAftermath? aftermath, string? format, bool showsScores, Terminal terminal)
     {
         if (format == "text" && showsScores) ScheduleOutput.WriteScores(schedule, terminal.Output);
         if (format == "json") terminal.WriteBytes(stream => ScheduleOutput.WriteJson(schedule, aftermath, stream));

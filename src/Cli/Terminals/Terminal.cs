@@ -21,6 +21,9 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
     /// <summary>May words be coloured? Never by colour alone: every verdict also stands there as a word.</summary>
     public bool UseColor { get; set; }
 
+    /// <summary>Null in the program <c>ocf</c>.</summary>
+    public ITestbed? Testbed { get; init; }
+
     public string Good(string text) => Paint(text, 32);
 
     public string Bad(string text) => Paint(text, 31);
@@ -35,12 +38,13 @@ internal sealed class Terminal(TextWriter output, TextWriter error)
         Output.WriteLine(System.Text.Encoding.UTF8.GetString(stream.ToArray()));
     }
 
-    public static Terminal OfProcess()
+    public static Terminal OfProcess(ITestbed? testbed = null)
     {
         var capable = Environment.GetEnvironmentVariable("TERM") is not (null or "" or "dumb");
         var live = capable && !Console.IsOutputRedirected;
         return new Terminal(Console.Out, Console.Error)
         {
+            Testbed = testbed,
             OutputIsLive = live,
             ErrorIsLive = capable && !Console.IsErrorRedirected,
             UseColor = live && string.IsNullOrEmpty(Environment.GetEnvironmentVariable("NO_COLOR")),

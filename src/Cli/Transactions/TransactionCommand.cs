@@ -13,7 +13,8 @@ internal static class TransactionCommand
         decision.AcceptOnlyFromAmong("commit", "rollback");
         return new Command("transaction", "Show transactions over several stores, and end what hangs")
         {
-            CrashTestCommand.Create(terminal),
+            TestbedCommand.Create(
+                terminal, "transaction crash-test", "Crash nodes amid transactions, and judge what is left"),
             ClientCommand.Create("list", "Print the transactions that the cluster has not done with", [],
                 async (_, cluster, stop) =>
                 {

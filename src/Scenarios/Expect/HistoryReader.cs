@@ -31,7 +31,7 @@ internal sealed class HistoryReader(ReadContext context, IReadOnlyList<Workload>
         for (var i = 0; i < workloads.Count; i++)
             if (workloads[i].Id == name.Value && HasHistory(workloads[i]))
                 return i;
-        var hint = ReadContext.Hint(name.Value, workloads.Where(HasHistory).Select(each => each.Id), "workloads");
+        var hint = Suggestion.Hint(name.Value, workloads.Where(HasHistory).Select(each => each.Id), "workloads");
         context.Error(name.Place, Codes.UnknownWorkload, $"unknown workload '{name.Value}'.{hint}");
         return -1;
     }

@@ -39,7 +39,7 @@ internal sealed class LimitsReader(ReadContext context, Testbed testbed)
     {
         if (context.Values.Scalar(node, "'metric'") is not { } name) return null;
         if (testbed.FindMetric(name.Value) is { } metric) return metric;
-        var hint = ReadContext.Hint(name.Value, testbed.Metrics.Select(each => each.Name), "metrics");
+        var hint = Suggestion.Hint(name.Value, testbed.Metrics.Select(each => each.Name), "metrics");
         context.Error(name.Place, Codes.UnknownMetric, $"unknown metric '{name.Value}'.{hint}");
         return null;
     }

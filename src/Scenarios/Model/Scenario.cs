@@ -74,20 +74,3 @@ public enum Outcome
     /// <summary>It is not known yet: an exploration, which is reported but not judged.</summary>
     Unknown,
 }
-
-/// <summary>A simulated power switch: how long it takes to cut the power.</summary>
-public sealed record DeviceModel(SpanDistribution OffTakes)
-{
-    /// <summary>How long it takes to say whether a node is off; null if the answer only has to travel.</summary>
-    public SpanDistribution? StatusTakes { get; init; }
-
-    /// <summary>How often it answers with an error.</summary>
-    public Probability Fails { get; init; }
-}
-
-/// <summary>A node's clock against true time.</summary>
-/// <param name="DriftPpm">Microseconds that it gains in a second.</param>
-public sealed record ClockModel(TimeSpan Offset, int DriftPpm)
-{
-    public static ClockModel Right { get; } = new(TimeSpan.Zero, 0);
-}

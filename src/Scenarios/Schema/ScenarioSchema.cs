@@ -6,7 +6,5 @@ namespace Ocf.Scenarios;
 /// </summary>
 public static class ScenarioSchema
 {
-    private const string Name = "ocf-scenario-1.schema.json";
-
-    public static string Text { get; } = VerbSchema.With(EmbeddedFile.Text(Name), StandardVerbs.All);
+    public static string Text { get; } = VerbSchema.With(EmbeddedFile.Schema, StandardVerbs.All);
 }

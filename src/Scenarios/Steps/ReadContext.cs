@@ -26,24 +26,16 @@ internal sealed class ReadContext(
         if (values.Scalar(node, where) is not { } id) return -1;
         var step = names.FindStep(id.Value);
         if (step < 0)
-            Error(id.Place, Codes.UnknownStep, $"unknown step '{id.Value}'.{Hint(id.Value, names.Steps, "steps")}");
+            Error(id.Place, Codes.UnknownStep,
+                $"unknown step '{id.Value}'.{Suggestion.Hint(id.Value, names.Steps, "steps")}");
         return step;
     }
 
     public NodeId? Node(YamlScalar name)
     {
         if (cluster.FindNode(name.Value) is { } node) return node;
-        Error(name.Place, Codes.UnknownNode, $"unknown node '{name.Value}'.{Hint(name.Value, names.Nodes, "nodes")}");
+        Error(name.Place, Codes.UnknownNode,
+            $"unknown node '{name.Value}'.{Suggestion.Hint(name.Value, names.Nodes, "nodes")}");
         return null;
-    }
-
-    /// <summary>The one that was probably meant, or those there are.</summary>
-    public static string Hint(string word, IEnumerable<string> known, string what)
-    {
-        var listed = known.Where(each => each != "").ToList();
-        var hint = Suggestion.For(word, listed);
-        if (hint != "") return hint;
-        if (listed.Count == 0) return $" There are no {what}.";
-        return $" The {what} are {string.Join(", ", listed.Take(10))}{(listed.Count > 10 ? ", ..." : "")}.";
     }
 }

@@ -79,7 +79,7 @@ internal sealed class SelectorReader(ReadContext context, bool loopNodeAllowed)
             context.Error(
                 word.Place,
                 Codes.UnknownResource,
-                $"unknown resource '{id}'.{ReadContext.Hint(id, context.Names.Resources, "resources")}");
+                $"unknown resource '{id}'.{Suggestion.Hint(id, context.Names.Resources, "resources")}");
         return new NodeChoice(kind, default, resources is { Length: > 0 } ? resources[0] : 0);
     }
 }

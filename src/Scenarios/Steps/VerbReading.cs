@@ -114,7 +114,7 @@ internal sealed class VerbReading(ReadContext context, string name, bool inRolli
 
     private int? Unknown(YamlScalar id, IEnumerable<string> known)
     {
-        var hint = ReadContext.Hint(id.Value, known, "resources");
+        var hint = Suggestion.Hint(id.Value, known, "resources");
         Error(id.Place, Codes.UnknownResource, $"unknown resource '{id.Value}'.{hint}");
         return null;
     }

@@ -142,7 +142,7 @@ public sealed record FailDevice(int Device, DeviceFaultKind How, int? Count, Spa
         foreach (var device in reading.Cluster.Fencing)
             if (device.Id == id.Value)
                 return device.Index;
-        var hint = ReadContext.Hint(id.Value, reading.Cluster.Fencing.Select(each => each.Id), "fencing devices");
+        var hint = Suggestion.Hint(id.Value, reading.Cluster.Fencing.Select(each => each.Id), "fencing devices");
         reading.Error(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
         return -1;
     }

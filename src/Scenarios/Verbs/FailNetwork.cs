@@ -79,7 +79,7 @@ public sealed record FailNetwork(string Network, NodeSelector Nodes, Probability
         var known = reading.Cluster.Networks;
         if (known.Contains(name.Value)) return new FailNetwork(name.Value, nodes, loss);
         var hint = known.Count > 0
-            ? ReadContext.Hint(name.Value, known, "networks")
+            ? Suggestion.Hint(name.Value, known, "networks")
             : " The cluster has a single one; write networks: [lan, backup] there";
         reading.Error(name.Place, Codes.UnknownWord, $"unknown network '{name.Value}'.{hint}");
         return null;

@@ -45,7 +45,7 @@ internal sealed class MixReader(VerbReading reading)
     {
         if (_kinds.FirstOrDefault(each => each.Name == name.Value) is not { } kind)
         {
-            var hint = ReadContext.Hint(name.Value, _kinds.Select(each => each.Name), "kinds of fault");
+            var hint = Suggestion.Hint(name.Value, _kinds.Select(each => each.Name), "kinds of fault");
             reading.Error(name.Place, Codes.UnknownWord, $"unknown kind of fault '{name.Value}'.{hint}");
             return;
         }

@@ -162,7 +162,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
     {
         if (reading.Values.Scalar(value, where) is not { } name) return null;
         if (reading.Cluster.FindNode(name.Value) is { } node) return node;
-        var hint = ReadContext.Hint(name.Value, reading.Cluster.Names, "nodes");
+        var hint = Suggestion.Hint(name.Value, reading.Cluster.Names, "nodes");
         reading.Error(name.Place, Codes.UnknownWord, $"unknown node '{name.Value}'.{hint}");
         return null;
     }

@@ -66,7 +66,7 @@ internal sealed class WorkloadReader(ReadContext context, Testbed testbed)
     {
         if (context.Values.Scalar(node, "'via'") is not { } via) return ("", []);
         if (context.Names.FindResources(via.Value) is { } resources) return (via.Value, resources);
-        var hint = ReadContext.Hint(via.Value, context.Names.Resources, "resources");
+        var hint = Suggestion.Hint(via.Value, context.Names.Resources, "resources");
         context.Error(via.Place, Codes.UnknownResource, $"unknown resource or group '{via.Value}'.{hint}");
         return (via.Value, []);
     }

@@ -13,7 +13,7 @@ internal sealed class EditedCluster(ClusterConfiguration first, Action<ClusterCo
     private List<string> _edits = [];
     private ClusterChange _change = new();
 
-    private ClusterEdits Edits => field ??= new ClusterEdits(first, SimulatedCluster.Tree(first));
+    private ClusterEdits Edits => field ??= new ClusterEdits(first, ClusterWriter.Tree(first));
 
     public string? Apply(ClusterChange change) => TryApply(_edits, change);
 

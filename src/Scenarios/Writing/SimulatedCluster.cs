@@ -20,21 +20,7 @@ public static class SimulatedCluster
             Fencing = [.. cluster.Fencing.Select(device => device with { Parameters = [] })],
             Groups = [.. cluster.Groups.Select(WithoutParameters)],
         };
-        return YamlWriter.Write(new MappingBuilder().Add("cluster", Tree(plain, devices)).Mapping);
-    }
-
-    internal static YamlMapping Tree(ClusterConfiguration cluster, DeviceModels? devices = null)
-    {
-        var scenario = ScenarioReader.Read("ocf: 1\nname: a\ncluster: {nodes: [n]}\nsteps: [{at: 1s, stop: {}}]\n"
-            + "expect: {always: [{that: stable}]}\n", "").Value;
-        if (scenario is null) throw new InvalidOperationException("the smallest scenario cannot be read");
-        var simulated = scenario with
-        {
-            Cluster = cluster,
-            Devices = [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.UsualModel)],
-            Clocks = [.. cluster.Nodes.Select(_ => ClockModel.Right)],
-        };
-        return new ClusterWriter(simulated).Write();
+        return YamlWriter.Write(new MappingBuilder().Add("cluster", ClusterWriter.Tree(plain, devices)).Mapping);
     }
 
     private static ResourceGroup WithoutParameters(ResourceGroup group) => group with

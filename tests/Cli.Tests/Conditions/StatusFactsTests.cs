@@ -40,7 +40,7 @@ public sealed class StatusFactsTests
     private static bool? Judge(string text, NodeStatus status)
     {
         var facts = new StatusFacts(status);
-        var holds = Condition.Of(text, facts.Cluster, StatusFacts.Askable).Judge(facts);
+        var holds = Condition.Of(text, facts.Cluster, LiveFacts.All).Judge(facts);
         return facts.IsAskedTooMuch ? null : holds;
     }
 }

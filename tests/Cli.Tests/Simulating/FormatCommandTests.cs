@@ -51,7 +51,7 @@ public sealed class FormatCommandTests : IDisposable
     [Fact]
     public async Task What_is_shipped_is_laid_out_so()
     {
-        var run = await ProgramRun.Of("sim", "fmt", "--check", "scenarios", "src/Cli/Demo", "src/Cli/Bench");
+        var run = await ProgramRun.Of("sim", "fmt", "--check", "scenarios", "src/Testbed/Demo", "src/Testbed/Bench");
         Assert.Equal((ExitCode.Success, ""), (run.ExitCode, run.Error));
     }
 

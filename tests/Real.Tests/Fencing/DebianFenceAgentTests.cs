@@ -144,7 +144,7 @@ public sealed class DebianFenceAgentTests : IDisposable
         using var run = await OcfProgram.RunAsync(
             600, "fence", "device", "measure", "device", "--node", "alice", "--times", "10", "--fence-agents", agents,
             "--config", _folder.At("cluster.yaml"),
-            "--to", Beside.Me("../../../src/Scenarios/ClusterFile/measured-devices.yaml"));
+            "--to", Beside.Me("../../../src/Config/ClusterFile/measured-devices.yaml"));
         Assert.True(await run.EndAsync(0) == 0, $"{run}");
     }
 

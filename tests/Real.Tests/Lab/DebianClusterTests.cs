@@ -40,7 +40,7 @@ public sealed partial class DebianClusterTests(ITestOutputHelper output) : IDisp
         {
             const string file = "measured-agents.yaml";
             await RunAsync("measure");
-            File.Copy(_folder.At(file), Beside.Me($"../../../src/Scenarios/Agents/{file}"), overwrite: true);
+            File.Copy(_folder.At(file), Beside.Me($"../../../src/Config/Agents/{file}"), overwrite: true);
             models = AgentModels.Read(File.ReadAllText(_folder.At(file)), file).Value ?? new AgentModels();
         }
 

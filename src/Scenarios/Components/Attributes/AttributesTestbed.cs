@@ -5,12 +5,6 @@ public static class AttributesTestbed
 {
     public static TestbedSlice Slice { get; } = new("attributes")
     {
-        Facts =
-        [
-            Fact.OfNode(
-                "attributes",
-                "attributes(alice): how many attributes of nodes it knows",
-                static (facts, node) => (int)(facts.StatusOf(node, "attributes")?.NumberOf("known") ?? 0)),
-        ],
+        Facts = LiveFacts.Attributes,
     };
 }

@@ -45,14 +45,7 @@ public static class FencingTestbed
         Probes = FencingProbes.All,
         Facts =
         [
-            Fact.OfNode(
-                "fenced",
-                "fenced(alice), fenced(any): confirmed off",
-                static (facts, node) => facts.Fenced(node)),
-            Fact.OfNode(
-                "has_storage",
-                "has_storage(alice): no fence device keeps it from the storage that it shares",
-                static (facts, node) => facts.HasStorage(node)),
+            .. LiveFacts.Fencing,
             Fact.OfNode(
                 "fence_attempts",
                 "fence_attempts(alice): how often a switch was asked to cut it",

@@ -9,12 +9,6 @@ public static class LivenessTestbed
     {
         Features = LivenessFeatures.All,
         Observes = [typeof(NetworksJudged)],
-        Facts =
-        [
-            Fact.OfNode(
-                "impaired",
-                "impaired(alice): how many links to the peers that it hears are lossy or down, counted by network",
-                static (facts, node) => (int)(facts.StatusOf(node, "liveness")?.NumberOf("impaired links") ?? 0)),
-        ],
+        Facts = LiveFacts.Liveness,
     };
 }

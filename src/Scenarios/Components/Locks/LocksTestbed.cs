@@ -30,23 +30,6 @@ public static class LocksTestbed
             Probe.Of<LockMasterOpened>("locks: a value may be stale after a recovery", opened => opened.Stale > 0),
             Probe.Of<LockMasterOpened>("locks: a witness keeps a value good", opened => opened.Witnessed > 0),
         ],
-        Facts =
-        [
-            Fact.OfNode(
-                "locks",
-                "locks(alice): how many locks programs on it have or want, while it has quorum",
-                static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, "locks of programs here") : 0),
-            Fact.OfNode(
-                "grants",
-                "grants(alice): how many locks, and new modes of locks, programs on it got in its present life",
-                static (facts, node) => NumberOf(facts, node, "grants to programs here")),
-            Fact.OfNode(
-                "deadlocks",
-                "deadlocks(alice): how many requests for locks it refused in its present life to end a deadlock",
-                static (facts, node) => NumberOf(facts, node, "deadlocks ended here")),
-        ],
+        Facts = LiveFacts.Locks,
     };
-
-    private static int NumberOf(IFacts facts, NodeId node, string name) =>
-        (int)(facts.StatusOf(node, "locks")?.NumberOf(name) ?? 0);
 }

@@ -41,27 +41,11 @@ public static class MembershipTestbed
         Probes = MembershipProbes.All,
         Facts =
         [
-            Fact.Of(
-                "members",
-                "members: the one view of all quorate nodes, or of all that are up if none is quorate",
-                static facts => facts.Members()),
-            Fact.OfNode(
-                "members",
-                "members(alice): the view of one node",
-                static (facts, node) => facts.ViewOf(node)?.Nodes ?? NodeSet.Empty),
-            Fact.OfNode(
-                "member",
-                "member(alice): it is in the view of the cluster",
-                static (facts, node) => facts.Members().Contains(node)),
+            .. LiveFacts.Membership,
             Fact.OfMembers(
                 "agreed",
                 "agreed(members): all nodes that are up have the same view",
                 static facts => facts.Agreed()),
-            Fact.OfNode(
-                "level",
-                "level(alice): the protocol level of its view",
-                static (facts, node) => facts.ViewOf(node)?.Level),
-            Fact.Of("dc", "dc: the coordinator of the quorate partition", static facts => facts.Coordinators()),
         ],
     };
 }

@@ -42,12 +42,6 @@ public static class MessagingTestbed
             Probe.Of<GroupPrimaryFormed>(
                 "group quorum: fewer than half of the first voters", formed => formed.Primary.Nodes.Count == 1),
         ],
-        Facts =
-        [
-            Fact.OfNode(
-                "group_members",
-                "group_members(alice): how many members of groups it knows",
-                static (facts, node) => (int?)facts.StatusOf(node, "messaging")?.NumberOf("members of groups") ?? 0),
-        ],
+        Facts = LiveFacts.Messaging,
     };
 }

@@ -25,12 +25,6 @@ public static class OperatorsTestbed
         Promises = [Answered],
         Observes = [typeof(OrderTaken), typeof(ProgramTalked)],
         Workloads = [WorkloadKind.RepeatedOrders, LeaveWatchers],
-        Facts =
-        [
-            Fact.OfNode(
-                "awaited",
-                "awaited(alice): for how many programs it waits before it leaves, up to ten",
-                static (facts, node) => facts.StatusOf(node, LeaveWatch.Kind.Role)?.Warnings.Count ?? 0),
-        ],
+        Facts = LiveFacts.Operators,
     };
 }

@@ -21,12 +21,6 @@ public static class QuorumTestbed
         Features = QuorumFeatures.All,
         Promises = [OnePrimary],
         Probes = QuorumProbes.All,
-        Facts =
-        [
-            Fact.OfNode(
-                "quorate",
-                "quorate(alice), quorate(majority): it is up and takes its view for one with quorum",
-                static (facts, node) => facts.Quorate(node)),
-        ],
+        Facts = LiveFacts.Quorum,
     };
 }

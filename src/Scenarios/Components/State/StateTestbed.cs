@@ -37,13 +37,7 @@ public static class StateTestbed
         Observes = [typeof(StateApplied)],
         Probes = StateProbes.All,
         Workloads = [WorkloadKind.StateRegister, WorkloadKind.StateHolder, WorkloadKind.StateWatcher],
-        Facts =
-        [
-            Fact.OfNode(
-                "revision",
-                "revision(alice): how many commands its copy of the replicated state has applied",
-                static (facts, node) => (int)RevisionOf(facts, node)),
-        ],
+        Facts = LiveFacts.State,
     };
 
     private static long RevisionOf(IFacts facts, NodeId node) =>

@@ -36,16 +36,11 @@ public static class TransactionsTestbed
         Workloads = [WorkloadKind.Transactions, WorkloadKind.StoreTransactions, OfGroups],
         Facts =
         [
+            .. LiveFacts.Transactions,
             Fact.OfNode(
                 "prepared",
                 "prepared(alice): how many branches of transactions are prepared in its store; simulated nodes only",
                 static (facts, node) => (facts as IExactTruth)?.PreparedOn(node)),
-            Fact.OfNode(
-                "commits",
-                "commits(alice): how many transactions of programs on it were committed in several stores, in its "
-                + "present life",
-                static (facts, node) =>
-                    (int)(facts.StatusOf(node, "transactions")?.NumberOf("committed for programs here") ?? 0)),
         ],
     };
 }

@@ -1,0 +1,57 @@
+using Ocf.Configuration;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>Finds the mistakes in cluster files and scenarios without running them.</summary>
+internal static class FileCheck
+{
+    public static int Run(IReadOnlyList<string> paths, Terminal terminal)
+    {
+        var bad = 0;
+        foreach (var path in paths)
+        {
+            var bytes = InputFiles.ReadBytes(path);
+            var size = ClusterFileReader.IsMeant(bytes) || TestbedProgram.IfInstalled(terminal) is not { } testbed
+                ? SizeOf(ClusterFileReader.Read(bytes, path), file => Size(file, path, terminal), terminal)
+                : testbed.CheckScenario(bytes, path, terminal);
+            if (size is null) bad++;
+            else terminal.Output.WriteLine($"{path}: {terminal.Good("good")}, {size}");
+        }
+
+        terminal.Output.WriteLine($"{paths.Count - bad} good, {bad} bad");
+        return bad == 0 ? ExitCode.Success : ExitCode.Usage;
+    }
+
+    /// <summary>Null if the file has errors.</summary>
+    public static string? SizeOf<T>(ReadResult<T> result, Func<T, string> size, Terminal terminal)
+        where T : class
+    {
+        InputFiles.Show(result.Diagnostics, terminal);
+        return result.Value is null ? null : size(result.Value);
+    }
+
+    /// <summary>Warns of a key that a node would refuse, for the file may be checked on another machine.</summary>
+    private static string Size(ClusterFile file, string path, Terminal terminal)
+    {
+        try
+        {
+            var folder = Path.GetDirectoryName(path) ?? "";
+            string[] keys = file.FormerKeyFile == "" ? [file.KeyFile] : [file.KeyFile, file.FormerKeyFile];
+            if (!OperatingSystem.IsWindows())
+                foreach (var key in keys)
+                    _ = ClusterKey.Load(Path.Combine(folder, key), file.Cluster.Name);
+        }
+        catch (Exception fault) when (fault is ConfigurationFault or IOException or UnauthorizedAccessException)
+        {
+            terminal.Error.WriteLine($"{path}: warning: no node can start with it here: {fault.Message}");
+        }
+
+        return Size(file.Cluster);
+    }
+
+    private static string Size(ClusterConfiguration cluster) =>
+        $"{Words.Count(cluster.Nodes.Count, "node")}, {Words.Count(cluster.Resources.Count, "resource")}, " +
+        $"{Words.Count(cluster.Fencing.Count, "fencing device")}";
+}

@@ -1,0 +1,30 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>Reads the cluster files and scenarios that a command line names.</summary>
+internal static class InputFiles
+{
+    /// <summary>No scenario is longer; a file that is, is something else.</summary>
+    private const int MaxBytes = 1 << 20;
+
+    public static byte[] ReadBytes(string path)
+    {
+        if (Directory.Exists(path)) throw new CommandFailure(ExitCode.Usage, $"'{path}' is a directory, not a file");
+        try
+        {
+            if (new FileInfo(path).Length > MaxBytes)
+                throw new CommandFailure(ExitCode.Usage, $"'{path}' is longer than a mebibyte: that is no scenario");
+            return File.ReadAllBytes(path);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailure(ExitCode.Usage, $"cannot read '{path}': {fault.Message}");
+        }
+    }
+
+    public static void Show(IEnumerable<Diagnostic> diagnostics, Terminal terminal)
+    {
+        foreach (var diagnostic in diagnostics) terminal.Error.WriteLine(diagnostic);
+    }
+}

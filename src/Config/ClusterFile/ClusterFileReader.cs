@@ -1,0 +1,63 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A node's own <c>cluster.yaml</c>.</summary>
+/// <param name="KeyFile">The file with the key that the nodes share; as it is written there.</param>
+/// <param name="FormerKeyFile">That with the key before, while it is replaced; else empty.</param>
+/// <param name="Access">Which users of a machine may talk to its node. The nodes need not agree on that.</param>
+public sealed record ClusterFile(
+    ClusterConfiguration Cluster, string KeyFile, string FormerKeyFile, AccessOptions Access);
+
+/// <summary>
+/// Reads <c>cluster.yaml</c>: what stands under <c>cluster:</c> in a scenario, with addresses, a name and a key file.
+/// </summary>
+public static class ClusterFileReader
+{
+    public static ReadResult<ClusterFile> Read(ReadOnlySpan<byte> bytes, string fileName) =>
+        FileReader.Read(bytes, fileName, ReadFile);
+
+    /// <summary>
+    /// Whether a file is meant to be a <c>cluster.yaml</c>, however many errors it has, and not a scenario.
+    /// </summary>
+    public static bool IsMeant(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.Length > SourceText.MaxBytes || SourceText.TryDecode(bytes, out _) is not { } text) return false;
+        var source = new SourceText("", text);
+        return YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file
+            && file.Find("cluster") is null
+            && (file.Find("key-file") ?? file.Find("nodes")) is not null;
+    }
+
+    /// <summary>The cluster that a scenario spells out; null if it has none, or one with errors.</summary>
+    public static ClusterConfiguration? ReadOfScenario(ReadOnlySpan<byte> bytes) => FileReader.Read(
+        bytes, "", static (root, values) =>
+            root is YamlMapping file && file.Find("name") is YamlScalar name
+            && values.Mapping(file.Find("cluster"), "'cluster'") is { } cluster
+                ? new ClusterReader(values, []).Read(cluster, name.Value, addressesNeeded: false)?.Configuration
+                : null).Value;
+
+    private static AccessOptions ReadAccess(ValueReader values, YamlNode? node)
+    {
+        if (values.Mapping(node, "'access'") is not { } access) return new AccessOptions();
+        var read = values.Scalar(access.Take("read"), "'read'");
+        var use = values.Scalar(access.Take("use"), "'use'");
+        var administer = values.Scalar(access.Take("administer"), "'administer'");
+        access.Finish();
+        return new AccessOptions(read?.Value ?? "", use?.Value ?? "", administer?.Value ?? "");
+    }
+
+    private static ClusterFile? ReadFile(YamlNode root, ValueReader values)
+    {
+        if (values.Mapping(root, "the file") is not { } file) return null;
+        values.Number(file.Take("ocf"), "'ocf' (the version of the format)", 1, 1, 1);
+        var keyFile = values.Scalar(file.Require("key-file"), "'key-file'");
+        var former = values.Scalar(file.Take("former-key-file"), "'former-key-file'");
+        file.Require("name");
+        var access = ReadAccess(values, file.Take("access"));
+        var parts = new ClusterReader(values, []).Read(file, "", addressesNeeded: true);
+        return parts is null
+            ? null
+            : new ClusterFile(parts.Configuration, keyFile?.Value ?? "", former?.Value ?? "", access);
+    }
+}

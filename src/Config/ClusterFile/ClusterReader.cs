@@ -1,0 +1,130 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// What the <c>cluster:</c> mapping of a file says: the configuration, and what only a simulated world needs.
+/// </summary>
+/// <param name="Plugins">The plug-ins that were loaded, each with its component.</param>
+internal sealed record ClusterParts(
+    ClusterConfiguration Configuration,
+    IReadOnlyList<DeviceModel> Devices,
+    IReadOnlyList<ClockModel> Clocks,
+    IReadOnlyList<(IPlugin Plugin, ComponentKind Kind)> Plugins);
+
+/// <summary>
+/// Reads the <c>cluster:</c> mapping, with the option names of Corosync and Pacemaker, and fills in every default.
+/// The same code reads a scenario and the <c>cluster.yaml</c> of a real node.
+/// </summary>
+/// <param name="added">Components that are not part of the program, and that every cluster runs.</param>
+internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentKind> added)
+{
+    /// <summary>
+    /// Null when there are no nodes to speak of: everything else in the file would be called unknown.
+    /// </summary>
+    public ClusterParts? Read(MappingReader cluster, string defaultName, bool addressesNeeded)
+    {
+        var name = defaultName;
+        if (values.Scalar(cluster.Take("name"), "'name'") is { } given)
+        {
+            name = given.Value;
+            if (Names.Check(name, "cluster's name") is { } wrong)
+                values.Diagnostics.Error(given.Place, Codes.BadName, wrong);
+        }
+
+        var revision = values.Number(cluster.Take("revision"), "'revision'", 0, 0, 1_000_000_000);
+        var networks = NetworksText.ReadNames(values, cluster.Take("networks"));
+        var nodes = new NodesReader(values, networks).Read(cluster.Require("nodes"), addressesNeeded);
+        if (nodes is null) return null;
+
+        var names = new NodeNames(nodes, values.Diagnostics);
+        var options = new OptionsReader(values);
+        var quorum = options.ReadQuorum(cluster.Take("quorum"), nodes);
+        var timing = options.ReadTiming(cluster.Take("timing"));
+        var properties = options.ReadProperties(cluster.Take("properties"));
+        CheckRemoteNodes(nodes, properties);
+        var fencing = new FencingReader(values, names, properties, quorum, timing);
+        var devices = fencing.Read(cluster.Take("fencing"));
+        fencing.Check(cluster.Mapping);
+        var topology = new TopologyReader(values, names, devices).Read(cluster.Take("fencing-topology"));
+        var (groups, constraints) = ReadResources(cluster, names, properties);
+        var plugins = options.ReadPlugins(cluster.Take("plugins"), out var mayLoad);
+        var components = cluster.Take("components");
+        cluster.NotYet("dlm", "tickets");
+        cluster.Finish();
+
+        var configuration = new ClusterConfiguration(
+            name,
+            ByNumber(names.Ids, nodes, node => node.Configuration, NodeConfiguration.Gap),
+            quorum,
+            timing,
+            properties,
+            [.. devices.Select(device => device.Device)],
+            groups)
+        {
+            Revision = revision,
+            Networks = networks,
+            Locations = constraints.Locations,
+            Tickets = constraints.Tickets,
+            Colocations = constraints.Colocations,
+            Orders = constraints.Orders,
+            Plugins = plugins,
+            Topology = topology,
+        };
+        DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
+        ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
+        var reader = new ComponentsReader(values, configuration, added, mayLoad);
+        configuration = configuration with { Components = reader.Read(components) };
+        return new ClusterParts(
+            configuration,
+            [.. devices.Select(device => device.Model)],
+            ByNumber(names.Ids, nodes, node => node.Clock, ClockModel.Right),
+            reader.Plugins);
+    }
+
+    private (IReadOnlyList<ResourceGroup> Groups, ConstraintsReader Constraints) ReadResources(
+        MappingReader cluster, NodeNames names, ClusterProperties properties)
+    {
+        var sets = new ResourceSets(values);
+        sets.ReadTemplates(cluster.Take("templates"));
+        var resources = new ResourcesReader(values, names, properties, sets);
+        var groups = resources.Read(cluster.Take("resources"));
+        var hasLocks = properties.ShutdownLock
+            || groups.Any(group => group.MultipleActive == MultipleActivePolicy.StopOnly);
+        if (hasLocks && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore)
+            values.Diagnostics.Error(
+                (cluster.Mapping.Find("properties") ?? cluster.Mapping).Place, Codes.Contradiction,
+                "'shutdown-lock' and 'multiple-active: stop_only' need quorum to keep their locks; remove them, or "
+                + "choose another 'no-quorum-policy' than 'ignore'");
+        sets.ReadTags(
+            cluster.Take("tags"), [
+                .. groups.SelectMany(each => each.Members.Select(one => one.Id).Append(each.Id)),
+                .. groups.Select(each => each.Instance?.Owner.Id).OfType<string>(),
+            ]);
+        var constraints = new ConstraintsReader(values, groups, sets, names, resources.Admitted);
+        constraints.Read(cluster.Take("constraints"));
+        return (groups, constraints);
+    }
+
+    private void CheckRemoteNodes(IReadOnlyList<NodeEntry> nodes, ClusterProperties properties)
+    {
+        if (properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
+            && nodes.FirstOrDefault(node => node.IsRemote) is { } remote)
+            values.Diagnostics.Error(
+                remote.Place,
+                Codes.Contradiction,
+                "a remote node works only for members with quorum; choose another 'no-quorum-policy' than 'ignore'");
+    }
+
+    private static T[] ByNumber<T>(NodeSet ids, IReadOnlyList<NodeEntry> nodes, Func<NodeEntry, T> select, T gap)
+    {
+        var all = new T[ids.IndexLimit];
+        Array.Fill(all, gap);
+        foreach (var node in nodes) all[node.Id.Index] = select(node);
+        return all;
+    }
+}

@@ -1,0 +1,77 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Plugins;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Reads <c>components</c>: the implementations that a cluster runs instead of the usual ones (paper 4.1).
+/// </summary>
+/// <param name="added">Kinds that the caller brings: every cluster runs them unless its file names others.</param>
+/// <param name="mayLoad">Whether what the file says of plug-ins is right, so that their code may run.</param>
+internal sealed class ComponentsReader(
+    ValueReader values, ClusterConfiguration configuration, IReadOnlyList<ComponentKind> added, bool mayLoad)
+{
+    private readonly List<(IPlugin, ComponentKind)> _plugins = [];
+    private readonly SortedDictionary<string, ComponentName> _named = new(StringComparer.Ordinal);
+
+    public IReadOnlyList<(IPlugin Plugin, ComponentKind Kind)> Plugins => _plugins;
+
+    /// <summary>By role, so that the order in the file makes no difference between two nodes.</summary>
+    public IReadOnlyList<ComponentName> Read(YamlNode? node)
+    {
+        foreach (var kind in added) _named.Add(kind.Role, kind);
+        if (values.Mapping(node, "'components'") is not { } mapping) return [.. _named.Values];
+        var usual = Composition.For(configuration);
+        foreach (var (role, name) in mapping.Mapping.Entries)
+            if (Find(role, name) is { } kind && !usual.Contains(kind))
+                _named[kind.Role] = kind;
+        return [.. _named.Values];
+    }
+
+    private ComponentKind? Find(YamlScalar role, YamlNode node)
+    {
+        var kinds = Composition.Kinds.Concat(added).Where(kind => kind.Role == role.Value).ToList();
+        if (configuration.Plugins is { } plugins
+            && node is YamlScalar name
+            && !kinds.Exists(kind => kind.Name == name.Value))
+            return mayLoad ? Load(new PluginUniverse(plugins.Folder, plugins.Licenses), role.Value, name) : null;
+        if (kinds.Count == 0)
+        {
+            var roles = Composition.Kinds.Concat(added).Select(kind => kind.Role).Distinct().ToList();
+            values.Diagnostics.Error(
+                role.Place,
+                Codes.UnknownKey,
+                $"'{role.Value}' is not a component; the components are {string.Join(", ", roles)}."
+                + Suggestion.For(role.Value, roles));
+            return null;
+        }
+
+        var kind = values.Word(node, $"'{role.Value}'", null, [.. kinds.Select(each => (each.Name, each))]);
+        if (kind?.Refuses(configuration) is { } reason)
+            values.Diagnostics.Error(node.Place, Codes.BadCluster, $"this cluster cannot run '{kind}': {reason}");
+        return kind;
+    }
+
+    private ComponentKind? Load(PluginUniverse universe, string role, YamlScalar name)
+    {
+        try
+        {
+            var plugin = universe.Load(role, name.Value);
+            var kind = plugin.Kind;
+            if (kind.Refuses(configuration) is { } reason)
+                throw new PluginRefused($"this cluster cannot run '{kind}': {reason}");
+            // What does not fit the other components is refused here, with its line, and not when a node starts.
+            var cluster = configuration with { Components = [.. _named.Values, kind] };
+            Composition.Check(cluster);
+            _plugins.Add((plugin, kind));
+            return kind;
+        }
+        catch (Exception fault)
+        {
+            // The code of a plug-in may throw anything; reading a file ends with diagnostics all the same.
+            values.Diagnostics.Error(name.Place, Codes.BadCluster, fault.Message);
+            return null;
+        }
+    }
+}

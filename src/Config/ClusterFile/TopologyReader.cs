@@ -1,0 +1,68 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// Reads <c>fencing-topology</c>: for each node the levels that are tried in turn. A level is a device, or a list of
+/// devices that are all needed.
+/// </summary>
+internal sealed class TopologyReader(ValueReader values, NodeNames nodes, IReadOnlyList<DeviceEntry> devices)
+{
+    private const string All = "all";
+
+    public IReadOnlyList<FencingLevel> Read(YamlNode? node)
+    {
+        var levels = new List<FencingLevel>();
+        if (values.Mapping(node, "'fencing-topology'") is not { } topology) return levels;
+        var own = NodeSet.Empty;
+        foreach (var (key, _) in topology.Mapping.Entries)
+            if (key.Value != All && nodes.Find(key.Value, key.Place) is { } target)
+                own += target;
+        foreach (var (key, value) in topology.Mapping.Entries)
+        {
+            var targets = key.Value == All ? nodes.Ids - own
+                : nodes.TryFind(key.Value) is { } target ? NodeSet.Of(target)
+                : NodeSet.Empty;
+            foreach (var item in values.List(value, $"the levels of '{key.Value}'"))
+                levels.AddRange(ReadLevel(item, targets));
+        }
+
+        return levels;
+    }
+
+    private List<FencingLevel> ReadLevel(YamlNode node, NodeSet targets)
+    {
+        IReadOnlyList<YamlNode> items = node is YamlSequence list ? list.Items : [node];
+        var found = new List<FencingDevice>();
+        foreach (var item in items)
+            if (values.Scalar(item, "a device of a level") is { } id && Find(id) is { } device)
+                found.Add(device);
+        if (items.Count is 0 or > FencingLevel.MaxDevices || found.Distinct().Count() != found.Count)
+            values.Diagnostics.Error(
+                node.Place, Codes.OutOfBounds, $"a level has 1 to {FencingLevel.MaxDevices} different devices");
+        var levels = new List<FencingLevel>();
+        if (found.Count != items.Count || found.Count == 0) return levels;
+        foreach (var target in targets)
+        {
+            if (found.Find(device => !device.Targets.Contains(target)) is { } other)
+                values.Diagnostics.Error(
+                    node.Place, Codes.BadCluster, $"'{other.Id}' does not have {NameOf(target)} among its 'targets'");
+            levels.Add(new FencingLevel(target, found));
+        }
+
+        return levels;
+    }
+
+    private FencingDevice? Find(YamlScalar id)
+    {
+        foreach (var entry in devices)
+            if (entry.Device.Id == id.Value)
+                return entry.Device;
+        var hint = Suggestion.Hint(id.Value, devices.Select(each => each.Device.Id), "fencing devices");
+        values.Diagnostics.Error(id.Place, Codes.UnknownDevice, $"unknown fencing device '{id.Value}'.{hint}");
+        return null;
+    }
+
+    private string NameOf(NodeId node) => nodes.All.First(name => nodes.TryFind(name) == node);
+}

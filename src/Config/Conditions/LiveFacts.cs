@@ -1,0 +1,170 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>
+/// The facts that a condition can ask of a running cluster. The testbed adds those that need the physical truth.
+/// </summary>
+public static class LiveFacts
+{
+    internal static IReadOnlyList<Fact> Liveness { get; } =
+    [
+        Fact.OfNode(
+            "impaired",
+            "impaired(alice): how many links to the peers that it hears are lossy or down, counted by network",
+            static (facts, node) => NumberOf(facts, node, "liveness", "impaired links")),
+    ];
+
+    internal static IReadOnlyList<Fact> Membership { get; } =
+    [
+        Fact.Of(
+            "members",
+            "members: the one view of all quorate nodes, or of all that are up if none is quorate",
+            static facts => facts.Members()),
+        Fact.OfNode(
+            "members",
+            "members(alice): the view of one node",
+            static (facts, node) => facts.ViewOf(node)?.Nodes ?? NodeSet.Empty),
+        Fact.OfNode(
+            "member",
+            "member(alice): it is in the view of the cluster",
+            static (facts, node) => facts.Members().Contains(node)),
+        Fact.OfNode(
+            "level",
+            "level(alice): the protocol level of its view",
+            static (facts, node) => facts.ViewOf(node)?.Level),
+        Fact.Of("dc", "dc: the coordinator of the quorate partition", static facts => facts.Coordinators()),
+    ];
+
+    internal static IReadOnlyList<Fact> Quorum { get; } =
+    [
+        Fact.OfNode(
+            "quorate",
+            "quorate(alice), quorate(majority): it is up and takes its view for one with quorum",
+            static (facts, node) => facts.Quorate(node)),
+    ];
+
+    internal static IReadOnlyList<Fact> Messaging { get; } =
+    [
+        Fact.OfNode(
+            "group_members",
+            "group_members(alice): how many members of groups it knows",
+            static (facts, node) => NumberOf(facts, node, "messaging", "members of groups")),
+    ];
+
+    internal static IReadOnlyList<Fact> State { get; } =
+    [
+        Fact.OfNode(
+            "revision",
+            "revision(alice): how many commands its copy of the replicated state has applied",
+            static (facts, node) => NumberOf(facts, node, "state", "revision")),
+    ];
+
+    internal static IReadOnlyList<Fact> Transactions { get; } =
+    [
+        Fact.OfNode(
+            "commits",
+            "commits(alice): how many transactions of programs on it were committed in several stores, in its "
+            + "present life",
+            static (facts, node) => NumberOf(facts, node, "transactions", "committed for programs here")),
+    ];
+
+    internal static IReadOnlyList<Fact> Attributes { get; } =
+    [
+        Fact.OfNode(
+            "attributes",
+            "attributes(alice): how many attributes of nodes it knows",
+            static (facts, node) => NumberOf(facts, node, "attributes", "known")),
+    ];
+
+    internal static IReadOnlyList<Fact> Locks { get; } =
+    [
+        Fact.OfNode(
+            "locks",
+            "locks(alice): how many locks programs on it have or want, while it has quorum",
+            static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, "locks", "locks of programs here") : 0),
+        Fact.OfNode(
+            "grants",
+            "grants(alice): how many locks, and new modes of locks, programs on it got in its present life",
+            static (facts, node) => NumberOf(facts, node, "locks", "grants to programs here")),
+        Fact.OfNode(
+            "deadlocks",
+            "deadlocks(alice): how many requests for locks it refused in its present life to end a deadlock",
+            static (facts, node) => NumberOf(facts, node, "locks", "deadlocks ended here")),
+    ];
+
+    internal static IReadOnlyList<Fact> Fencing { get; } =
+    [
+        Fact.OfNode(
+            "fenced",
+            "fenced(alice), fenced(any): confirmed off",
+            static (facts, node) => facts.Fenced(node)),
+        Fact.OfNode(
+            "has_storage",
+            "has_storage(alice): no fence device keeps it from the storage that it shares",
+            static (facts, node) => facts.HasStorage(node)),
+    ];
+
+    internal static IReadOnlyList<Fact> Resources { get; } =
+    [
+        Fact.OfResources(
+            "active",
+            "active(vip): on how many nodes it, or any member of a group, is active",
+            static (facts, resources) => facts.ActiveOn(resources).Count),
+        Fact.OfResources(
+            "running",
+            "running(web): it and every member is active, on one node only",
+            static (facts, resources) => facts.Running(resources)),
+        Fact.OfResources(
+            "owner",
+            "owner(vip): the nodes on which it is active",
+            static (facts, resources) => facts.ActiveOn(resources)),
+        Fact.OfResources(
+            "promoted",
+            "promoted(db): on how many nodes it has the promoted role",
+            static (facts, resources) => facts.PromotedOn(resources).Count),
+        Fact.OfResources(
+            "primary",
+            "primary(db): the nodes on which it has the promoted role",
+            static (facts, resources) => facts.PromotedOn(resources)),
+        Fact.OfResources("failcount", "failcount(vip): how many of its actions failed", FailCount),
+        Fact.OfNodeAndResources(
+            "active_on",
+            "active_on(alice), active_on(alice, vip): how many resources are active there",
+            static (facts, node, resources) => facts.CountActiveOn(node, resources)),
+        Fact.OfNode(
+            "standby",
+            "standby(alice): an operator wants nothing to run there",
+            static (facts, node) => facts.IsStandby(node)),
+        Fact.Of(
+            "stable",
+            "stable: all nodes that are up have one view, no node is being cut off, no resource is on its way",
+            static facts => facts.Stable),
+    ];
+
+    internal static IReadOnlyList<Fact> Operators { get; } =
+    [
+        Fact.OfNode(
+            "awaited",
+            "awaited(alice): for how many programs it waits before it leaves, up to ten",
+            static (facts, node) => facts.StatusOf(node, LeaveWatch.Kind.Role)?.Warnings.Count ?? 0),
+    ];
+
+    public static IReadOnlyList<Fact> All { get; } =
+    [
+        .. Liveness, .. Membership, .. Quorum, .. Messaging, .. State, .. Transactions, .. Attributes,
+        .. Locks, .. Fencing, .. Resources, .. Operators,
+    ];
+
+    private static int NumberOf(IFacts facts, NodeId node, string component, string name) =>
+        (int)(facts.StatusOf(node, component)?.NumberOf(name) ?? 0);
+
+    private static int? FailCount(IFacts facts, int[] resources)
+    {
+        var sum = 0;
+        foreach (var resource in resources) sum += facts.FailCount(resource);
+        return sum;
+    }
+}

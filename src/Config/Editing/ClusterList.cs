@@ -1,0 +1,45 @@
+using System.Text.Json;
+
+namespace Ocf.Scenarios;
+
+/// <summary>A property of the cluster as it is in force.</summary>
+/// <param name="IsSet">Whether the file says so; otherwise it is the default.</param>
+public sealed record PropertyValue(string Name, string Value, bool IsSet, string Meaning);
+
+/// <summary>What a cluster file says, part by part, in the words by which <see cref="FileEdit"/> changes it.</summary>
+public static class ClusterList
+{
+    /// <summary>Such as <c>colocation vip with promoted db score=100</c>.</summary>
+    public static IReadOnlyList<string> ConstraintsOf(string text) =>
+        Read(text) is { } file ? [.. ConstraintTree.Describe(file)] : [];
+
+    public static IReadOnlyList<PropertyValue> PropertiesOf(string text)
+    {
+        var given = Read(text)?.Find("properties") as YamlMapping;
+        using var schema = JsonDocument.Parse(EmbeddedFile.Schema);
+        return
+        [
+            .. from each in PropertiesIn(schema.RootElement).EnumerateObject()
+               let value = given?.Find(each.Name) switch
+               {
+                   YamlSequence list => string.Join(',', list.Items.OfType<YamlScalar>().Select(item => item.Value)),
+                   var other => (other as YamlScalar)?.Value,
+               }
+               select new PropertyValue(
+                   each.Name, value ?? $"{each.Value.GetProperty("default")}".ToLowerInvariant(), value is not null,
+                   each.Value.GetProperty("description").GetString() ?? ""),
+        ];
+    }
+
+    /// <summary>The same keys and values as JSON; empty if the text is no YAML mapping.</summary>
+    public static string AsJson(string text) => Read(text) is { } file ? $"{YamlJson.ToJson(file)}" : "";
+
+    private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
+        .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
+
+    private static YamlMapping? Read(string text)
+    {
+        var source = new SourceText("", text);
+        return YamlTree.Read(source, new Diagnostics(source)) as YamlMapping;
+    }
+}

@@ -1,0 +1,17 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Writes a cluster as <c>cluster.yaml</c>, as <see cref="ClusterFileReader"/> reads it.</summary>
+public static class ClusterFileWriter
+{
+    /// <param name="keyFile">The file with the key that the nodes share.</param>
+    public static string Write(ClusterConfiguration cluster, string keyFile)
+    {
+        var text = new MappingBuilder().Add("name", cluster.Name).Add("key-file", keyFile);
+        foreach (var (key, value) in ClusterWriter.Tree(cluster).Entries)
+            if (key.Value != "name")
+                text.Add(key.Value, value);
+        return YamlWriter.Write(text.Mapping);
+    }
+}

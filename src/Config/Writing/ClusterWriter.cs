@@ -1,0 +1,257 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Writes <c>cluster</c>, as <see cref="ClusterReader"/> reads it.</summary>
+/// <param name="defaultName">The name that the cluster has if the mapping gives none.</param>
+internal sealed class ClusterWriter(
+    ClusterConfiguration cluster, string defaultName, IReadOnlyList<DeviceModel> devices,
+    IReadOnlyList<ClockModel> clocks)
+{
+    private readonly ClusterConfiguration _cluster = cluster;
+
+    /// <summary>A cluster whose clocks are right.</summary>
+    /// <param name="devices">Null if all fence devices take the usual time.</param>
+    public static YamlMapping Tree(ClusterConfiguration cluster, DeviceModels? devices = null) => new ClusterWriter(
+        cluster, "", [.. cluster.Fencing.Select(device => devices?.Of(device.Agent) ?? FencingReader.UsualModel)],
+        [.. cluster.Nodes.Select(_ => ClockModel.Right)]).Write();
+
+    public YamlMapping Write()
+    {
+        var text = new MappingBuilder()
+            .AddUnless(_cluster.Name == defaultName, "name", _cluster.Name)
+            .AddUnless(_cluster.Revision == 0, "revision", $"{_cluster.Revision}")
+            .Add("networks", _cluster.Networks.Count > 0 ? MappingBuilder.Words(_cluster.Networks) : null)
+            .Add("nodes", Nodes())
+            .AddUnlessEmpty("quorum", Quorum())
+            .AddUnlessEmpty("timing", Timing())
+            .AddUnlessEmpty("properties", Properties());
+        if (_cluster.Fencing.Count > 0)
+            text.Add("fencing", new YamlSequence(default, [.. _cluster.Fencing.Select(Device)]));
+        text.AddUnlessEmpty("fencing-topology", Topology());
+        var groups = _cluster.Groups.Where(group => group.Instance is not { Number: > 0 });
+        if (_cluster.Groups.Count > 0) text.Add("resources", new YamlSequence(default, [.. groups.Select(Group)]));
+        var constraints = ConstraintsText.Of(_cluster);
+        if (constraints.Count > 0) text.Add("constraints", new YamlSequence(default, constraints));
+        return text
+            .AddUnlessEmpty("plugins", Plugins())
+            .AddUnlessEmpty("components", Components())
+            .Mapping;
+    }
+
+    private MappingBuilder Plugins()
+    {
+        var text = new MappingBuilder();
+        if (_cluster.Plugins is not { } plugins) return text;
+        text.Add("folder", plugins.Folder);
+        return plugins.Licenses.Count == 0 ? text : text.Add("licenses", MappingBuilder.Words(plugins.Licenses));
+    }
+
+    private MappingBuilder Components()
+    {
+        var components = new MappingBuilder();
+        foreach (var component in _cluster.Components) components.Add(component.Role, component.Name);
+        return components;
+    }
+
+    private YamlNode Nodes()
+    {
+        var nodes = new MappingBuilder();
+        var place = 0;
+        foreach (var id in _cluster.AllNodes)
+        {
+            var node = Node(_cluster.Nodes[id.Index], clocks[id.Index]);
+            nodes.Add(_cluster.NameOf(id), node.AddUnless(id.Index == place++, "number", $"{id.Index}").Mapping);
+        }
+
+        var arePlain = nodes.Mapping.Entries.All(entry => entry.Value is YamlMapping { Entries.Count: 0 });
+        return arePlain ? MappingBuilder.Words(_cluster.Names) : nodes.Mapping;
+    }
+
+    private static MappingBuilder Node(NodeConfiguration node, ClockModel model)
+    {
+        var clock = new MappingBuilder()
+            .AddUnless(model.DriftPpm == 0, "drift", PartsText.WriteRate(model.DriftPpm))
+            .AddTime("offset", model.Offset);
+        var hasPort = node.Address != "" && node.Port != NodeConfiguration.DefaultPort;
+        return new MappingBuilder()
+            .AddFlag("remote", node.IsRemote)
+            .AddUnless(node.Votes == 1 || node.IsRemote, "votes", $"{node.Votes}")
+            .AddUnless(node.Addresses.Count != 1, "address", node.Address)
+            .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
+            .AddUnless(!hasPort, "port", $"{node.Port}")
+            .AddUnlessEmpty("utilization", Amounts(node.Utilization))
+            .AddUnlessEmpty("clock", clock);
+    }
+
+    private MappingBuilder Quorum() => new MappingBuilder()
+        .AddFlag("two-node", _cluster.Quorum.TwoNode)
+        .AddFlag("wait-for-all", _cluster.Quorum.WaitForAll, _cluster.Quorum.TwoNode);
+
+    private MappingBuilder Timing()
+    {
+        var (token, consensus, join) = _cluster.Timing;
+        var usual = TimingOptions.Default;
+        return new MappingBuilder()
+            .AddTime("token", token, usual.Token)
+            .AddTime("consensus", consensus, token * 12 / 10)
+            .AddTime("join", join, usual.Join);
+    }
+
+    private MappingBuilder Properties()
+    {
+        var given = _cluster.Properties;
+        var usual = ClusterProperties.Default;
+        var text = new MappingBuilder()
+            .AddFlag("fencing-enabled", given.FencingEnabled, usual.FencingEnabled)
+            .AddUnless(
+                given.NoQuorumPolicy == usual.NoQuorumPolicy, "no-quorum-policy",
+                given.NoQuorumPolicy.ToString().ToLowerInvariant())
+            .AddTime("fencing-timeout", given.FencingTimeout, usual.FencingTimeout)
+            .AddFlag("startup-fencing", given.StartupFencing, usual.StartupFencing)
+            .AddTime("dc-deadtime", given.DcDeadtime, usual.DcDeadtime)
+            .AddUnless(
+                given.Stickiness == usual.Stickiness, "resource-stickiness", ScoreText.Write(given.Stickiness))
+            .AddUnless(
+                given.PlacementStrategy == usual.PlacementStrategy, "placement-strategy",
+                given.PlacementStrategy.ToString().ToLowerInvariant())
+            .AddUnless(
+                given.NodeHealthStrategy == usual.NodeHealthStrategy, "node-health-strategy",
+                given.NodeHealthStrategy.Word())
+            .AddFlag("start-failure-is-fatal", given.StartFailureIsFatal, usual.StartFailureIsFatal)
+            .AddFlag("maintenance-mode", given.MaintenanceMode, usual.MaintenanceMode)
+            .AddFlag("stop-all-resources", given.StopAllResources)
+            .AddFlag("symmetric-cluster", given.SymmetricCluster, true)
+            .AddFlag("shutdown-lock", given.ShutdownLock)
+            .AddTime("shutdown-lock-limit", given.ShutdownLockLimit)
+            .Add("routers", given.Routers.Count > 0 ? MappingBuilder.Words(given.Routers) : null)
+            .AddTime("sick-node-handover", given.SickNodeHandover)
+            .AddTime("priority-fencing-delay", given.PriorityFencingDelay)
+            .AddUnless(given.ClientSessions == usual.ClientSessions, "client-sessions", $"{given.ClientSessions}")
+            .AddUnless(given.BatchLimit == 0, "batch-limit", $"{given.BatchLimit}")
+            .AddUnless(given.NodeActionLimit == usual.NodeActionLimit, "node-action-limit", $"{given.NodeActionLimit}")
+            .AddUnless(given.MigrationLimit == 0, "migration-limit", $"{given.MigrationLimit}");
+        foreach (var (name, score) in given.HealthScores.Given) text.Add(name, ScoreText.Write(score));
+        return text;
+    }
+
+    private YamlMapping Device(FencingDevice device)
+    {
+        var text = new MappingBuilder().Add("id", device.Id).Add("agent", device.Agent);
+        if (device.Targets == _cluster.AllNodes) text.Add("targets", "all");
+        else text.Add("targets", MappingBuilder.Words(device.Targets.Select(_cluster.NameOf)));
+        var delays = new MappingBuilder();
+        for (var i = 0; i < device.Delays.Count; i++) delays.AddTime(_cluster.Nodes[i].Name, device.Delays[i]);
+        text
+            .AddUnless(
+                device.Cuts == FencingScopes.Of(device.Agent), "cuts", device.Cuts.ToString().ToLowerInvariant())
+            .AddUnless(!device.Reboots, "action", "reboot")
+            .Add("resources", device.Resources.Count == 0 ? null : MappingBuilder.Words(device.Resources))
+            .AddUnlessEmpty("params", Parameters(device.Parameters));
+        return DeviceModelsWriter.Add(text, devices[device.Index])
+            .AddTime("timeout", device.Timeout, _cluster.Properties.FencingTimeout)
+            .AddUnlessEmpty("delay", delays)
+            .Mapping;
+    }
+
+    private MappingBuilder Topology()
+    {
+        var text = new MappingBuilder();
+        foreach (var levels in _cluster.Topology.GroupBy(level => level.Target))
+            text.Add(_cluster.NameOf(levels.Key), new YamlSequence(default, [.. levels.Select(Level)]));
+        return text;
+    }
+
+    private static YamlNode Level(FencingLevel level) => level.Devices.Count == 1
+        ? MappingBuilder.Word(level.Id)
+        : MappingBuilder.Words(level.Devices.Select(device => device.Id));
+
+    private YamlMapping Group(ResourceGroup group)
+    {
+        if (group.Instance is { Owner: var unique } && UniqueCloneText.Write(unique) is var (key, value))
+            return Group(unique.Pattern).Put(key, value);
+        var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
+        var meta = new MappingBuilder()
+            .AddUnless(
+                group.Stickiness == _cluster.Properties.Stickiness, "resource-stickiness",
+                ScoreText.Write(group.Stickiness))
+            .AddUnless(group.Started, "target-role", "Stopped")
+            .AddUnless(group.Priority == 0, "priority", ScoreText.Write(group.Priority))
+            .AddUnless(group.MultipleActive == default, "multiple-active", group.MultipleActive.Word())
+            .AddFlag("is-managed", group.IsManaged, true)
+            .AddFlag("maintenance", group.IsUnderMaintenance);
+        var text = new MappingBuilder().Add("id", group.Id);
+        if (isAlone) AddPrimitive(text, group.Members[0], meta);
+        else text.Add("group", new YamlSequence(default, [.. group.Members.Select(Member)]));
+        if (!isAlone) text.AddUnlessEmpty("meta", meta);
+        if (group.CloneOptions is { } clone) text.Add("clone", Clone(clone).Mapping);
+        return text
+            .AddUnlessEmpty("prefer", Scores(group, 1))
+            .AddUnlessEmpty("avoid", Scores(group, -1))
+            .Mapping;
+    }
+
+    private MappingBuilder Clone(CloneOptions clone) => new MappingBuilder()
+        .AddUnless(clone.Max == _cluster.AllNodes.Count, "clone-max", $"{clone.Max}")
+        .AddUnless(clone.Min == 0, "clone-min", $"{clone.Min}")
+        .AddFlag("promotable", clone.IsPromotable)
+        .AddUnless(clone.PromotedMax <= 1, "promoted-max", $"{clone.PromotedMax}")
+        .AddFlag("interleave", clone.IsInterleaved)
+        .AddFlag("ordered", clone.IsOrdered)
+        .AddFlag("notify", clone.Notifies);
+
+    private static YamlMapping Member(Resource resource)
+    {
+        var text = new MappingBuilder().Add("id", resource.Id);
+        AddPrimitive(text, resource, new MappingBuilder());
+        return text.Mapping;
+    }
+
+    private static void AddPrimitive(MappingBuilder text, Resource resource, MappingBuilder meta)
+    {
+        meta.AddUnless(resource.MigrationThreshold == 0, "migration-threshold", $"{resource.MigrationThreshold}")
+            .AddTime("failure-timeout", resource.FailureTimeout)
+            .AddFlag("allow-migrate", resource.AllowsMigration)
+            .AddUnless(
+                resource.Requires == Requirement.Unfencing, "requires", $"{resource.Requires}".ToLowerInvariant());
+        text.Add("agent", resource.Agent)
+            .AddUnlessEmpty("params", Parameters(resource.Parameters))
+            .AddTime("monitor", resource.Monitor, ResourcesReader.UsualMonitor)
+            .AddTime("start-timeout", resource.StartTimeout, ResourcesReader.UsualTimeout)
+            .AddTime("stop-timeout", resource.StopTimeout, ResourcesReader.UsualTimeout)
+            .AddTime("monitor-timeout", resource.MonitorTimeout, ResourcesReader.UsualTimeout)
+            .AddTime("migrate-timeout", resource.MigrateTimeout, ResourcesReader.UsualTimeout)
+            .AddUnlessEmpty("process", ProcessText.Write(resource.Process))
+            .AddUnlessEmpty("watch", WatchText.Write(resource))
+            .AddUnlessEmpty("on-fail", OnFailText.Write(resource.OnFail))
+            .AddUnlessEmpty("utilization", Amounts(resource.Utilization))
+            .AddUnlessEmpty("meta", meta);
+    }
+
+    private MappingBuilder Scores(ResourceGroup group, int sign)
+    {
+        var scores = new MappingBuilder();
+        for (var i = 0; i < group.Scores.Count; i++)
+        {
+            var score = sign * group.Scores[i];
+            scores.AddUnless(score <= 0, _cluster.Nodes[i].Name, ScoreText.Write(score));
+        }
+
+        return scores;
+    }
+
+    private static MappingBuilder Amounts(IReadOnlyList<KeyValuePair<string, int>> amounts)
+    {
+        var text = new MappingBuilder();
+        foreach (var (name, amount) in amounts) text.Add(name, $"{amount}");
+        return text;
+    }
+
+    private static MappingBuilder Parameters(IReadOnlyList<KeyValuePair<string, string>> parameters)
+    {
+        var text = new MappingBuilder();
+        foreach (var (key, value) in parameters) text.Add(key, value);
+        return text;
+    }
+}

@@ -1,0 +1,43 @@
+using System.Diagnostics;
+using System.Globalization;
+using Ocf.Lab;
+
+namespace Ocf.Cli;
+
+/// <summary>The program <c>ocf</c>, on one core that the client leaves to it.</summary>
+internal sealed class PinnedProcess : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
+
+    private readonly Process _process;
+
+    /// <param name="socket">Where it listens when it is ready.</param>
+    public PinnedProcess(string socket, params string[] arguments)
+    {
+        var core = (Environment.ProcessorCount - 1).ToString(CultureInfo.InvariantCulture);
+        _process = Process.Start(new ProcessStartInfo("taskset", ["-c", core, InstalledPrograms.Node, .. arguments])
+        {
+            RedirectStandardError = true,
+            // As './ocf node run' sets it.
+            Environment = { ["DOTNET_GCgen0size"] = "1000000" },
+        }) ?? throw new CommandFailure(ExitCode.Unavailable, "'taskset' does not start; install util-linux");
+        var said = "";
+        _process.ErrorDataReceived += (_, line) => said = line.Data ?? said;
+        _process.BeginErrorReadLine();
+        for (var clock = Stopwatch.StartNew(); !File.Exists(socket); Thread.Sleep(Pause))
+            if (_process.HasExited || clock.Elapsed > Patience)
+                throw new CommandFailure(ExitCode.Unavailable, $"'ocf {arguments[0]}' does not start: {said}");
+    }
+
+    public TimeSpan ProcessorTime => _process.TotalProcessorTime;
+
+    public void Kill() => _process.Kill();
+
+    public void Dispose()
+    {
+        _process.Kill();
+        _process.WaitForExit();
+        _process.Dispose();
+    }
+}

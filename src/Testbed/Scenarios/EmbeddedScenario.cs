@@ -1,0 +1,25 @@
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The scenarios that are part of the program itself.</summary>
+internal static class EmbeddedScenario
+{
+    /// <param name="name">Its place below <c>src/Testbed</c>, such as <c>Demo.demo.yaml</c>.</param>
+    public static Scenario Read(string name) => Parse(Text(name), name);
+
+    public static string Text(string name)
+    {
+        var resource = $"Ocf.Cli.{name}";
+        using var stream = typeof(EmbeddedScenario).Assembly.GetManifestResourceStream(resource);
+        if (stream is null) throw new InvalidOperationException($"{resource} is not in the program");
+        using var reader = new StreamReader(stream);
+        return reader.ReadToEnd();
+    }
+
+    public static Scenario Parse(string text, string name)
+    {
+        var result = ScenarioReader.Read(text, name);
+        return result.Value ?? throw new InvalidOperationException(string.Join('\n', result.Diagnostics));
+    }
+}

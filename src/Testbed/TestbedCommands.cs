@@ -1,0 +1,34 @@
+using System.CommandLine;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The program <c>ocf-testbed</c>: the commands of <c>ocf</c>, with those that it hands over.</summary>
+internal sealed class TestbedCommands : ITestbed
+{
+    public static Task<int> Main(string[] args) =>
+        CommandLine.RunAsync(args, Terminal.OfProcess(new TestbedCommands()));
+
+    public Command CreateCommand(string path, Terminal terminal) => path switch
+    {
+        "demo" => DemoCommand.Create(terminal),
+        "sim" => SimulateCommand.Create(terminal),
+        "rehearse" => RehearseCommand.Create(terminal),
+        "simulate" => TransitionCommand.Create(
+            terminal, (cluster, input, events) => new Aftermath(new SupposedScenario(cluster, input, events).Make())),
+        "real" => LabCommand.Create(terminal),
+        "history" => HistoryCommand.Create(terminal),
+        "group bench" => GroupBench.Create(terminal),
+        "group report" => GroupReport.Create(terminal),
+        "transaction crash-test" => CrashTestCommand.Create(terminal),
+        _ => throw new InvariantViolation($"the testbed has no command '{path}'"),
+    };
+
+    public string? CheckScenario(byte[] bytes, string path, Terminal terminal) =>
+        ValidateCommand.Check(bytes, path, terminal);
+
+    public ClusterConfiguration? ClusterOf(byte[] bytes, string path) =>
+        ScenarioReader.Read(bytes, path).Value?.Cluster;
+}

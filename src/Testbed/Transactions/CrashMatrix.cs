@@ -1,0 +1,135 @@
+using System.Diagnostics;
+using System.Globalization;
+using Ocf.Kernel;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// <c>ocf transaction crash-test --real</c> (paper 4.3.6): each process that takes part in a transaction is killed
+/// before and after each step of a store that must outlive a crash.
+/// </summary>
+internal sealed class CrashMatrix(CrashSite site, CrashProgram program, TextWriter output)
+{
+    /// <summary>The hidden option by which this program becomes the victim.</summary>
+    public const string VictimOption = "--victim";
+
+    private const string OwnProgram = "program";
+
+    /// <summary>The exit code of a process that SIGKILL has ended.</summary>
+    private const int Killed = 137;
+
+    /// <summary>On a busy machine a node may leave the view, and its transaction ends before the moment.</summary>
+    private const int Attempts = 5;
+
+    private static readonly string[] Victims =
+    [
+        OwnProgram, CrashSite.PostgreSql, CrashSite.MariaDb, CrashSite.Coordinator, CrashSite.Participant,
+        CrashSite.Member,
+    ];
+
+    /// <summary>How long a transaction may stay in doubt once its stores run.</summary>
+    private static readonly TimeSpan Bound = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    private int _last;
+    private int _committed;
+    private TimeSpan _longest;
+
+    /// <param name="every">Each victim dies at each Nth moment, and the next victim at the moments after those.</param>
+    public static async Task<int> RunAsync(int every, TextWriter output, CancellationToken stop)
+    {
+        using var site = new CrashSite();
+        await site.CreateAsync(stop);
+        await site.StartNodesAsync(stop);
+        var matrix = new CrashMatrix(site, await CrashProgram.OpenAsync(site.Folder, stop), output);
+        await matrix.RunAsync(every, stop);
+        return ExitCode.Success;
+    }
+
+    private async Task RunAsync(int every, CancellationToken stop)
+    {
+        var crashes = 0;
+        foreach (var (first, victim) in Victims.Index())
+            for (var moment = first % every; moment < program.Moments.Count; moment += every, crashes++)
+                for (var attempt = 1; !await TryAsync(victim, moment, stop); attempt++)
+                    if (attempt == Attempts)
+                        throw new CommandFailure(
+                            ExitCode.Undecided, $"no transaction gets to the moment {program.Moments[moment]}");
+        output.WriteLine(
+            $"{crashes} crashes: {_committed} committed in all stores, {crashes - _committed} in none; "
+            + $"in doubt for {Words.Span(_longest)} at most; nothing is left prepared");
+    }
+
+    /// <returns>False if the transaction has ended before the moment. It is judged all the same.</returns>
+    private async Task<bool> TryAsync(string victim, int moment, CancellationToken stop)
+    {
+        await site.StartNodesAsync(stop);
+        var number = (++_last).ToString(CultureInfo.InvariantCulture);
+        var point = $"{(victim.Length == 1 ? "node " : "")}{victim} is killed {program.Moments[moment]}";
+        var (isKilled, told) = await WriteAsync(number, victim, moment, stop);
+        // An order to commit is a promise, also to a program that dies with it.
+        if (isKilled && program.Moments[moment].Order == WatchedStore.Commit) told ??= true;
+        await site.StartStoresAsync(stop);
+        var helper = victim == CrashSite.Member ? CrashSite.Participant : CrashSite.Member;
+        var doubt = await RecoverAsync(helper, point, stop);
+        var found = await program.FindAsync(number, stop);
+        var isCommitted = found.Count > 0;
+        if (isCommitted && found.Count < program.Stores.Count)
+            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: committed only in {string.Join(" and ", found)}");
+        var outcome = isCommitted ? "committed" : "rolled back";
+        if (told == !isCommitted)
+            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: {outcome}, and the program was told otherwise");
+        if (!isKilled) return false;
+        output.WriteLine($"{point}: {outcome} within {Words.Span(doubt)}");
+        if (isCommitted) _committed++;
+        if (doubt > _longest) _longest = doubt;
+        return true;
+    }
+
+    private async Task<(bool IsKilled, bool? Told)> WriteAsync(
+        string number, string victim, int moment, CancellationToken stop)
+    {
+        if (victim == OwnProgram)
+        {
+            using var process = new ServerProcess(
+                $"{site.Folder}/program.log",
+                [
+                    Lab.InstalledPrograms.Testbed, "transaction", "crash-test", VictimOption, site.Folder, number,
+                    $"{moment}",
+                ]);
+            var code = await process.RunAsync(stop);
+            return code is Killed or ExitCode.Success
+                ? (code == Killed, null)
+                : throw new CommandFailure(ExitCode.Undecided, $"the program has failed: {process.LastWords}");
+        }
+
+        var isKilled = false;
+        var told = await program.WriteAsync(number, program.Moments[moment], Kill, stop);
+        return (isKilled, told);
+
+        void Kill()
+        {
+            site.Kill(victim);
+            isKilled = true;
+        }
+    }
+
+    /// <returns>How long it has taken until nothing was left.</returns>
+    private async Task<TimeSpan> RecoverAsync(string node, string point, CancellationToken stop)
+    {
+        var clock = Stopwatch.StartNew();
+        using var bound = ClientCommand.Limited(Bound, stop);
+        var left = $"node {node} does not answer";
+        try
+        {
+            while ((left = await program.RecoverAsync(node, bound.Token)) is not null)
+                await Task.Delay(Pause, bound.Token);
+            return clock.Elapsed;
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            throw new CommandFailure(ExitCode.ClaimFailed, $"{point}: in doubt after {Words.Span(Bound)}: {left}");
+        }
+    }
+}

@@ -1,0 +1,103 @@
+using System.Diagnostics;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>Three real nodes, a PostgreSQL and a MariaDB in a new folder. Each can be killed and started.</summary>
+internal sealed class CrashSite : IDisposable
+{
+    public const string PostgreSql = "postgresql";
+    public const string MariaDb = "mariadb";
+
+    /// <summary>The node of the program, whose monitor coordinates the transactions.</summary>
+    public const string Coordinator = "a";
+
+    /// <summary>The node whose own store takes part.</summary>
+    public const string Participant = "b";
+
+    /// <summary>The node that only keeps decisions.</summary>
+    public const string Member = "c";
+
+    private static readonly string[] Names = [Coordinator, Participant, Member];
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    private readonly Dictionary<string, ServerProcess> _nodes = [];
+    private readonly Dictionary<string, DatabaseServer> _databases = [];
+
+    public string Folder { get; } = Directory.CreateTempSubdirectory("ocf-crash-").FullName;
+
+    /// <summary>The cluster as programs on a node of the site in that folder see it.</summary>
+    public static Cluster ClusterAt(string folder, string node) => new($"{folder}/{node}.sock");
+
+    public async Task CreateAsync(CancellationToken stop)
+    {
+        // PostgreSQL may run as another user.
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(Folder, File.GetUnixFileMode(Folder) | UnixFileMode.OtherExecute);
+        _databases[PostgreSql] = DatabaseServer.PostgreSql($"{Folder}/{PostgreSql}");
+        _databases[MariaDb] = DatabaseServer.MariaDb($"{Folder}/{MariaDb}");
+        await Task.WhenAll(_databases.Values.Select(database => database.CreateAsync(stop)));
+        // Addresses of the loopback that no other run binds.
+        var id = Environment.ProcessId;
+        var nodes = Names.Select((name, i) => $"  {name}: {{address: 127.{90 + i}.{id / 250 % 250}.{id % 250 + 1}}}\n");
+        await File.WriteAllTextAsync(
+            $"{Folder}/cluster.yaml",
+            $"name: crash\nkey-file: key\nproperties: {{fencing-enabled: false}}\nnodes:\n{string.Concat(nodes)}",
+            stop);
+        ClusterKey.Create($"{Folder}/key");
+        foreach (var name in Names)
+            _nodes[name] = new ServerProcess($"{Folder}/{name}.log", [
+                Lab.InstalledPrograms.Node, "node", "run", "--config", $"{Folder}/cluster.yaml", "--node", name,
+                "--data", $"{Folder}/{name}", "--socket", $"{Folder}/{name}.sock", "--no-realtime",
+            ]);
+    }
+
+    public void Kill(string victim)
+    {
+        if (_databases.TryGetValue(victim, out var database)) database.Kill();
+        else _nodes[victim].Kill();
+    }
+
+    /// <summary>Starts the stores that were killed. Other nodes stay off, because no store may wait for them.</summary>
+    public async Task StartStoresAsync(CancellationToken stop)
+    {
+        _nodes[Participant].Start();
+        foreach (var database in _databases.Values) await database.StartAsync(stop);
+    }
+
+    /// <summary>Starts the nodes that are off, and waits until each of them has all as members.</summary>
+    public async Task StartNodesAsync(CancellationToken stop)
+    {
+        foreach (var node in _nodes.Values) node.Start();
+        var clock = Stopwatch.StartNew();
+        foreach (var (name, node) in _nodes)
+            while (!await IsWholeAsync(name, stop))
+            {
+                if (clock.Elapsed > Patience)
+                    throw new CommandFailure(ExitCode.Unavailable, $"node {name} does not join: {node.LastWords}");
+                await Task.Delay(Pause, stop);
+            }
+    }
+
+    public void Dispose()
+    {
+        foreach (var node in _nodes.Values) node.Dispose();
+        foreach (var database in _databases.Values) database.Dispose();
+        Directory.Delete(Folder, recursive: true);
+    }
+
+    private async Task<bool> IsWholeAsync(string node, CancellationToken stop)
+    {
+        try
+        {
+            var membership = await ClusterAt(Folder, node).GetMembershipAsync(stop);
+            return membership.IsQuorate && membership.Members.Count == Names.Length;
+        }
+        catch (NodeUnavailableException)
+        {
+            return false;
+        }
+    }
+}
