@@ -3,7 +3,6 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>Every command that a page tells its reader to type is one that works.</summary>
-[Collection(nameof(Twins))]
 [Slow]
 public sealed class DocumentedCommandTests
 {

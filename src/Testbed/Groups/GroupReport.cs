@@ -80,7 +80,7 @@ internal static class GroupReport
     private static IEnumerable<string> PageOf(GroupFigure[] figures) =>
     [
         "# Messages that all members of a group hear in one order", "",
-        "Made by `tests/Cli.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
+        "Made by `tests/Testbed.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
         + $"{Environment.ProcessorCount} processors, each in a",
         "namespace of its own. Each sender is on a node of its own. The delays are those until the slowest sender",
         "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",

@@ -8,10 +8,10 @@ namespace Ocf.Tests;
 /// <summary>A cluster file is written as a CIB, and is simulated like one (RM7).</summary>
 public sealed class ExportTests
 {
-    [Theory, MemberData(nameof(RehearsalTests.Examples), MemberType = typeof(RehearsalTests))]
+    [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void The_import_of_an_export_has_the_same_settings(string example)
     {
-        var cluster = RehearsalTests.Read(example);
+        var cluster = SampleClusters.Read(example);
         var imported = ImportedCluster.Read((example, CibWriter.Write(cluster)), null).Cluster;
         Assert.Equal(Settings(cluster), Settings(imported));
 
@@ -22,10 +22,10 @@ public sealed class ExportTests
             select $"{setting.Path}={setting.Value}".Replace("start ", "");
     }
 
-    [Theory, MemberData(nameof(RehearsalTests.Examples), MemberType = typeof(RehearsalTests))]
+    [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void A_settled_cluster_has_nothing_to_do(string example)
     {
-        var cib = CibReader.Read(CibWriter.Write(ClusterDescription.Settled(RehearsalTests.Read(example), 1)), 1);
+        var cib = CibReader.Read(CibWriter.Write(ClusterDescription.Settled(SampleClusters.Read(example), 1)), 1);
         Assert.Empty(cib.Unsupported);
         var schedule = Scheduler.Plan(cib.Input);
         Assert.Empty(schedule.Actions);

@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 /// <summary>What scripts can rely on in the program of some tree, as sorted lines.</summary>
 internal sealed partial class ProgramSurface
 {
-    /// <summary>Golden files of Cli.Tests, which show keys that only trouble brings out.</summary>
+    /// <summary>Golden files of other tests, which show keys that only trouble brings out.</summary>
     private static readonly (string Output, string File)[] Goldens =
     [
         ("status in trouble", "Status/StatusTests.Json_of_a_cluster_in_trouble"),
@@ -70,7 +70,9 @@ internal sealed partial class ProgramSurface
         return surface._keys;
     }
 
-    private static string GoldenOf(string tree, string name) => $"{tree}/tests/Cli.Tests/{name}.verified.txt";
+    /// <summary>Which project has it depends on the release.</summary>
+    private static string GoldenOf(string tree, string name) => Directory.GetDirectories($"{tree}/tests")
+        .Select(project => $"{project}/{name}.verified.txt").Single(File.Exists);
 
     /// <summary>One more than it names stands for any number.</summary>
     private static IEnumerable<int> ArgumentCounts(string usage)

@@ -58,7 +58,7 @@ public sealed class ScenarioSchemaTests
     {
         var checker = new SchemaChecker(Assert.IsType<JsonObject>(JsonNode.Parse(ClusterFileSchema.Text)));
         var samples = Directory.GetFiles(Path.Combine(Repository.Root, "samples", "clusters"), "*.yaml");
-        foreach (var file in samples.Select(File.ReadAllText).Append(ClusterFileReaderTests.Good))
+        foreach (var file in samples.Select(File.ReadAllText).Append(Sample.ClusterFile))
         {
             var text = $"{file}\n{more}\n";
             Assert.Equal(isGood, ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), "").Value is not null);

@@ -9,18 +9,15 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class RehearsalTests
 {
-    public static TheoryData<string> Examples =>
-        [.. new DirectoryInfo(Path.Combine(ProgramRun.Root, "samples/clusters")).GetFiles().Select(file => file.Name)];
-
     /// <summary>A board that lives on the power of its node cannot say that the node is off.</summary>
     [Fact]
     public async Task A_pair_with_management_boards_alone_loses_its_service() =>
         await Verify($"{await ProgramRun.Of("rehearse", "samples/clusters/nfs-pair.yaml", "--seeds", "1..3")}");
 
-    [Theory, MemberData(nameof(Examples))]
+    [Theory, MemberData(nameof(SampleClusters.Examples), MemberType = typeof(SampleClusters))]
     public void Every_cell_is_a_scenario_without_a_warning_in_the_usual_layout(string example)
     {
-        var cluster = Read(example);
+        var cluster = SampleClusters.Read(example);
         foreach (var service in cluster.Groups)
         foreach (var fault in RehearsedFault.For(cluster))
         {
@@ -96,13 +93,5 @@ public sealed class RehearsalTests
         Assert.Equal(ExitCode.Usage, run.ExitCode);
         Assert.Contains("has no resources", run.Error);
         File.Delete(file);
-    }
-
-    internal static ClusterConfiguration Read(string example)
-    {
-        var path = Path.Combine(ProgramRun.Root, "samples/clusters", example);
-        var read = ClusterFileReader.Read(File.ReadAllBytes(path), path);
-        Assert.Empty(read.Diagnostics);
-        return read.Value!.Cluster;
     }
 }

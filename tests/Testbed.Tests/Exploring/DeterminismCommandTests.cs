@@ -3,7 +3,6 @@ using Ocf.Cli;
 namespace Ocf.Tests;
 
 /// <summary>D1 over many seeds, and that a run which differs would be seen.</summary>
-[Collection(nameof(Twins))]
 [Slow]
 public sealed class DeterminismCommandTests
 {
@@ -21,7 +20,7 @@ public sealed class DeterminismCommandTests
     public async Task A_run_that_differs_ends_with_3_and_its_first_differing_event()
     {
         // A program that is not the same in both processes: here a script that alters what one of them says.
-        var library = Path.Combine(AppContext.BaseDirectory, "ocf.dll");
+        var library = Path.Combine(AppContext.BaseDirectory, "ocf-testbed.dll");
         var script = $$"""
             if [ "${DOTNET_TieredCompilation:-}" = 0 ]; then exec dotnet '{{library}}' "$@"; fi
             dotnet '{{library}}' "$@" | sed -e 's/^4 .*/4 0000000000000000/'

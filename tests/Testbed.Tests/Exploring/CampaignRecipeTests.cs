@@ -34,7 +34,7 @@ public sealed class CampaignRecipeTests
 
     private static async Task RunAsync(string script, string folder, (string Name, string Value)[] environment)
     {
-        var library = Path.Combine(AppContext.BaseDirectory, "ocf.dll");
+        var library = Path.Combine(AppContext.BaseDirectory, "ocf-testbed.dll");
         var start = new ProcessStartInfo("sh", ["-c", $"ocf() {{ dotnet '{library}' \"$@\"; }}\n{script}"])
         {
             WorkingDirectory = ProgramRun.Root,

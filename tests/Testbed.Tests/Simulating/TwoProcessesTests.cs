@@ -20,7 +20,7 @@ public sealed class TwoProcessesTests
 
     private static async Task<string> RunAsync(params string[] args)
     {
-        var program = Path.Combine(AppContext.BaseDirectory, "ocf.dll");
+        var program = Path.Combine(AppContext.BaseDirectory, "ocf-testbed.dll");
         var start = new ProcessStartInfo("dotnet", [program, .. args])
         {
             WorkingDirectory = ProgramRun.Root,

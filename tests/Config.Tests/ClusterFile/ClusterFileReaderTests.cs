@@ -10,43 +10,7 @@ namespace Ocf.Tests;
 /// <summary>CF5: a node's <c>cluster.yaml</c>, with every option and every default.</summary>
 public sealed class ClusterFileReaderTests
 {
-    public const string Good = """
-        name: demo
-        key-file: /etc/ocf/cluster.key
-        nodes:
-          alice: {address: 10.0.0.1}
-          bob: {address: "fd00::2", port: 6000, votes: 1}
-        quorum: {two-node: true}
-        timing: {token: 2s, join: 20ms}
-        properties:
-          no-quorum-policy: freeze
-          fencing-timeout: 45s
-          startup-fencing: false
-          dc-deadtime: 5s
-          resource-stickiness: 10
-        fencing:
-          - id: ipmi
-            agent: fence_ipmilan
-            targets: [alice]
-            timeout: 12s
-            delay: {bob: 1500ms}
-            params: {ip: 10.0.1.1, username: admin}
-          - {id: pdu, agent: fence_apc_snmp, targets: [bob]}
-        resources:
-          - id: web
-            group:
-              - {id: vip, agent: "ocf:heartbeat:IPaddr2", params: {ip: 192.0.2.10, cidr_netmask: 24}, monitor: 3s}
-              - id: httpd
-                agent: ocf:heartbeat:apache
-                start-timeout: 40s
-                stop-timeout: 60s
-                monitor-timeout: 5s
-                meta: {failure-timeout: 1m}
-            meta: {migration-threshold: 3, resource-stickiness: INFINITY}
-            prefer: {alice: 100}
-            avoid: {bob: INFINITY}
-          - {id: solo, agent: "ocf:heartbeat:Dummy", monitor: 0s, meta: {target-role: Stopped}}
-        """;
+    private const string Good = Sample.ClusterFile;
 
     [Fact]
     public void Every_option_is_read()

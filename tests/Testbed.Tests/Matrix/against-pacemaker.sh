@@ -137,7 +137,7 @@ done
     cat <<EOF
 # A real node is sick while another one dies
 
-Made by \`tests/Cli.Tests/Matrix/against-pacemaker.sh\` on $(nproc) processors, with $times runs for each row. Ocf and
+Made by \`tests/Testbed.Tests/Matrix/against-pacemaker.sh\` on $(nproc) processors, with $times runs for each row. Ocf and
 $(pacemakerd --version | head -n 1) over Corosync $(corosync -v | sed -n "s/.*version '\(.*\)'/\1/p") take turns.
 Both have a token of one second, the same fence agent, and their data in memory. Corosync's default token is longer.
 

@@ -8,7 +8,7 @@ namespace Ocf.Tests;
 public sealed class FuzzTests
 {
     private static readonly byte[][] Good =
-        [.. Repository.Scenarios.Select(File.ReadAllBytes), Encoding.UTF8.GetBytes(ClusterFileReaderTests.Good)];
+        [.. Repository.Scenarios.Select(File.ReadAllBytes), Encoding.UTF8.GetBytes(Sample.ClusterFile)];
 
     private static readonly Gen<byte[]> Mutated =
         from file in Gen.Int[0, Good.Length - 1].Select(i => Good[i])
