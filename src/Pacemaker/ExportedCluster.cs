@@ -7,17 +7,13 @@ namespace Ocf.Pacemaker;
 /// <summary>Adds to a <see cref="ClusterDescription"/> the fence devices, and settings that no plan needs.</summary>
 internal static class ExportedCluster
 {
-    private static readonly string[] Meta =
-        ["target-role", "is-managed", "maintenance", "multiple-active", "failure-timeout", "allow-migrate", "requires"];
-
     public static SchedulerInput Of(ClusterConfiguration cluster)
     {
         var input = ClusterDescription.Of(cluster);
         // A cluster file has Pacemaker's names, with few exceptions.
-        var settings = SettingList.Of(cluster).All.ToLookup(
-            each => each.Path[..Math.Max(0, each.Path.LastIndexOf('.'))],
-            each => (Name: each.Path[(each.Path.LastIndexOf('.') + 1)..], each.Value));
-        var options = settings["properties"]
+        var options = SettingList.Of(cluster).All
+            .Where(each => each.Path.StartsWith("properties.", StringComparison.Ordinal))
+            .Select(each => (Name: each.Path.Split('.')[1], each.Value))
             .Where(each => each.Name is not ("fencing-enabled" or "resource-stickiness"))
             .Select(each => each.Name == "fencing-timeout" ? ("stonith-timeout", each.Value) : each);
         var whole = input with
@@ -31,15 +27,23 @@ internal static class ExportedCluster
         ResourceDefinition WithMeta(ResourceDefinition resource) => resource with
         {
             Children = [.. resource.Children.Select(WithMeta)],
-            Meta =
-            [
-                .. resource.Meta,
-                Block(resource.Kind == ResourceKind.Clone
-                    ? settings[$"resources.{resource.Children[0].Id}.clone"]
-                    : settings[$"resources.{resource.Id}"]
-                        .Where(each => Meta.Contains(each.Name) && each.Value is not ("Started" or "0s"))),
-            ],
+            Meta = [.. resource.Meta, Block(MetaOf(resource, cluster))],
         };
+    }
+
+    private static IEnumerable<(string, string)> MetaOf(ResourceDefinition definition, ClusterConfiguration cluster)
+    {
+        if (definition.Kind == ResourceKind.Clone)
+            return cluster.Groups[cluster.FindGroup(definition.Children[0].Id)].CloneOptions is { } clone
+                ? ResourceOptions.Clone.Attributes(clone)
+                : [];
+        var (group, resource) = (cluster.FindGroup(definition.Id), cluster.FindResource(definition.Id));
+        return
+        [
+            .. group < 0 ? [] : ResourceOptions.Group.Attributes(cluster.Groups[group]),
+            .. resource < 0 ? [] : ResourceOptions.Meta.Attributes(cluster.Resources[resource]),
+            .. resource < 0 ? [] : ResourceOptions.Member.Attributes(cluster.Resources[resource]),
+        ];
     }
 
     private static ResourceDefinition Device(FencingDevice device, ClusterConfiguration cluster)

@@ -11,9 +11,7 @@ internal static class CloneReader
         if (values.Mapping(node, $"'clone' of {where}") is not { } clone) return null;
         var max = values.Number(clone.Take("clone-max"), "'clone-max'", nodes, 1, nodes);
         var promoted = ReadPromotedMax(values, clone, where, nodes);
-        var isInterleaved = values.Flag(clone.Take("interleave"), "'interleave'", false);
-        var isOrdered = values.Flag(clone.Take("ordered"), "'ordered'", false);
-        var notifies = values.Flag(clone.Take("notify"), "'notify'", false);
+        var options = ResourceOptions.Clone.Read(values, clone, ResourceOptions.Clone.Defaults);
         var min = values.Number(clone.Take("clone-min"), "'clone-min'", 0, 0, max);
         values.Flag(clone.Take("globally-unique"), "'globally-unique'", false);
         foreach (var key in (string[])["clone-node-max", "promoted-node-max"])
@@ -23,11 +21,7 @@ internal static class CloneReader
                     Codes.Contradiction,
                     $"a node has one instance of an anonymous clone; remove '{key}', or write 'globally-unique: true'");
         clone.Finish();
-        return new CloneOptions(max, promoted, isInterleaved, isOrdered)
-        {
-            Notifies = notifies,
-            Min = min,
-        };
+        return options with { Max = max, PromotedMax = promoted, Min = min };
     }
 
     /// <summary>Zero for a clone without roles.</summary>

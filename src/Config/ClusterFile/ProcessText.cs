@@ -10,12 +10,9 @@ internal static class ProcessText
     public static ProcessOptions Read(ValueReader values, YamlNode? node, YamlNode? agent)
     {
         if (values.Mapping(node, "'process'") is not { } text) return ProcessOptions.None;
-        var options = new ProcessOptions(
-            values.Scalar(text.Take("user"), "'user'")?.Value ?? "",
-            [.. ReadLimits(values, text.Take("limits"))],
-            values.Flag(text.Take("cgroup"), "'cgroup'", false))
+        var options = ResourceOptions.Process.Read(values, text, ProcessOptions.None) with
         {
-            AtOnce = values.Number(text.Take("at-once"), "'at-once'", 0, 1, int.MaxValue),
+            Limits = [.. ReadLimits(values, text.Take("limits"))],
         };
         text.Finish();
         if (options.User != "" && agent is YamlScalar name && name.Value.Split(':') is [not "ocf", _])
@@ -26,11 +23,9 @@ internal static class ProcessText
     }
 
     public static MappingBuilder Write(ProcessOptions options) => new MappingBuilder()
-        .AddUnless(options.User == "", "user", options.User)
+        .AddOptions(ResourceOptions.Process, options)
         .AddUnlessEmpty(
-            "limits", options.Limits.Aggregate(new MappingBuilder(), (text, each) => text.Add(each.Key, each.Value)))
-        .AddFlag("cgroup", options.HasCgroup)
-        .AddUnless(options.AtOnce == 0, "at-once", $"{options.AtOnce}");
+            "limits", options.Limits.Aggregate(new MappingBuilder(), (text, each) => text.Add(each.Key, each.Value)));
 
     private static IEnumerable<KeyValuePair<string, string>> ReadLimits(ValueReader values, YamlNode? node)
     {

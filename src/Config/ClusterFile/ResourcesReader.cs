@@ -11,13 +11,6 @@ internal sealed class ResourcesReader(
     /// <summary>The scores of zero in an opt-in cluster.</summary>
     public IReadOnlyList<LocationConstraint> Admitted => _admitted;
 
-    /// <summary>
-    /// What <c>pcs resource create</c> sets for most agents; without a monitor a dead resource is never noticed.
-    /// </summary>
-    public static readonly TimeSpan UsualMonitor = TimeSpan.FromSeconds(10);
-
-    public static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
-
     private readonly List<LocationConstraint> _admitted = [];
     private readonly SortedSet<string> _ids = new(StringComparer.Ordinal);
     private readonly List<ResourceGroup> _groups = [];
@@ -49,17 +42,16 @@ internal sealed class ResourcesReader(
         reader.NotYet("with", "start-after", "order", "colocation");
         reader.Take("bundle");
         List<Resource> resources = [];
-        MetaAttributes meta;
+        var meta = values.Mapping(reader.Take("meta"), $"'meta' of {where}");
+        var group = ResourceOptions.Group.Read(
+            values, meta, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
+        var inherited = FinishMeta(meta, ResourceOptions.Defaults);
         if (members is null)
         {
-            meta = MetaReader.Read(
-                values, reader.Take("meta"), where, MetaAttributes.Usual(properties), MetaScope.Alone);
-            resources.Add(ReadPrimitive(reader, id, reader.Require("agent"), meta));
+            resources.Add(ReadPrimitive(reader, id, inherited));
         }
         else
         {
-            meta = MetaReader.Read(
-                values, reader.Take("meta"), where, MetaAttributes.Usual(properties), MetaScope.Group);
             if (reader.Mapping.Find("agent") is not null)
                 values.Diagnostics.Error(
                     reader.Mapping.Place,
@@ -68,20 +60,14 @@ internal sealed class ResourcesReader(
             reader.Take("agent");
             foreach (var item in values.List(members, "'group'"))
                 if (values.Named(sets.Fill(item), "resource") is { } member)
-                    resources.Add(ReadMember(member, meta));
+                    resources.Add(ReadMember(member, inherited));
             if (resources.Count == 0)
                 values.Diagnostics.Error(members.Place, Codes.BadCluster, $"group '{id}' is empty");
         }
 
         reader.Finish();
         if (clone is not null) resources = resources.ConvertAll(resource => resource with { CloneOptions = clone });
-        Add(reader, isUnique, new ResourceGroup(_groups.Count, id, resources, scores, meta.Stickiness, meta.Started)
-        {
-            Priority = meta.Priority,
-            IsManaged = meta.IsManaged,
-            IsUnderMaintenance = meta.IsUnderMaintenance,
-            MultipleActive = meta.MultipleActive,
-        });
+        Add(reader, isUnique, group with { Index = _groups.Count, Id = id, Members = resources, Scores = scores });
     }
 
     /// <summary>Adds the group, or its instances.</summary>
@@ -125,38 +111,47 @@ internal sealed class ResourcesReader(
         }
     }
 
-    private Resource ReadMember(MappingReader reader, MetaAttributes groupMeta)
+    private Resource ReadMember(MappingReader reader, Resource inherited)
     {
         var id = ReadId(reader);
-        var meta = MetaReader.Read(values, reader.Take("meta"), $"resource '{id}'", groupMeta, MetaScope.Member);
-        var resource = ReadPrimitive(reader, id, reader.Require("agent"), meta);
+        var meta = values.Mapping(reader.Take("meta"), $"'meta' of resource '{id}'");
+        foreach (var key in ResourceOptions.Group.Options.Select(option => option.Name))
+            if (meta?.Take(key) is { } node && ResourceOptions.Member.Options.All(option => option.Name != key))
+                values.Diagnostics.Error(
+                    node.Place,
+                    Codes.Contradiction,
+                    $"'{key}' concerns a whole group; write it in the meta of the group");
+        var own = ResourceOptions.Member.Read(values, meta, inherited);
+        var resource = ReadPrimitive(reader, id, FinishMeta(meta, own));
         reader.NotYet("clone", "with", "start-after", "group", "prefer", "avoid");
         reader.Finish();
         return resource;
     }
 
-    private Resource ReadPrimitive(MappingReader reader, string id, YamlNode? agent, MetaAttributes meta) =>
-        WatchText.Read(values, reader.Take("watch"), ReadSettings(reader, id, agent, meta));
-
-    private Resource ReadSettings(MappingReader reader, string id, YamlNode? agent, MetaAttributes meta) => new(
-        _resources++,
-        id,
-        ReadAgent(agent),
-        ParameterText.Read(values, reader.Take("params")),
-        values.Time(reader.Take("monitor"), "'monitor'", UsualMonitor, zeroAllowed: true),
-        values.Time(reader.Take("start-timeout"), "'start-timeout'", UsualTimeout),
-        values.Time(reader.Take("stop-timeout"), "'stop-timeout'", UsualTimeout),
-        values.Time(reader.Take("monitor-timeout"), "'monitor-timeout'", UsualTimeout),
-        meta.MigrationThreshold,
-        meta.FailureTimeout)
+    /// <summary>Reads the meta attributes that every primitive has, and refuses what is left.</summary>
+    private Resource FinishMeta(MappingReader? meta, Resource resource)
     {
-        AllowsMigration = meta.AllowsMigration,
-        Requires = meta.Requires,
-        MigrateTimeout = values.Time(reader.Take("migrate-timeout"), "'migrate-timeout'", UsualTimeout),
-        OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
-        Process = ProcessText.Read(values, reader.Take("process"), agent),
-        Utilization = UtilizationText.Read(values, reader.Take("utilization")),
-    };
+        resource = ResourceOptions.Meta.Read(values, meta, resource);
+        meta?.NotYet("critical", "allow-unhealthy-nodes", "container-attribute-target");
+        meta?.Finish();
+        return resource;
+    }
+
+    private Resource ReadPrimitive(MappingReader reader, string id, Resource withMeta)
+    {
+        var agent = reader.Require("agent");
+        var resource = ResourceOptions.Operations.Read(values, reader, withMeta) with
+        {
+            Index = _resources++,
+            Id = id,
+            Agent = ReadAgent(agent),
+            Parameters = ParameterText.Read(values, reader.Take("params")),
+            OnFail = OnFailText.Read(values, reader.Take("on-fail"), properties),
+            Process = ProcessText.Read(values, reader.Take("process"), agent),
+            Utilization = UtilizationText.Read(values, reader.Take("utilization")),
+        };
+        return WatchText.Read(values, reader.Take("watch"), resource);
+    }
 
     private string ReadId(MappingReader reader)
     {

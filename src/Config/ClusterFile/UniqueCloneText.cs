@@ -119,15 +119,17 @@ public static class UniqueCloneText
         return new(parameter.Key, value.Replace("${address}", address ?? "${address}", StringComparison.Ordinal));
     }
 
-    private static Resource Address(UniqueClone bundle) => new(
-        0, $"{bundle.Id}-ip", "ocf:heartbeat:IPaddr2",
+    private static Resource Address(UniqueClone bundle) => ResourceOptions.Defaults with
+    {
+        Id = $"{bundle.Id}-ip",
+        Agent = "ocf:heartbeat:IPaddr2",
+        Parameters =
         [
             .. from each in bundle.Network
                join known in NetworkKeys on each.Key equals known.Key
                select KeyValuePair.Create(known.Parameter, each.Key == FirstAddress ? "${address}" : each.Value),
         ],
-        ResourcesReader.UsualMonitor, ResourcesReader.UsualTimeout, ResourcesReader.UsualTimeout,
-        ResourcesReader.UsualTimeout, 0, TimeSpan.Zero);
+    };
 
     /// <summary>Null if the clone has no network, or its range has no such address.</summary>
     private static string? AddressOf(UniqueClone clone, int number)

@@ -17,29 +17,18 @@ internal static class WatchText
     {
         if (values.Mapping(node, $"'watch' of resource '{resource.Id}'") is not { } text) return resource;
         var failures = values.Number(text.Take("failures"), "'failures'", 1, 1, WatchOptions.MaxWindow);
-        var timeout = Time("heartbeat-timeout");
-        var watch = new WatchOptions
+        var watch = ResourceOptions.Watch.Read(values, text, WatchOptions.None) with
         {
             Monitors = [.. ReadMonitors(values, text.Take("monitors"), resource.MonitorTimeout)],
             Failures = failures,
             Window = values.Number(text.Take("out-of"), "'out-of'", failures, failures, WatchOptions.MaxWindow),
-            StartGrace = Time("start-grace"),
-            Jitter = Time("jitter"),
-            TakesReports = values.Flag(text.Take("reports"), "'reports'", timeout > TimeSpan.Zero),
-            HeartbeatWarning = Time("heartbeat-warning"),
-            HeartbeatTimeout = timeout,
-            PidFile = values.Scalar(text.Take("pid-file"), "'pid-file'")?.Value ?? "",
-            Cgroup = values.Scalar(text.Take("cgroup"), "'cgroup'")?.Value ?? "",
-            Port = values.Number(text.Take("port"), "'port'", 0, 1, ushort.MaxValue),
-            File = values.Scalar(text.Take("file"), "'file'")?.Value ?? "",
         };
+        if (text.Take("reports") is null) watch = watch with { TakesReports = DefaultsOf(watch).TakesReports };
         text.Finish();
         foreach (var (key, fault) in FaultsOf(watch, resource.Monitor))
             values.Diagnostics.Error(
                 (text.Mapping.Find(key) ?? text.Mapping).Place, Codes.Contradiction, $"'{key}' {fault}");
         return resource with { Watch = watch };
-
-        TimeSpan Time(string key) => values.Time(text.Take(key), $"'{key}'", TimeSpan.Zero, zeroAllowed: true);
     }
 
     public static MappingBuilder Write(Resource resource)
@@ -55,16 +44,11 @@ internal static class WatchText
             .Add("monitors", watch.Monitors.Count == 0 ? null : new YamlSequence(default, [.. monitors]))
             .AddUnless(watch.Failures == 1, "failures", $"{watch.Failures}")
             .AddUnless(watch.Window == watch.Failures, "out-of", $"{watch.Window}")
-            .AddTime("start-grace", watch.StartGrace)
-            .AddTime("jitter", watch.Jitter)
-            .AddFlag("reports", watch.TakesReports, watch.HeartbeatTimeout > TimeSpan.Zero)
-            .AddTime("heartbeat-warning", watch.HeartbeatWarning)
-            .AddTime("heartbeat-timeout", watch.HeartbeatTimeout)
-            .AddUnless(watch.PidFile == "", "pid-file", watch.PidFile)
-            .AddUnless(watch.Cgroup == "", "cgroup", watch.Cgroup)
-            .AddUnless(watch.Port == 0, "port", $"{watch.Port}")
-            .AddUnless(watch.File == "", "file", watch.File);
+            .AddOptions(ResourceOptions.Watch, watch, DefaultsOf(watch));
     }
+
+    private static WatchOptions DefaultsOf(WatchOptions watch) =>
+        WatchOptions.None with { TakesReports = watch.HeartbeatTimeout > TimeSpan.Zero };
 
     private static IEnumerable<RecurringMonitor> ReadMonitors(ValueReader values, YamlNode? node, TimeSpan timeout)
     {

@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>
@@ -7,7 +9,7 @@ namespace Ocf.Scenarios;
 internal sealed class ResourceWords(YamlMapping resource)
 {
     private static readonly string[] Actions =
-        ["start", "stop", "monitor", "promote", "demote", "migrate_to", "migrate_from"];
+        [.. ResourceOptions.Operations.Options.SelectMany(option => (option.Type as DurationType)?.TimeoutOf ?? [])];
 
     /// <summary>What the following words are about.</summary>
     private string _part = "params";
@@ -73,8 +75,8 @@ internal sealed class ResourceWords(YamlMapping resource)
         var key = (_action, name) switch
         {
             ("monitor", "interval") => "monitor",
-            ("monitor" or "start" or "stop", "timeout") => $"{_action}-timeout",
-            ("migrate_to" or "migrate_from", "timeout") => "migrate-timeout",
+            // These two share the timeouts of start and stop, which must not change unasked.
+            (not ("promote" or "demote"), "timeout") => ResourceOptions.TimeoutOf(_action).Name,
             _ => null,
         };
         if (key is null)

@@ -172,15 +172,8 @@ internal sealed class ClusterWriter(
         if (group.Instance is { Owner: var unique } && UniqueCloneText.Write(unique) is var (key, value))
             return Group(unique.Pattern).Put(key, value);
         var isAlone = group.Members.Count == 1 && group.Members[0].Id == group.Id;
-        var meta = new MappingBuilder()
-            .AddUnless(
-                group.Stickiness == _cluster.Properties.Stickiness, "resource-stickiness",
-                ScoreText.Write(group.Stickiness))
-            .AddUnless(group.Started, "target-role", "Stopped")
-            .AddUnless(group.Priority == 0, "priority", ScoreText.Write(group.Priority))
-            .AddUnless(group.MultipleActive == default, "multiple-active", group.MultipleActive.Word())
-            .AddFlag("is-managed", group.IsManaged, true)
-            .AddFlag("maintenance", group.IsUnderMaintenance);
+        var defaults = ResourceOptions.Group.Defaults with { Stickiness = _cluster.Properties.Stickiness };
+        var meta = new MappingBuilder().AddOptions(ResourceOptions.Group, group, defaults);
         var text = new MappingBuilder().Add("id", group.Id);
         if (isAlone) AddPrimitive(text, group.Members[0], meta);
         else text.Add("group", new YamlSequence(default, [.. group.Members.Select(Member)]));
@@ -197,31 +190,21 @@ internal sealed class ClusterWriter(
         .AddUnless(clone.Min == 0, "clone-min", $"{clone.Min}")
         .AddFlag("promotable", clone.IsPromotable)
         .AddUnless(clone.PromotedMax <= 1, "promoted-max", $"{clone.PromotedMax}")
-        .AddFlag("interleave", clone.IsInterleaved)
-        .AddFlag("ordered", clone.IsOrdered)
-        .AddFlag("notify", clone.Notifies);
+        .AddOptions(ResourceOptions.Clone, clone);
 
     private static YamlMapping Member(Resource resource)
     {
         var text = new MappingBuilder().Add("id", resource.Id);
-        AddPrimitive(text, resource, new MappingBuilder());
+        AddPrimitive(text, resource, new MappingBuilder().AddOptions(ResourceOptions.Member, resource));
         return text.Mapping;
     }
 
     private static void AddPrimitive(MappingBuilder text, Resource resource, MappingBuilder meta)
     {
-        meta.AddUnless(resource.MigrationThreshold == 0, "migration-threshold", $"{resource.MigrationThreshold}")
-            .AddTime("failure-timeout", resource.FailureTimeout)
-            .AddFlag("allow-migrate", resource.AllowsMigration)
-            .AddUnless(
-                resource.Requires == Requirement.Unfencing, "requires", $"{resource.Requires}".ToLowerInvariant());
+        meta.AddOptions(ResourceOptions.Meta, resource);
         text.Add("agent", resource.Agent)
             .AddUnlessEmpty("params", Parameters(resource.Parameters))
-            .AddTime("monitor", resource.Monitor, ResourcesReader.UsualMonitor)
-            .AddTime("start-timeout", resource.StartTimeout, ResourcesReader.UsualTimeout)
-            .AddTime("stop-timeout", resource.StopTimeout, ResourcesReader.UsualTimeout)
-            .AddTime("monitor-timeout", resource.MonitorTimeout, ResourcesReader.UsualTimeout)
-            .AddTime("migrate-timeout", resource.MigrateTimeout, ResourcesReader.UsualTimeout)
+            .AddOptions(ResourceOptions.Operations, resource)
             .AddUnlessEmpty("process", ProcessText.Write(resource.Process))
             .AddUnlessEmpty("watch", WatchText.Write(resource))
             .AddUnlessEmpty("on-fail", OnFailText.Write(resource.OnFail))

@@ -180,24 +180,16 @@ public sealed class SettingList
         var path = $"resources.{group.Id}";
         if (group.Members.Count != 1 || group.Members[0].Id != group.Id)
             Vital($"{path}.group", string.Join(' ', group.Members.Select(member => member.Id)));
-        Lesser($"{path}.resource-stickiness", Text(group.Stickiness));
-        Lesser($"{path}.target-role", group.Started ? "Started" : "Stopped");
-        if (group.Priority != 0) Lesser($"{path}.priority", Text(group.Priority));
-        if (group.MultipleActive != MultipleActivePolicy.StopStart)
-            Lesser($"{path}.multiple-active", group.MultipleActive.Word());
-        if (!group.IsManaged) Vital($"{path}.is-managed", Text(false));
-        if (group.IsUnderMaintenance) Vital($"{path}.maintenance", Text(true));
+        Add(path, ResourceOptions.Group, group);
         for (var i = 0; i < group.Scores.Count; i++)
             if (group.Scores[i] != 0)
                 Vital($"{path}.prefer.{_configuration.Nodes[i].Name}", Text(group.Scores[i]));
-        if (group.CloneOptions is { Notifies: true }) Vital($"{path}.clone.notify", Text(true));
         if (group.CloneOptions is { } clone)
         {
             Vital($"{path}.clone.clone-max", Text(clone.Max));
             if (clone.Min > 0) Vital($"{path}.clone.clone-min", Text(clone.Min));
             Vital($"{path}.clone.promoted-max", Text(clone.PromotedMax));
-            Vital($"{path}.clone.interleave", Text(clone.IsInterleaved));
-            Vital($"{path}.clone.ordered", Text(clone.IsOrdered));
+            Add($"{path}.clone", ResourceOptions.Clone, clone);
         }
 
         if (group.Instance is { Owner: var unique })
@@ -243,27 +235,14 @@ public sealed class SettingList
         var path = $"resources.{resource.Id}";
         Vital($"{path}.agent", resource.Agent);
         foreach (var (name, value) in resource.Parameters) Vital($"{path}.params.{name}", value);
-        Lesser($"{path}.monitor", Text(resource.Monitor));
-        Lesser($"{path}.start-timeout", Text(resource.StartTimeout));
-        Lesser($"{path}.stop-timeout", Text(resource.StopTimeout));
-        Lesser($"{path}.monitor-timeout", Text(resource.MonitorTimeout));
-        Lesser($"{path}.migration-threshold", Text(resource.MigrationThreshold));
-        Lesser($"{path}.failure-timeout", Text(resource.FailureTimeout));
-        if (resource.AllowsMigration)
-        {
-            Vital($"{path}.allow-migrate", Text(true));
-            Lesser($"{path}.migrate-timeout", Text(resource.MigrateTimeout));
-        }
-
-        if (resource.Requires != Requirement.Unfencing)
-            Vital($"{path}.requires", resource.Requires.ToString().ToLowerInvariant());
+        Add(path, ResourceOptions.Operations, resource);
+        Add(path, ResourceOptions.Meta, resource);
+        Add(path, ResourceOptions.Member, resource);
         foreach (var (action, response) in resource.OnFail.Special)
             Lesser($"{path}.on-fail.{action}", response.ToString().ToLowerInvariant());
         foreach (var (name, amount) in resource.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
-        if (resource.Process.User != "") Vital($"{path}.process.user", resource.Process.User);
         foreach (var (name, limit) in resource.Process.Limits) Lesser($"{path}.process.limits.{name}", limit);
-        if (resource.Process.HasCgroup) Lesser($"{path}.process.cgroup", Text(true));
-        if (resource.Process.AtOnce > 0) Lesser($"{path}.process.at-once", Text(resource.Process.AtOnce));
+        Add($"{path}.process", ResourceOptions.Process, resource.Process);
         AddWatch($"{path}.watch", resource.Watch);
     }
 
@@ -274,15 +253,14 @@ public sealed class SettingList
                 $"{path}.monitors.{Text(index + 1)}",
                 $"interval={Text(interval)} timeout={Text(timeout)} depth={Text(depth)} role={role}");
         if (watch.Window > 1) Lesser($"{path}.failures", $"{Text(watch.Failures)} out of {Text(watch.Window)}");
-        if (watch.StartGrace > TimeSpan.Zero) Lesser($"{path}.start-grace", Text(watch.StartGrace));
-        if (watch.Jitter > TimeSpan.Zero) Lesser($"{path}.jitter", Text(watch.Jitter));
-        if (watch.TakesReports) Lesser($"{path}.reports", Text(true));
-        if (watch.HeartbeatWarning > TimeSpan.Zero) Lesser($"{path}.heartbeat-warning", Text(watch.HeartbeatWarning));
-        if (watch.HeartbeatTimeout > TimeSpan.Zero) Lesser($"{path}.heartbeat-timeout", Text(watch.HeartbeatTimeout));
-        if (watch.PidFile != "") Lesser($"{path}.pid-file", watch.PidFile);
-        if (watch.Cgroup != "") Lesser($"{path}.cgroup", watch.Cgroup);
-        if (watch.Port != 0) Lesser($"{path}.port", Text(watch.Port));
-        if (watch.File != "") Lesser($"{path}.file", watch.File);
+        Add(path, ResourceOptions.Watch, watch);
+    }
+
+    private void Add<TOwner>(string path, OptionTable<TOwner> table, TOwner owner)
+    {
+        foreach (var option in table.Options)
+            if (option.IsListed(owner))
+                Add(option.Traits.HasFlag(OptionTraits.Vital), $"{path}.{option.Name}", option.TextOf(owner));
     }
 
     private string Names(NodeSet nodes)

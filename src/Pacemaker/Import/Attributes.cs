@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Pacemaker;
@@ -9,11 +11,12 @@ internal sealed class Attributes
 {
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
     private readonly string _owner;
+    private readonly ImportRemarks _remarks;
 
     /// <param name="owner">The id of what they belong to; empty for the cluster.</param>
     public Attributes(string owner, IEnumerable<AttributeBlock> blocks, ImportRemarks remarks)
     {
-        _owner = owner;
+        (_owner, _remarks) = (owner, remarks);
         foreach (var block in blocks)
         {
             if (block.Rule is not null) remarks.Add(block.Id, $"attributes that depend on a rule are left out");
@@ -36,6 +39,39 @@ internal sealed class Attributes
 
     public TimeSpan Time(string name, TimeSpan otherwise) =>
         Take(name) is { } text ? TimeSpan.FromMilliseconds(Written.Milliseconds(text)) : otherwise;
+
+    /// <param name="record">Has the values of the options that are not given here.</param>
+    public TRecord Take<TRecord>(OptionTable<TRecord> table, TRecord record)
+    {
+        foreach (var option in table.Options)
+        {
+            if (option.Traits.HasFlag(OptionTraits.NotImported) || Take(option.Name) is not { } text) continue;
+            // Pacemaker treats the promoted target role as Started: both allow a promotion, and neither forces it.
+            if (option.Name == "target-role" && text.ToLowerInvariant() is "promoted" or "master") text = "Started";
+            if (Parse(option.Type, text) is { } value) record = option.With(record, value);
+            else
+                _remarks.Add(
+                    option.Name,
+                    $"{option.Name}={text}{(_owner == "" ? "" : " of ")}{_owner} became '{option.TextOf(record)}'",
+                    _owner);
+        }
+
+        return record;
+    }
+
+    /// <summary>Null for a value that Ocf does not have.</summary>
+    private static object? Parse(OptionType type, string text) => type switch
+    {
+        FlagType => Written.IsTrue(text),
+        TextType => text,
+        ScoreType => Written.Score(text),
+        NumberType(var least, var most) => Math.Clamp(Written.Score(text), least, most),
+        LimitType => Written.Score(text) is > 0 and < Resources.Score.Infinity and var limit ? limit : 0,
+        DurationType => TimeSpan.FromMilliseconds(Written.Milliseconds(text)),
+        IChoiceType choice =>
+            choice.Choices.FirstOrDefault(each => each.Word.Equals(text, StringComparison.OrdinalIgnoreCase)).Value,
+        _ => throw new InvariantViolation($"no import for {type}"),
+    };
 
     public void Refuse(string what, ImportRemarks remarks)
     {

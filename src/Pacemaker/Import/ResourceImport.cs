@@ -10,8 +10,11 @@ internal sealed class ResourceImport(
     IReadOnlyList<NodeConfiguration> nodes, ClusterProperties properties, Attributes defaults, TimeSpan usualTimeout,
     ImportRemarks remarks)
 {
-    private readonly int _threshold = defaults.Score("migration-threshold", Score.Infinity);
-    private readonly TimeSpan _failureTimeout = defaults.Time("failure-timeout", TimeSpan.Zero);
+    private readonly Resource _defaults = defaults.Take(ResourceOptions.Meta, ResourceOptions.Defaults);
+
+    private readonly ResourceGroup _groupDefaults = defaults.Take(
+        ResourceOptions.Group, ResourceOptions.Group.Defaults with { Stickiness = properties.Stickiness });
+
     private readonly List<ResourceGroup> _groups = [];
     private readonly List<FencingDevice> _devices = [];
     private readonly Dictionary<string, string> _names = new(StringComparer.Ordinal);
@@ -113,11 +116,10 @@ internal sealed class ResourceImport(
     {
         var isPromotable = meta.Flag("promotable", false);
         var promoted = meta.Score("promoted-max", meta.Score("master-max", 1));
-        var options = new CloneOptions(
-            Math.Clamp(meta.Score("clone-max", nodes.Count), 1, nodes.Count), isPromotable ? Math.Max(1, promoted) : 0,
-            meta.Flag("interleave", false), meta.Flag("ordered", false))
+        var options = meta.Take(ResourceOptions.Clone, ResourceOptions.Clone.Defaults) with
         {
-            Notifies = meta.Flag("notify", false),
+            Max = Math.Clamp(meta.Score("clone-max", nodes.Count), 1, nodes.Count),
+            PromotedMax = isPromotable ? Math.Max(1, promoted) : 0,
             Min = meta.Score("clone-min", 0),
         };
         // An instance on each node is what Ocf has anyway.
@@ -145,65 +147,57 @@ internal sealed class ResourceImport(
 
         var meta = new Attributes(definition.Id, definition.Meta, remarks);
         var id = PlainName.Of(definition.Id);
-        var stickiness = meta.Score("resource-stickiness", properties.Stickiness);
-        var isStarted = (outerMeta?.Take("target-role") ?? meta.Take("target-role"))?.ToLowerInvariant() != "stopped";
-        var priority = meta.Score("priority", 0);
-        var isManaged = meta.Flag("is-managed", true);
-        var isLeftAlone = meta.Flag("maintenance", false) | outerMeta?.Flag("maintenance", false) == true;
-        var multipleActive = MultipleActive(definition.Id, meta.Take("multiple-active") ?? "stop_start");
-        var members = parts.Select((part, i) => Part(part, i, part == definition ? meta : null, clone)).ToList();
-        if (definition.Kind == ResourceKind.Group) meta.Refuse("the attribute", remarks);
+        var inner = meta.Take(ResourceOptions.Group, _groupDefaults);
+        var group = outerMeta?.Take(ResourceOptions.Group, inner) ?? inner;
+        var inherited = meta.Take(ResourceOptions.Meta, outerMeta?.Take(ResourceOptions.Meta, _defaults) ?? _defaults);
+        meta.Refuse("the attribute", remarks);
+        var members = parts.ConvertAll(
+            part => Part(part, part == definition ? inherited : Member(part, inherited, group)));
         _names[definition.Id] = _names[outer] = id;
         foreach (var part in parts) _names[part.Id] = clone is null ? PlainName.Of(part.Id) : id;
         if (id != definition.Id) remarks.Add(definition.Id, $"{definition.Id} is called {id} here");
-        stickiness = outerMeta?.Score("resource-stickiness", stickiness) ?? stickiness;
-        return new ResourceGroup(_groups.Count, id, members, new int[nodes.Count], stickiness, isStarted)
+        return group with
         {
-            Priority = outerMeta?.Score("priority", priority) ?? priority,
-            IsManaged = outerMeta?.Flag("is-managed", isManaged) ?? isManaged,
-            IsUnderMaintenance = isLeftAlone,
-            MultipleActive = multipleActive,
+            Index = _groups.Count,
+            Id = id,
+            Members = [.. members.Select((member, i) => member with { Index = _resources + i, CloneOptions = clone })],
+            Scores = new int[nodes.Count],
+            IsUnderMaintenance = inner.IsUnderMaintenance || group.IsUnderMaintenance,
         };
     }
 
-    private MultipleActivePolicy MultipleActive(string id, string text)
+    private Resource Member(ResourceDefinition definition, Resource inherited, ResourceGroup group)
     {
-        var (word, policy) = MultipleActivePolicies.All.FirstOrDefault(each => each.Word == text);
-        if (word != text) remarks.Add(id, $"multiple-active={text} of {id} became '{policy.Word()}'");
-        return policy;
+        var meta = new Attributes(definition.Id, definition.Meta, remarks);
+        var hasRole = meta.Rest.Any(each => each.Key == "target-role");
+        var member = meta.Take(ResourceOptions.Member, meta.Take(ResourceOptions.Meta, inherited));
+        if (hasRole && member.Started && !group.Started)
+            remarks.Add(definition.Id, $"{definition.Id} stays stopped with its group, whatever its own target-role");
+        meta.Refuse("the attribute", remarks);
+        return member;
     }
 
-    /// <param name="meta">Its attributes, if they were read already.</param>
-    private Resource Part(ResourceDefinition definition, int place, Attributes? meta, CloneOptions? clone)
+    /// <param name="resource">Has its meta attributes.</param>
+    private Resource Part(ResourceDefinition definition, Resource resource)
     {
-        meta ??= new Attributes(definition.Id, definition.Meta, remarks);
-        var threshold = meta.Score("migration-threshold", _threshold);
-        var failureTimeout = meta.Time("failure-timeout", _failureTimeout);
-        var allowsMigration = meta.Flag("allow-migrate", false);
-        meta.Refuse("the attribute", remarks);
+        foreach (var option in ResourceOptions.Operations.Options)
+            if (option.Type is DurationType { TimeoutOf: [_, ..] actions })
+                resource = option.With(resource, Timeout(definition, actions));
         var monitors = definition.Operations.Where(each => each is { Name: "monitor", IntervalMs: > 0, Enabled: true })
             .Select(each => MonitorOf(each, definition))
             .ToLookup(each => each is { Depth: 0, Role: not MonitorRole.Stopped });
         if (monitors[false].Count() > WatchOptions.MaxMonitors)
             remarks.Add(definition.Id, $"{definition.Id} keeps {WatchOptions.MaxMonitors} of its further monitors");
-        return new Resource(
-            _resources + place,
-            PlainName.Of(definition.Id),
-            definition.Class == "ocf"
+        return resource with
+        {
+            Id = PlainName.Of(definition.Id),
+            Agent = definition.Class == "ocf"
                 ? $"ocf:{definition.Provider}:{definition.Type}"
                 : $"{definition.Class}:{definition.Type}",
-            new Attributes(definition.Id, definition.Parameters, remarks).Rest,
-            monitors[true].Select(each => each.Interval).DefaultIfEmpty().Min(),
-            Timeout(definition, "start", "promote"),
-            Timeout(definition, "stop", "demote"),
-            monitors[true].Select(each => each.Timeout).DefaultIfEmpty(Timeout(definition, "monitor")).Max(),
-            threshold >= Score.Infinity ? 0 : threshold,
-            failureTimeout)
-        {
-            CloneOptions = clone,
+            Parameters = new Attributes(definition.Id, definition.Parameters, remarks).Rest,
+            Monitor = monitors[true].Select(each => each.Interval).DefaultIfEmpty().Min(),
+            MonitorTimeout = monitors[true].Select(each => each.Timeout).DefaultIfEmpty(resource.MonitorTimeout).Max(),
             Watch = new WatchOptions { Monitors = [.. monitors[false].Take(WatchOptions.MaxMonitors)] },
-            AllowsMigration = allowsMigration,
-            MigrateTimeout = Timeout(definition, "migrate_to", "migrate_from"),
             OnFail = new FailurePolicy(
                 AfterFailed("start", definition), AfterFailed("monitor", definition),
                 AfterFailed("promote", definition), AfterFailed("demote", definition),

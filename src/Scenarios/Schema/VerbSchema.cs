@@ -16,6 +16,7 @@ internal static class VerbSchema
         var definitions = root["definitions"] ?? throw new InvariantViolation("the schema has no definitions");
         WriteFaults(definitions["faultKind"], verbs.Faults);
         WriteVerbs(definitions["step"], verbs.Kinds);
+        OptionSchema.Write(definitions["resource"]);
         return TextOf(root);
     }
 

@@ -129,8 +129,8 @@ public sealed class ClusterFileReaderTests
         "'ipmilan' is not a fencing agent; write sim:power-switch or the name of one, such as fence_ipmilan")]
     [InlineData(
         "{failure-timeout: 1m}",
-        "{target-role: Stopped}",
-        "'target-role' concerns a whole group; write it in the meta of the group")]
+        "{is-managed: false}",
+        "'is-managed' concerns a whole group; write it in the meta of the group")]
     [InlineData("target-role: Stopped", "target-role: Promoted", "'Promoted' as 'target-role' is not supported yet")]
     [InlineData(
         "target-role: Stopped", "critical: true", "'critical' in 'meta' of resource 'solo' is not supported yet")]

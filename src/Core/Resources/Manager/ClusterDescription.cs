@@ -84,9 +84,6 @@ public static class ClusterDescription
             return definition with { Children = [.. definition.Children.Select(one => Complete(one, configuration))] };
         var resource = configuration.Resources[SchedulerModel.Of(configuration).ResourceNamed(definition.Id)];
         Invariant.That(definition.Operations.Count == 0);
-        if (resource.MigrationThreshold > 0)
-            definition = SchedulerModel.With(
-                definition, "migration-threshold", SchedulerModel.Text(resource.MigrationThreshold));
         return definition with
         {
             Parameters = [new AttributeBlock("", 0, null, resource.Parameters)],
@@ -97,23 +94,25 @@ public static class ClusterDescription
     private static IEnumerable<OperationDefinition> OperationsOf(Resource resource)
     {
         Invariant.That(resource.Monitor >= TimeSpan.Zero);
-        yield return Operation("start", resource.StartTimeout);
-        yield return Operation("stop", resource.StopTimeout);
-        if (resource.AllowsMigration) yield return Operation("migrate_to", resource.MigrateTimeout);
-        if (resource.AllowsMigration) yield return Operation("migrate_from", resource.MigrateTimeout);
-        var monitor = Operation("monitor", resource.MonitorTimeout);
+        yield return Operation("start");
+        yield return Operation("stop");
+        if (resource.AllowsMigration) yield return Operation("migrate_to");
+        if (resource.AllowsMigration) yield return Operation("migrate_from");
+        var monitor = Operation("monitor");
         if (resource.Monitor > TimeSpan.Zero) yield return monitor with { IntervalMs = IntervalOf(resource, false) };
         if (!resource.IsPromotable) yield break;
-        yield return Operation("promote", resource.StartTimeout);
-        yield return Operation("demote", resource.StopTimeout);
+        yield return Operation("promote");
+        yield return Operation("demote");
         if (resource.Monitor > TimeSpan.Zero)
             yield return monitor with { IntervalMs = IntervalOf(resource, true), Role = Role.Promoted };
 
-        OperationDefinition Operation(string name, TimeSpan timeout) => new(
+        OperationDefinition Operation(string name) => new(
             "", name, 0, Role.Unknown, true,
             resource.OnFail.Special.Where(each => each.Action == name).Select(each => Word(each.Response))
                 .FirstOrDefault(),
-            FormattableString.Invariant($"{timeout.Ticks / TimeSpan.TicksPerMillisecond}ms"), []);
+            FormattableString.Invariant($"{TimeoutOf(name).Ticks / TimeSpan.TicksPerMillisecond}ms"), []);
+
+        TimeSpan TimeoutOf(string name) => (TimeSpan)ResourceOptions.TimeoutOf(name).Get(resource);
     }
 
     /// <summary>The scheduler tells monitors apart by their interval, so each role needs its own.</summary>

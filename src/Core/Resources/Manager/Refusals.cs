@@ -110,7 +110,7 @@ public static class Refusals
                 new ClusterOptions(context.Evaluate(SchedulerModel.Of(configuration).Input.Options)));
             // A resource that runs there has its stickiness to set against poor health.
             var stays = situation.Table[node, group.Members[0].Index].State.IsRunning();
-            var own = Score.Add(group.Scores[node.Index], stays ? Math.Max(1, group.Stickiness) : 0);
+            var own = Score.Add(group.Scores[node.Index], stays ? group.TotalStickiness : 0);
             if (Score.Add(own, health.ScoreOf(said)) < 0)
                 return health.Complaints(said) is { Length: > 0 } text ? $"has {text}" : "has too little health";
         }

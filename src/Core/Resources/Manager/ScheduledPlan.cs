@@ -162,7 +162,7 @@ internal sealed class ScheduledPlan
                     : obstacle;
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
-        if (!_situation.IsWanted[group.Index]) return Obstacle.Of(ObstacleKind.Disabled);
+        if (!_situation.IsWanted[group.Index] || group.StartedMembers == 0) return Obstacle.Of(ObstacleKind.Disabled);
         if (_situation.Configuration.Properties.StopAllResources) return Obstacle.Of(ObstacleKind.AllStopped);
         if (_situation.RunsTwiceOn(group) is { IsEmpty: false } twice)
             return Obstacle.Of(ObstacleKind.RunsTwice, twice);
@@ -177,7 +177,7 @@ internal sealed class ScheduledPlan
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
                 return After(ObstacleKind.Invalid, says, members[i].Index);
         if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
-        if (!_schedule.ActiveOn(members[^1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
+        if (!_schedule.ActiveOn(members[group.StartedMembers - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
         return Refusals.MissingTicket(_situation, group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);

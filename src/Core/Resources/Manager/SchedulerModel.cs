@@ -33,12 +33,7 @@ internal sealed class SchedulerModel
         Invariant.That(configuration.Resources.All(each => configuration.FindResource(each.Id) == each.Index));
         (_configuration, Groups) = (configuration, [.. configuration.Groups]);
         _names = [.. Groups.Select(group => new[] { NameOf(group) })];
-        Definitions =
-        [
-            .. configuration.Groups.Select(group => group.Priority == 0
-                ? Define(group)
-                : With(Define(group), "priority", Text(group.Priority))),
-        ];
+        Definitions = [.. Groups.Select(group => With(Define(group), ResourceOptions.Group, group))];
         Records =
             [.. configuration.Resources.Select(each => Record(each) with { Operations = SchedulerStatus.Stopped })];
         StartedRecords = [.. Records.Select(each => each with { Operations = SchedulerStatus.Started })];
@@ -102,6 +97,12 @@ internal sealed class SchedulerModel
 
     public static ResourceDefinition With(ResourceDefinition definition, string name, string value) =>
         definition with { Meta = [Block((name, value)), .. definition.Meta] };
+
+    private static ResourceDefinition With<TOwner>(
+        ResourceDefinition definition, OptionTable<TOwner> table, TOwner owner) =>
+        table.Attributes(owner, OptionTraits.Scheduled).ToArray() is [_, ..] values
+            ? definition with { Meta = [Block(values), .. definition.Meta] }
+            : definition;
 
     /// <summary>A score that admits the group to no node of an opt-in cluster.</summary>
     public LocationConstraint Wish(ResourceGroup group, NodeId node, int score, Role role = Role.Unknown) => new(
@@ -218,9 +219,7 @@ internal sealed class SchedulerModel
     private static ResourceDefinition Define(ResourceGroup group)
     {
         Invariant.That(group.Members.Count > 0);
-        // The stickiness of a group is that of its first member, which the others follow. At equal scores a resource
-        // stays where it is.
-        var members = group.Members.Select((member, i) => Define(member, i == 0 ? Math.Max(1, group.Stickiness) : 0));
+        var members = group.Members.Select((member, i) => Define(member, group.StickinessOf(i)));
         // The group as a whole is allowed to migrate, whenever the situation is right.
         if (group.Members[0].AllowsMigration)
             members = members.Select(
@@ -235,23 +234,23 @@ internal sealed class SchedulerModel
                 Meta = [Block(("ordered", "true"))],
             };
         if (group.CloneOptions is not { } clone) return inner;
-        return new ResourceDefinition(ResourceKind.Clone, NameOf(group))
+        var outer = new ResourceDefinition(ResourceKind.Clone, NameOf(group))
         {
             Children = [inner],
             Meta =
             [
                 Block(
                     ("clone-max", Text(clone.Max)), ("promotable", Text(clone.IsPromotable)),
-                    ("promoted-max", Text(clone.PromotedMax)), ("interleave", Text(clone.IsInterleaved)),
-                    ("ordered", Text(clone.IsOrdered)), ("clone-min", Text(clone.Min))),
+                    ("promoted-max", Text(clone.PromotedMax)), ("clone-min", Text(clone.Min))),
             ],
         };
+        return With(outer, ResourceOptions.Clone, clone);
     }
 
     private static ResourceDefinition Define(Resource resource, int stickiness)
     {
         var (kind, provider, type) = PartsOf(resource.Agent);
-        return new ResourceDefinition(ResourceKind.Primitive, resource.Id)
+        var primitive = new ResourceDefinition(ResourceKind.Primitive, resource.Id)
         {
             Class = kind,
             Provider = provider,
@@ -259,6 +258,7 @@ internal sealed class SchedulerModel
             Meta = [Block(("resource-stickiness", Text(stickiness)))],
             Utilization = Amounts(resource.Utilization),
         };
+        return With(With(primitive, ResourceOptions.Meta, resource), ResourceOptions.Member, resource);
     }
 
     private static ResourceRecord Record(Resource resource)

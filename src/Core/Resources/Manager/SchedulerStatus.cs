@@ -131,7 +131,7 @@ internal static class SchedulerStatus
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
         // Between its stop and its start a group keeps the place that was chosen for it.
-        return place is { } last && !IsActive(situation, group) ? (last, Math.Max(1, group.Stickiness)) : null;
+        return place is { } last && !IsActive(situation, group) ? (last, group.TotalStickiness) : null;
     }
 
     /// <summary>The flapping nodes, if the group runs on no member and no member has been chosen for it.</summary>

@@ -17,10 +17,7 @@ public enum MultipleActivePolicy
 public static class MultipleActivePolicies
 {
     public static IReadOnlyList<(string Word, MultipleActivePolicy Policy)> All { get; } =
-    [
-        ("stop_start", MultipleActivePolicy.StopStart), ("stop_only", MultipleActivePolicy.StopOnly),
-        ("block", MultipleActivePolicy.Block),
-    ];
+        [.. ResourceOptions.Recoveries.Rows.Select(row => (row.Word, row.Value))];
 
     public static string Word(this MultipleActivePolicy policy) => All[(int)policy].Word;
 }

@@ -32,6 +32,15 @@ public sealed record Resource(
     /// <summary>How long each half of such a migration may take.</summary>
     public TimeSpan MigrateTimeout { get; init; } = TimeSpan.FromSeconds(20);
 
+    /// <summary>
+    /// False keeps this member of a group stopped, and those behind it (<c>target-role</c>). The role of a primitive
+    /// that stands alone is <see cref="ResourceGroup.Started"/>.
+    /// </summary>
+    public bool Started { get; init; } = true;
+
+    /// <summary>What this member adds to <see cref="ResourceGroup.Stickiness"/> while it runs.</summary>
+    public int Stickiness { get; init; }
+
     public Requirement Requires { get; init; }
 
     /// <summary>It does not run on a node that a fence device has cut off from its storage or network.</summary>

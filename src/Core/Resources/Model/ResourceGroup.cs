@@ -37,6 +37,27 @@ public sealed record ResourceGroup(
 
     public bool IsPromotable => Members is [{ IsPromotable: true }, ..];
 
+    /// <summary>How many members precede the first one whose own <c>target-role</c> is <c>Stopped</c>.</summary>
+    public int StartedMembers
+    {
+        get
+        {
+            var count = 0;
+            while (count < Members.Count && Members[count].Started) count++;
+            return count;
+        }
+    }
+
+    /// <summary>The score of staying where all its started members run.</summary>
+    internal int TotalStickiness => Enumerable.Range(0, StartedMembers).Select(StickinessOf).Aggregate(0, Score.Add);
+
+    /// <summary>
+    /// The first member carries the stickiness of the group. It is at least 1, so that nothing moves at equal scores.
+    /// </summary>
+    internal int StickinessOf(int place) => place == 0
+        ? Math.Max(1, Score.Add(Stickiness, Members[0].Stickiness))
+        : Math.Max(0, Members[place].Stickiness);
+
     /// <summary>Whether that is the id of the group or of a member.</summary>
     public bool Has(string id) => Id == id || Members.Any(member => member.Id == id);
 

@@ -85,7 +85,7 @@ internal sealed class StopCauses(IExactTruth truth)
     private bool HasRival(ResourceGroup group, NodeId node)
     {
         if (group.Members[0].MaxActive >= truth.Cluster.AllNodes.Count) return false;
-        var kept = Math.Min(ScoreOf(group, node) + Math.Max(1, group.Stickiness), Score.Infinity);
+        var kept = Math.Min(ScoreOf(group, node) + group.TotalStickiness, Score.Infinity);
         foreach (var other in truth.Cluster.AllNodes - node)
             if (ScoreOf(group, other) >= kept)
                 return true;

@@ -1,0 +1,51 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Reads and writes the options that <see cref="ResourceOptions"/> declares.</summary>
+internal static class OptionText
+{
+    /// <param name="owner">Has the values of the options that the mapping lacks.</param>
+    public static TOwner Read<TOwner>(
+        this OptionTable<TOwner> table, ValueReader values, MappingReader? mapping, TOwner owner)
+    {
+        foreach (var option in table.Options)
+            if (mapping?.Take(option.Name) is { } node)
+                owner = option.With(owner, Read(values, node, $"'{option.Name}'", option.Type, option.Get(owner)));
+        return owner;
+    }
+
+    /// <param name="baseline">What a reader fills in, where that differs from the defaults of the table.</param>
+    public static MappingBuilder AddOptions<TOwner>(
+        this MappingBuilder text, OptionTable<TOwner> table, TOwner owner, TOwner? baseline = null)
+        where TOwner : class
+    {
+        foreach (var option in table.Differing(owner, baseline ?? table.Defaults))
+            text.Add(option.Name, Write(option.Type, option.Get(owner)));
+        return text;
+    }
+
+    private static string Write(OptionType type, object value) => type switch
+    {
+        DurationType => TimeText.Write((TimeSpan)value),
+        ScoreType => ScoreText.Write((int)value),
+        _ => type.Format(value),
+    };
+
+    private static object Read(ValueReader values, YamlNode node, string where, OptionType type, object otherwise) =>
+        type switch
+        {
+            FlagType => values.Flag(node, where, (bool)otherwise),
+            TextType => values.Scalar(node, where)?.Value ?? otherwise,
+            ScoreType => ScoreText.Read(values, node, where, (int)otherwise),
+            NumberType(var least, var most) => values.Number(node, where, (int)otherwise, least, most),
+            LimitType when node is YamlScalar { Value: "INFINITY" } => 0,
+            LimitType => values.Number(node, where, (int)otherwise, 0, Score.Infinity),
+            DurationType span => values.Time(node, where, (TimeSpan)otherwise, zeroAllowed: span.TimeoutOf is []),
+            IChoiceType choice => values.IsLater(node, where, choice.Unsupported)
+                ? otherwise
+                : values.Word(node, where, otherwise, choice.Choices.Select(each => (each.Word, each.Value)).ToArray()),
+            _ => throw new InvariantViolation($"no reader for {type}"),
+        };
+}

@@ -1,0 +1,131 @@
+using System.Globalization;
+
+namespace Ocf.Resources;
+
+/// <summary>The options that one record of the model holds. <see cref="ResourceOptions"/> has the tables.</summary>
+/// <param name="section">The key under which a resource has them in the cluster file; empty for its top level.</param>
+/// <param name="defaults">A record with every option at its default.</param>
+internal sealed class OptionTable<TOwner>(string section, TOwner defaults)
+{
+    private readonly List<ResourceOption<TOwner>> _options = [];
+
+    public string Section => section;
+
+    public TOwner Defaults => defaults;
+
+    public IReadOnlyList<ResourceOption<TOwner>> Options => _options;
+
+    /// <param name="isListed">Replaces the rule of <see cref="ResourceOption{TOwner}.IsListed"/>.</param>
+    public OptionTable<TOwner> Add<TValue>(
+        string name, OptionType<TValue> type, Func<TOwner, TValue> get, Func<TOwner, TValue, TOwner> with,
+        string description, OptionTraits traits = OptionTraits.None, Func<TOwner, bool>? isListed = null)
+        where TValue : notnull
+    {
+        _options.Add(new ResourceOption<TOwner>(
+            name, type, description, traits, owner => get(owner), (owner, value) => with(owner, (TValue)value),
+            isListed ?? (owner => traits.HasFlag(OptionTraits.AlwaysListed)
+                || !EqualityComparer<TValue>.Default.Equals(get(owner), get(defaults)))));
+        return this;
+    }
+
+    public IEnumerable<ResourceOption<TOwner>> Differing(TOwner owner, TOwner baseline) =>
+        _options.Where(option => !option.Get(owner).Equals(option.Get(baseline)));
+
+    /// <summary>The options that have those traits and are not at their default, as meta attributes of a CIB.</summary>
+    public IEnumerable<(string Name, string Value)> Attributes(TOwner owner, OptionTraits traits = OptionTraits.None) =>
+        from option in Differing(owner, defaults)
+        where option.Traits.HasFlag(traits) && !option.Traits.HasFlag(OptionTraits.Summed)
+        select (option.Name, option.TextOf(owner));
+}
+
+/// <summary>One row of an <see cref="OptionTable{TOwner}"/>.</summary>
+/// <param name="IsListed">Whether the list of settings has it: as a rule where it is not at its default.</param>
+internal sealed record ResourceOption<TOwner>(
+    string Name,
+    OptionType Type,
+    string Description,
+    OptionTraits Traits,
+    Func<TOwner, object> Get,
+    Func<TOwner, object, TOwner> With,
+    Func<TOwner, bool> IsListed)
+{
+    public string TextOf(TOwner owner) => Type.Format(Get(owner));
+}
+
+[Flags]
+internal enum OptionTraits
+{
+    None = 0,
+
+    /// <summary>Nodes that differ in it must not work together.</summary>
+    Vital = 1,
+
+    /// <summary>
+    /// Released nodes hash it at its default too. A new option must not have this trait, or every upgraded node would
+    /// differ from every older one.
+    /// </summary>
+    AlwaysListed = 2,
+
+    /// <summary>The scheduler gets the configured value, as a meta attribute of the same name.</summary>
+    Scheduled = 4,
+
+    /// <summary>The scheduler and a CIB get one sum of the values of a group and its first member.</summary>
+    Summed = 8,
+
+    /// <summary>Its default depends on another setting, as its description explains.</summary>
+    DerivedDefault = 16,
+
+    /// <summary>Pacemaker has the name with another meaning, so an import leaves it out with a warning.</summary>
+    NotImported = 32,
+}
+
+/// <summary>The values that an option takes.</summary>
+internal abstract record OptionType
+{
+    /// <summary>The text of a value in the list of settings and in a CIB. Nodes hash it, so it never changes.</summary>
+    public virtual string Format(object value) => value switch
+    {
+        bool flag => flag ? "true" : "false",
+        TimeSpan { Ticks: var ticks } => ticks % TimeSpan.TicksPerSecond == 0
+            ? Format(ticks / TimeSpan.TicksPerSecond) + "s"
+            : Format(ticks / TimeSpan.TicksPerMicrosecond) + "us",
+        _ => string.Create(CultureInfo.InvariantCulture, $"{value}"),
+    };
+}
+
+/// <summary>Lets the compiler check that a row fits its property.</summary>
+internal abstract record OptionType<TValue> : OptionType;
+
+internal sealed record FlagType : OptionType<bool>;
+
+internal sealed record TextType : OptionType<string>;
+
+internal sealed record ScoreType : OptionType<int>;
+
+internal sealed record NumberType(int Least, int Most) : OptionType<int>;
+
+/// <summary>A count for which zero and <c>INFINITY</c> both mean no limit. The model has zero.</summary>
+internal sealed record LimitType : OptionType<int>;
+
+/// <param name="TimeoutOf">The actions of an agent that it limits. A timeout cannot be zero; other spans can.</param>
+internal sealed record DurationType(params string[] TimeoutOf) : OptionType<TimeSpan>;
+
+internal interface IChoiceType
+{
+    IEnumerable<(string Word, object Value, string Meaning)> Choices { get; }
+
+    /// <summary>Values that Pacemaker has, which are refused by name.</summary>
+    string[] Unsupported { get; }
+}
+
+internal sealed record ChoiceType<TValue>(params (string Word, TValue Value, string Meaning)[] Rows)
+    : OptionType<TValue>, IChoiceType
+    where TValue : notnull
+{
+    public IEnumerable<(string Word, object Value, string Meaning)> Choices =>
+        Rows.Select(row => (row.Word, (object)row.Value, row.Meaning));
+
+    public string[] Unsupported { get; init; } = [];
+
+    public override string Format(object value) => Rows.First(row => row.Value.Equals(value)).Word;
+}

@@ -1,0 +1,182 @@
+using static Ocf.Resources.OptionTraits;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Declares each option of a resource that has a single value (paper 4.4.4). The reader, writer, editor and schema of
+/// the cluster file, the list of settings, the import and export of a CIB and the scheduler's model loop over these
+/// tables. A new option needs a property, a row, and the code that obeys it.
+/// </summary>
+internal static class ResourceOptions
+{
+    private static readonly FlagType Flag = new();
+    private static readonly TextType Text = new();
+    private static readonly ScoreType AnyScore = new();
+    private static readonly DurationType Duration = new();
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(20);
+
+    private static readonly ChoiceType<bool> Roles = new(
+        ("Started", true, "The resource runs."),
+        ("Stopped", false, "The resource stays stopped until an operator enables it."))
+    {
+        Unsupported = ["Promoted", "Unpromoted"],
+    };
+
+    private static readonly ChoiceType<Requirement> Requirements = new(
+        ("unfencing", Requirement.Unfencing, "Its shared storage. The resource starts only on a node that has it."),
+        ("network", Requirement.Network, "Its network, as for an address."),
+        ("fencing", Requirement.Fencing, "Its power. The resource also runs on a node without storage or network."))
+    {
+        Unsupported = ["nothing", "quorum"],
+    };
+
+    public static ChoiceType<MultipleActivePolicy> Recoveries { get; } = new(
+        ("stop_start", MultipleActivePolicy.StopStart, "Stops all copies, and starts one."),
+        ("stop_only", MultipleActivePolicy.StopOnly, "Stops all copies until a cleanup."),
+        ("block", MultipleActivePolicy.Block, "Leaves all copies as they are."));
+
+    /// <summary>The defaults include a monitor, as with <c>pcs</c>: without one a failure is never noticed.</summary>
+    public static Resource Defaults { get; } =
+        new(0, "", "", [], TimeSpan.FromSeconds(10), Timeout, Timeout, Timeout, 0, TimeSpan.Zero);
+
+    public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>("", Defaults)
+        .Add(
+            "monitor", Duration, it => it.Monitor, (it, value) => it with { Monitor = value },
+            "The interval of the monitor action; 0s turns it off.", AlwaysListed)
+        .Add(
+            "start-timeout", new DurationType("start", "promote"), it => it.StartTimeout,
+            (it, value) => it with { StartTimeout = value },
+            "The timeout of the start action.", AlwaysListed)
+        .Add(
+            "stop-timeout", new DurationType("stop", "demote"), it => it.StopTimeout,
+            (it, value) => it with { StopTimeout = value },
+            "The timeout of the stop action. After a failed stop the node is fenced.", AlwaysListed)
+        .Add(
+            "monitor-timeout", new DurationType("monitor"), it => it.MonitorTimeout,
+            (it, value) => it with { MonitorTimeout = value },
+            "The timeout of the monitor action.", AlwaysListed)
+        .Add(
+            "migrate-timeout", new DurationType("migrate_to", "migrate_from"), it => it.MigrateTimeout,
+            (it, value) => it with { MigrateTimeout = value },
+            "The timeout of each half of a live migration (migrate_to, migrate_from).",
+            isListed: it => it.AllowsMigration);
+
+    /// <summary>Meta attributes of a primitive. A member inherits them from its group.</summary>
+    public static OptionTable<Resource> Meta { get; } = new OptionTable<Resource>("meta", Defaults)
+        .Add(
+            "migration-threshold", new LimitType(), it => it.MigrationThreshold,
+            (it, value) => it with { MigrationThreshold = value },
+            "After this number of failures on a node the resource may not run there. 0 and INFINITY set no limit.",
+            AlwaysListed | Scheduled)
+        .Add(
+            "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },
+            "Failures are cleared after this time without another failure; 0s keeps them.", AlwaysListed)
+        .Add(
+            "allow-migrate", Flag, it => it.AllowsMigration, (it, value) => it with { AllowsMigration = value },
+            "Whether the resource moves to another node while it runs, as a virtual machine can. Its agent needs "
+            + "the actions migrate_to and migrate_from. In a group the members before it need it too.",
+            Vital)
+        .Add(
+            "requires", Requirements, it => it.Requires, (it, value) => it with { Requires = value },
+            "What a lost node must have lost at least, before the resource is recovered from it.",
+            Vital | NotImported);
+
+    /// <summary>Meta attributes of a whole group, or of a primitive that stands alone.</summary>
+    public static OptionTable<ResourceGroup> Group { get; } = new OptionTable<ResourceGroup>(
+        "meta", new(0, "", [], [], 0, true))
+        .Add(
+            "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
+            "The score by which the resource prefers the node on which it runs. The default is that of the "
+            + "cluster.",
+            AlwaysListed | Summed | DerivedDefault)
+        .Add(
+            "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
+            "Whether the resource should run.", AlwaysListed)
+        .Add(
+            "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
+            "Where not all resources can run, those with the highest priority do.", Scheduled)
+        .Add(
+            "multiple-active", Recoveries, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
+            "What follows when the resource is found running on several nodes.")
+        .Add(
+            "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },
+            "Whether the cluster starts and stops the resource. It watches the resource in any case.", Vital)
+        .Add(
+            "maintenance", Flag, it => it.IsUnderMaintenance, (it, value) => it with { IsUnderMaintenance = value },
+            "Leaves the resource alone: it is neither started, stopped nor watched.", Vital);
+
+    /// <summary>Those of <see cref="Group"/> that a member can have too. It does not inherit them.</summary>
+    public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)
+        .Add(
+            "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
+            "That of a member adds to that of its group while the member runs.", Summed)
+        .Add(
+            "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
+            "A member runs only if its group and the members before it do.", Scheduled);
+
+    /// <summary>Of an anonymous clone. Its counts are no rows, because the number of nodes bounds them.</summary>
+    public static OptionTable<CloneOptions> Clone { get; } = new OptionTable<CloneOptions>(
+        "clone", new(0, 0, false, false))
+        .Add(
+            "interleave", Flag, it => it.IsInterleaved, (it, value) => it with { IsInterleaved = value },
+            "Whether an instance waits only for the instances on its own node of the clones before it.",
+            Vital | AlwaysListed | Scheduled)
+        .Add(
+            "ordered", Flag, it => it.IsOrdered, (it, value) => it with { IsOrdered = value },
+            "Whether the instances start one after the other.", Vital | AlwaysListed | Scheduled)
+        .Add(
+            "notify", Flag, it => it.Notifies, (it, value) => it with { Notifies = value },
+            "Whether the agents are told before instances start, stop or change their role, and when they have.",
+            Vital);
+
+    public static OptionTable<ProcessOptions> Process { get; } = new OptionTable<ProcessOptions>(
+        "process", ProcessOptions.None)
+        .Add(
+            "user", Text, it => it.User, (it, value) => it with { User = value },
+            "The user that runs the agent. The default is the user of the node.", Vital)
+        .Add(
+            "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
+            "A timeout and a stop also end processes that have left the session of the agent.")
+        .Add(
+            "at-once", new NumberType(1, int.MaxValue), it => it.AtOnce, (it, value) => it with { AtOnce = value },
+            "An action waits while so many ordered actions of the same agent are under way on its node. All "
+            + "services of systemd count as one agent, and so do all init scripts.");
+
+    public static OptionTable<WatchOptions> Watch { get; } = new OptionTable<WatchOptions>("watch", WatchOptions.None)
+        .Add(
+            "start-grace", Duration, it => it.StartGrace, (it, value) => it with { StartGrace = value },
+            "For this long after a start, failed monitors and missing heartbeats do not count.")
+        .Add(
+            "jitter", Duration, it => it.Jitter, (it, value) => it with { Jitter = value },
+            "A monitor comes up to this much earlier than its interval says.")
+        .Add(
+            "reports", Flag, it => it.TakesReports, (it, value) => it with { TakesReports = value },
+            "Programs on the node may report the health of the resource. The default is true only with heartbeat- "
+            + "timeout.",
+            DerivedDefault)
+        .Add(
+            "heartbeat-warning", Duration, it => it.HeartbeatWarning,
+            (it, value) => it with { HeartbeatWarning = value },
+            "After this time without a report the resource is degraded; 0s for never.")
+        .Add(
+            "heartbeat-timeout", Duration, it => it.HeartbeatTimeout,
+            (it, value) => it with { HeartbeatTimeout = value },
+            "After this time without a report the resource has failed; 0s for never.")
+        .Add(
+            "pid-file", Text, it => it.PidFile, (it, value) => it with { PidFile = value },
+            "The file with the id of the process whose end is a failure of the resource.")
+        .Add(
+            "cgroup", Text, it => it.Cgroup, (it, value) => it with { Cgroup = value },
+            "The resource has failed when this control group is empty, such as /system.slice/nginx.service for a "
+            + "unit of systemd.")
+        .Add(
+            "port", new NumberType(1, ushort.MaxValue), it => it.Port, (it, value) => it with { Port = value },
+            "The resource has failed when no program listens at this TCP port any more.")
+        .Add(
+            "file", Text, it => it.File, (it, value) => it with { File = value },
+            "The resource has failed when this file, socket or folder vanishes.");
+
+    /// <summary>The option that limits that action of an agent.</summary>
+    public static ResourceOption<Resource> TimeoutOf(string action) =>
+        Operations.Options.First(option => option.Type is DurationType type && type.TimeoutOf.Contains(action));
+}

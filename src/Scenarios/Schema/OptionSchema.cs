@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Puts the options that <see cref="ResourceOptions"/> declares into the schema of a resource.</summary>
+internal static class OptionSchema
+{
+    public static void Write(JsonNode? resource)
+    {
+        Write(resource, ResourceOptions.Operations);
+        Write(resource, ResourceOptions.Meta);
+        Write(resource, ResourceOptions.Clone);
+        Write(resource, ResourceOptions.Process);
+        Write(resource, ResourceOptions.Watch);
+        var meta = Write(resource, ResourceOptions.Group);
+        foreach (var option in ResourceOptions.Member.Options)
+        {
+            var shared = meta[option.Name] ?? throw new InvariantViolation($"a group has no '{option.Name}'");
+            shared["description"] = $"{shared["description"]} {option.Description}";
+        }
+    }
+
+    private static JsonNode Write<TOwner>(JsonNode? resource, OptionTable<TOwner> table)
+    {
+        var section = table.Section == "" ? resource : resource?["properties"]?[table.Section];
+        var keys = section?["properties"] ?? throw new InvariantViolation($"a resource has no '{table.Section}'");
+        foreach (var option in table.Options)
+        {
+            var schema = Of(option.Type);
+            schema["description"] = option.Description;
+            if (!option.Traits.HasFlag(OptionTraits.DerivedDefault)
+                && ValueOf(option.Type, option.Get(table.Defaults)) is { } value)
+                schema["default"] = value;
+            keys[option.Name] = schema;
+        }
+
+        return keys;
+    }
+
+    private static JsonObject Of(OptionType type) => type switch
+    {
+        FlagType => new() { ["type"] = "boolean" },
+        TextType => new() { ["type"] = "string" },
+        ScoreType => new() { ["$ref"] = "#/definitions/score" },
+        DurationType => new() { ["$ref"] = "#/definitions/duration" },
+        NumberType(var least, int.MaxValue) => new() { ["type"] = "integer", ["minimum"] = least },
+        NumberType(var least, var most) => new() { ["type"] = "integer", ["minimum"] = least, ["maximum"] = most },
+        LimitType => new()
+        {
+            ["anyOf"] = new JsonArray(Of(new NumberType(0, Score.Infinity)), new JsonObject { ["const"] = "INFINITY" }),
+        },
+        IChoiceType { Choices: var choices } => new()
+        {
+            ["enum"] = new JsonArray([.. choices.Select(each => JsonValue.Create(each.Word))]),
+            ["enumDescriptions"] = new JsonArray([.. choices.Select(each => JsonValue.Create(each.Meaning))]),
+        },
+        _ => throw new InvariantViolation($"no schema for {type}"),
+    };
+
+    /// <summary>Null for a value that only stands for the absence of the option.</summary>
+    private static JsonValue? ValueOf(OptionType type, object value) => (type, value) switch
+    {
+        (TextType, "") or (NumberType { Least: > 0 }, 0) => null,
+        (FlagType, bool flag) => JsonValue.Create(flag),
+        (_, int number) => JsonValue.Create(number),
+        _ => JsonValue.Create(type.Format(value)),
+    };
+}
