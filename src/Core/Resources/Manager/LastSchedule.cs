@@ -57,6 +57,7 @@ internal sealed class LastSchedule(SchedulerModel model)
         facts.Add(situation.Members.Bits);
         facts.Add((situation.Standby | situation.StandbyByFailure).Bits);
         facts.Add((situation.Unsteady & situation.Members).Bits);
+        facts.Add(situation.Flapping.Bits);
         facts.Add(situation.Maintenance.Bits);
         facts.Add(situation.Leaving.Bits);
         facts.Add((plan.Fence & situation.Members).Bits); // The scheduler takes every other node for down.
@@ -73,7 +74,6 @@ internal sealed class LastSchedule(SchedulerModel model)
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);
             if (group.CloneOptions is null) facts.Add(Of(SchedulerStatus.PlaceOf(situation, group)));
-            facts.Add(SchedulerStatus.ShunnedBy(situation, group).Bits);
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);
             if (group.IsPromotable && situation.PromotionScores is { } scores)

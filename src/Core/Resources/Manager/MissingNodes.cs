@@ -37,10 +37,16 @@ internal sealed class MissingNodes(ManagerView view)
     public NodeSet Reachable => _contacts?.Reachable ?? NodeSet.Of(view.Self);
 
     /// <summary>See <see cref="Situation.Flapping"/>. If half of them flap, no node is to blame.</summary>
-    public NodeSet Flapping =>
-        _contacts is { Flapping: var nodes } && 2 * (nodes & view.Members).Count < view.Members.Count
-            ? nodes & view.Members
-            : NodeSet.Empty;
+    public NodeSet Flapping
+    {
+        get
+        {
+            if (_contacts is null) return NodeSet.Empty;
+            var flapping = _contacts.Flapping & view.Members;
+            var narrow = _contacts.NarrowAmong(view.Members & view.Configuration.MemberNodes);
+            return 2 * flapping.Count < view.Members.Count ? flapping | narrow : narrow;
+        }
+    }
 
     /// <summary>
     /// A new view gives each node outside of it its time. A node that was missed and is heard may have been kept out by

@@ -62,10 +62,6 @@ internal static class SchedulerStatus
                 foreach (var node in situation.Members - situation.Unsteady)
                     if (group.Scores[node.Index] >= 0)
                         locations.Add(model.Wish(group, node, Steady));
-            if (ShunnedBy(situation, group) is { IsEmpty: false } shunned)
-                foreach (var node in situation.Members - shunned)
-                    if (group.Scores[node.Index] >= 0)
-                        locations.Add(model.Wish(group, node, 1));
             // Of a promotable clone an operator moves the promoted role.
             var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
             if (WishOf(situation, plan, group) is (var place, var score))
@@ -133,14 +129,6 @@ internal static class SchedulerStatus
         // Between its stop and its start a group keeps the place that was chosen for it.
         return place is { } last && !IsActive(situation, group) ? (last, group.TotalStickiness) : null;
     }
-
-    /// <summary>The flapping nodes, if the group runs on no member and no member has been chosen for it.</summary>
-    public static NodeSet ShunnedBy(in Situation situation, ResourceGroup group) =>
-        !situation.Flapping.IsEmpty && NeedsPlace(situation, group) ? situation.Flapping : NodeSet.Empty;
-
-    private static bool NeedsPlace(in Situation situation, ResourceGroup group) =>
-        group.CloneOptions is null && !IsActive(situation, group) && PrimariesFollowedBy(situation, group).IsEmpty
-        && !(PlaceOf(situation, group) is { } last && situation.Members.Contains(last));
 
     /// <summary>Where the first of its members runs, or where it was last placed.</summary>
     public static NodeId? PlaceOf(in Situation situation, ResourceGroup group)
@@ -213,7 +201,10 @@ internal static class SchedulerStatus
         Invariant.That(records.Count <= resources.Count);
         return new NodeRecord(
             name, name, true, true, "member", "member", false, false, situation.Maintenance.Contains(node),
-            attributes is null ? NoAttributes : [SchedulerModel.Block(attributes)], records);
+            attributes is null ? NoAttributes : [SchedulerModel.Block(attributes)], records)
+        {
+            IsDegraded = situation.Flapping.Contains(node),
+        };
     }
 
     private static ResourceRecord RecordOf(

@@ -48,7 +48,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
-    /// <summary>Members whose link has come and gone of late: the last choice among equally good new places.</summary>
+    /// <summary>Members whose links flap or lose large packets: the last choice among equally good new places.</summary>
     public NodeSet Flapping { get; init; }
 
     /// <summary>Nodes on which everything is left alone.</summary>

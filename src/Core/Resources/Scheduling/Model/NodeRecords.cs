@@ -40,7 +40,11 @@ public sealed record NodeRecord(
     bool Fenced,
     bool UnderMaintenance,
     IReadOnlyList<AttributeBlock> Attributes,
-    IReadOnlyList<ResourceRecord> Resources);
+    IReadOnlyList<ResourceRecord> Resources)
+{
+    /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
+    internal bool IsDegraded { get; init; }
+}
 
 /// <summary>What a node has done with a resource.</summary>
 /// <param name="Container">The resource in which it ran, for a connection to a guest node.</param>

@@ -253,6 +253,7 @@ internal sealed class ClonePlacement(
         foreach (var instance in clone.PlacingOrder
             .OrderByDescending(instance => instance.PromotionScore)
             .ThenByDescending(instance => RoleToKeep(instance.Primitives[0]))
+            .ThenBy(instance => instance.Primitives[0].Target is { Record.IsDegraded: true })
             .ThenBy(instance => state.Input.IsOfPacemaker
                 && instance.Primitives[0] is { RunningOn: [var left] } moved && moved.Scores[left.Index] < 0))
         {

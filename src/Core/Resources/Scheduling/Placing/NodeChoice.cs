@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources.Scheduling;
 
-/// <summary>Chooses among nodes with the same score: by free capacity, by load, at last by name.</summary>
+/// <summary>Chooses among nodes with the same score: by health, free capacity, load, and name.</summary>
 internal sealed class NodeChoice(ClusterState state)
 {
     private readonly List<Node> _possible = new(state.Nodes.Count);
@@ -46,10 +46,14 @@ internal sealed class NodeChoice(ClusterState state)
         return true;
     }
 
+    private static bool IsLastChoice(Instance instance, Node node) =>
+        node.Record is { IsDegraded: true } && !instance.RunningOn.Contains(node);
+
     private int Compare(Instance instance, Node one, Node other)
     {
         Invariant.That(instance.IsPrimitive);
         var order = instance.Scores[other.Index].CompareTo(instance.Scores[one.Index]);
+        if (order == 0) order = IsLastChoice(instance, one).CompareTo(IsLastChoice(instance, other));
         if (order == 0 && state.Options.PlacementStrategy == "balanced") order = Utilization.Compare(one, other);
         if (order == 0 && state.Options.PlacementStrategy == "minimal")
             return string.CompareOrdinal(one.Name, other.Name);
