@@ -3,7 +3,7 @@ ocf: 1
 name: a-failover-avoids-a-node-that-loses-large-packets
 summary: n1 is known to lose large packets when n5 dies. The service and the promoted role go to healthy nodes, and move only once.
 tags: [gray, mtu]
-seeds: 1..20
+seeds: 1..50
 limit: 3m
 
 cluster:

@@ -16,11 +16,11 @@ public sealed class ResourceOptionTests
         - {id: moved, agent: "ocf:a:b", meta: {allow-migrate: true}}
         - {id: copies, agent: "ocf:a:b", clone: {}}
         - {id: peers, agent: "ocf:a:b", clone: {interleave: true, ordered: true, notify: true}}
-        - id: all
+        - id: full
           meta: {resource-stickiness: INFINITY, target-role: Stopped, priority: -3, multiple-active: stop_only,
             is-managed: false, maintenance: true, migration-threshold: 2}
           group:
-            - id: member
+            - id: inner
               agent: "ocf:a:b"
               monitor: 1500ms
               start-timeout: 2m
@@ -47,7 +47,8 @@ public sealed class ResourceOptionTests
 
     /// <summary>With another hash an upgraded node would not join the nodes of a release.</summary>
     [Fact]
-    public void Released_options_keep_their_hash() => Assert.Equal(0UL, SettingList.Of(Cluster(Released)).Hash);
+    public void Released_options_keep_their_hash() =>
+        Assert.Equal(18423765621348991183UL, SettingList.Of(Cluster(Released)).Hash);
 
     [Fact]
     public void A_written_file_has_the_same_settings()

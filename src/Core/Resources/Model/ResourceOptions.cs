@@ -151,8 +151,8 @@ internal static class ResourceOptions
             "A monitor comes up to this much earlier than its interval says.")
         .Add(
             "reports", Flag, it => it.TakesReports, (it, value) => it with { TakesReports = value },
-            "Programs on the node may report the health of the resource. The default is true only with heartbeat- "
-            + "timeout.",
+            "Programs on the node may report the health of the resource. The default is true only with "
+            + "heartbeat-timeout.",
             DerivedDefault)
         .Add(
             "heartbeat-warning", Duration, it => it.HeartbeatWarning,
