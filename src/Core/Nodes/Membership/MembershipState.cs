@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -56,8 +57,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public bool IsSpent { get; set; }
 
     /// <summary>
-    /// The configuration has changed in this view. Unlike a spent view, that is no reason to leave out a member with
-    /// bad links (a-change-evicts-no-member-with-bad-links).
+    /// A change of the configuration needs a new view. Unlike a spent view, that is no reason to leave out a member
+    /// with bad links (a-change-evicts-no-member-with-bad-links).
     /// </summary>
     public bool IsOutdated { get; private set; }
 
@@ -112,12 +113,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (_withRemotes is { } picture) See(picture);
     }
 
-    /// <summary>The layers above use one configuration in each view, so they need another view.</summary>
     public void Take(ClusterConfiguration next)
     {
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self));
         Invariant.That(next.Quorum.TwoNode == configuration.Quorum.TwoNode);
-        (_next, IsOutdated, _members) = (next, View is not null, next.MemberNodes);
+        var last = _next ?? configuration;
+        IsOutdated |= View is { } view && (view.Level < Reconfigured.InViewLevel || next.Quorum != last.Quorum
+            || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next));
+        (_next, _members) = (next, next.MemberNodes);
         Votes.Take(next);
         Refusals.MakeRoomFor(_members);
         if (_withRemotes is { } seen) See(seen);

@@ -75,9 +75,8 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 Look(isStuck: true, effects);
                 break;
             case Reconfigured changed:
-                // The layers above use one configuration in each view, so they need another view.
                 configuration = changed.Next;
-                Look(isStuck: true, effects);
+                Look(isStuck: View?.Level < Reconfigured.InViewLevel, effects);
                 break;
             case DetachedTooLong due when View is { } view && due.View == view.Id:
                 View = null;

@@ -26,7 +26,7 @@ public sealed class Executor : IInstantiation, IDescribed
         Messages =
         [
             RunAction.Wire, ForgetFailures.Wire, NodeReportWanted.Wire, RestartWanted.Wire, ReloadWanted.Wire,
-            ReportHealth.Wire, HealthNoted.Wire, TraceResource.Wire, ResourceTraced.Wire,
+            ReportHealth.Wire, HealthNoted.Wire, TraceResource.Wire, ResourceTraced.Wire, RevokeActions.Wire,
         ],
         Records = [ExpectedRecord.Wire],
         Hears =
@@ -130,6 +130,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case CareChanged care:
                 OnCareChanged(care, effects);
+                _resources.Resume(effects);
                 break;
             case FailuresRecalled recalled:
                 _resources.Recall(recalled, effects);
@@ -161,6 +162,9 @@ public sealed class Executor : IInstantiation, IDescribed
         {
             case RunAction action:
                 _orders.Take(input.From, action, effects);
+                break;
+            case RevokeActions revoke:
+                _resources.Take(input.From, revoke, effects);
                 break;
             case NodeReportWanted wanted when _resources.IsFromMember(input.From, wanted.View):
                 _resources.ReportAll(input.From, effects);
@@ -208,7 +212,7 @@ public sealed class Executor : IInstantiation, IDescribed
         effects.After(_alone.Patience, new AloneTooLong());
     }
 
-    /// <summary>No agent that is at work is disturbed. The coordinator of the next view hears of everything.</summary>
+    /// <summary>No agent that is at work is disturbed. Reports resume with the manager's CareChanged.</summary>
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
         _resources.Take(next);

@@ -9,6 +9,7 @@ namespace Ocf.Resources;
 /// repetition harmless, the view makes an order of a deposed coordinator void.
 /// </summary>
 /// <param name="Peer">Of a live migration: the node at its other end.</param>
+/// <param name="Settings">The hash of the configuration by which it was planned; zero before level 3.</param>
 [Wire(6, 0)]
 public sealed partial record RunAction(
     ViewId View,
@@ -16,9 +17,21 @@ public sealed partial record RunAction(
     [Max(WireBounds.Id)] string Resource,
     AgentAction Action,
     [Since(2)] PeerNews? News = null,
-    [Since(2)] NodeId? Peer = null) : Message
+    [Since(2)] NodeId? Peer = null,
+    [Since(Reconfigured.InViewLevel)] ulong Settings = 0) : Message
 {
     private const int ActionBits = 24;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public RunAction(ViewId View, long ActionId, string Resource, AgentAction Action, PeerNews? News, NodeId? Peer)
+        : this(View, ActionId, Resource, Action, News, Peer, 0)
+    {
+    }
+
+    public void Deconstruct(
+        out ViewId View, out long ActionId, out string Resource, out AgentAction Action, out PeerNews? News,
+        out NodeId? Peer) =>
+        (View, ActionId, Resource, Action, News, Peer, _) = this;
 
     public override Channel Channel => Channel.Repeated;
 
@@ -26,6 +39,20 @@ public sealed partial record RunAction(
     /// Grows with each action of a view, and from each view with quorum to the next: no two of these have one epoch.
     /// </summary>
     public ulong Token => (View.Epoch << ActionBits) + (ulong)ActionId;
+}
+
+/// <summary>The configuration has changed: actions up to that id which have not begun must not begin.</summary>
+[Wire(6, 10), Since(Reconfigured.InViewLevel)]
+internal sealed partial record RevokeActions(ViewId View, long UpTo) : Message
+{
+    public override Channel Channel => Channel.Repeated;
+}
+
+/// <summary>The answer to <see cref="RevokeActions"/>: later reports show every action that has begun.</summary>
+[Wire(7, 29), Since(Reconfigured.InViewLevel)]
+internal sealed partial record ActionsRevoked(ViewId View, long UpTo) : Message
+{
+    public override Channel Channel => Channel.Reliable;
 }
 
 /// <summary>What has become of one resource on the sender, told to the coordinator of its view.</summary>

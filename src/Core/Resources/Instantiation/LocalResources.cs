@@ -18,13 +18,19 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     private ulong _heard;
     private NamedStatus[] _reported = [];
 
-    // The configuration has changed in this view. No order is taken and nothing is reported until the next one.
+    // The configuration has changed. No order is taken and nothing is reported until Resume, or the next view.
     private bool _isOutdated;
+    private long _revokedUpTo;
+    private bool _hasQuorum;
+
+    // The members that got a full report since the last change. One that was ahead waits for another.
+    private NodeSet _reportedTo;
 
     /// <summary>Null until the first view of this life.</summary>
     public View? View { get; private set; }
 
-    public bool IsQuorate { get; private set; }
+    public bool IsQuorate =>
+        _hasQuorum || (View is not null && Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore);
 
     /// <summary>False where nothing but its watchdog could end what this node began now.</summary>
     private bool HasLease { get; set; } = true;
@@ -84,9 +90,9 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         // Everything is reported once in a view, to the coordinator that it has then.
         Invariant.That(isNew || decided.View.Coordinator == View?.Coordinator);
         View = decided.View;
-        IsQuorate = decided.Quorate || Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+        _hasQuorum = decided.Quorate;
         if (!isNew) return;
-        (_heard, _isOutdated) = (0, false);
+        (_heard, _isOutdated, _revokedUpTo, _reportedTo) = (0, false, 0, NodeSet.Empty);
         foreach (var resource in All)
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
@@ -106,6 +112,26 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
         Stopping = All.Count(each => each.State == ResourceState.Stopping);
     }
+
+    /// <summary>Reports everything by the new configuration, once the probes that it calls for have begun.</summary>
+    public void Resume(Effects effects)
+    {
+        if (!_isOutdated || View is not { Level: >= Reconfigured.InViewLevel }) return;
+        _isOutdated = false;
+        foreach (var node in _reportedTo + View.Coordinator) ReportAll(node, effects);
+        _reportedTo = NodeSet.Empty;
+    }
+
+    public void Take(NodeId from, RevokeActions revoke, Effects effects)
+    {
+        if (!IsFromCoordinator(from, revoke.View)) return;
+        _revokedUpTo = Math.Max(_revokedUpTo, revoke.UpTo);
+        effects.Send(from, new ActionsRevoked(revoke.View, _revokedUpTo));
+    }
+
+    /// <summary>False for an action that was revoked, or planned for other resources than this node has.</summary>
+    public bool IsCurrent(RunAction action) => action.ActionId > _revokedUpTo
+        && (action.Settings == 0 || SettingList.AgreeOnVital(action.Settings, _settings));
 
     /// <summary>The coordinator may try again what was refused before.</summary>
     public void Take(LeaseChanged changed, Effects effects)
@@ -278,6 +304,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     {
         Invariant.That(View is not null && View.Contains(to));
         if (_isOutdated) return;
+        _reportedTo += to;
         var first = 0;
         do
         {

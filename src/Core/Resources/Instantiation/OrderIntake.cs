@@ -11,7 +11,7 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
     public void Take(NodeId from, RunAction action, Effects effects)
     {
         // The order of a coordinator that this node has outlived, or of a node that is not the coordinator.
-        if (!resources.IsFromCoordinator(from, action.View)) return;
+        if (!resources.IsFromCoordinator(from, action.View) || !resources.IsCurrent(action)) return;
         if (resources.Find(action.Resource) is not { } resource) return;
         Invariant.That(resource.Waiting is null || resource.CallId != 0);
         if (resource.ActionView == action.View && action.ActionId <= resource.ActionId)

@@ -38,11 +38,12 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         _plan = null;
     }
 
-    public void OnReconfigured()
+    public void OnReconfigured(Effects effects)
     {
         _own.OnReconfigured();
         _plan = null;
         Invariant.That(!IsWhole);
+        if (IsGathering && !view.IsOutdated) OnWanted(effects);
     }
 
     public void OnWanted(Effects effects)
@@ -62,7 +63,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         Invariant.That(view.Members.Contains(_own.Reported));
         IsGathering = true;
         _plan = null;
-        MemberReports.AskFor(view.Members - _own.Reported, view.Current, effects);
+        _own.AskMissing(view.Current, effects);
     }
 
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)

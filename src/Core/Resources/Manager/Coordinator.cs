@@ -76,19 +76,32 @@ internal sealed class Coordinator
 
     private ClusterConfiguration Configuration => _view.Configuration;
 
-    /// <summary>As at the beginning of a view, but no report counts. A lost node may run any resource again.</summary>
     public void OnReconfigured(ClusterConfiguration former, Reconfigured changed, Effects effects)
     {
-        Reports.OnReconfigured();
-        Actions.OnReconfigured();
-        Peers.OnReconfigured(former);
-        Requests.Forget();
+        Regather(former, effects);
+        Requests.ForgetDeleted();
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
-        (_lost, _said, Plan) = (new(_view), new(Configuration, _said), new(Configuration.Groups.Count));
+        (_said, Plan) = (new(Configuration, _said), new(Configuration.Groups.Count));
         Missing.OnReconfigured(former.AllNodes);
         Replan(effects);
         Invariant.That(Actions.Count == 0 && !IsStable);
+    }
+
+    /// <summary>
+    /// Starts from full reports as a new view does, because this node or a member has another configuration. The
+    /// revocation takes the place of the new view's id: it voids the actions that are still on their way.
+    /// </summary>
+    private void Regather(ClusterConfiguration former, Effects effects)
+    {
+        Reports.Revoke(Actions.LastActionId);
+        Reports.OnReconfigured();
+        Actions.OnReconfigured();
+        Peers.OnReconfigured(former);
+        _lost = new LostNodes(_view);
+        if (_view is not { IsHead: true, IsOutdated: false, Current: { } view }) return;
+        Reports.AskMissing(view, effects);
+        _askAgain.Arm(effects);
     }
 
     public void Begin(View view, Effects effects)
@@ -104,7 +117,7 @@ internal sealed class Coordinator
         Requests.Forget();
         effects.Send(view.Coordinator, Report(view.Id));
         if (!_view.IsHead) return;
-        MemberReports.AskFor(view.Nodes, view, effects);
+        Reports.AskMissing(view, effects);
         _askAgain.Arm(effects);
     }
 
@@ -118,19 +131,29 @@ internal sealed class Coordinator
 
     public void OnNodeReport(NodeId from, NodeReport report, Effects effects)
     {
-        if (!_view.IsReportFor(from, report.View) || !Reports.IsNextPart(from, report)) return;
+        if (!_view.IsReportFor(from, report.View)) return;
+        if (Reports.HasAllResourcesOf(from) && !_view.Understands(report))
+        {
+            Regather(Configuration, effects);
+            Replan(effects);
+        }
+
+        if (!Reports.IsNextPart(from, report)) return;
         for (var i = 0; i < report.Statuses.Count; i++)
             if (Reports.ResourceAt(report, i) is >= 0 and var resource)
                 Absorb(from, resource, report.Statuses[i].Status, false);
         var hadAll = Reports.AreComplete;
         if (!Reports.TakePart(from, report)) return;
         if (Reports.AreComplete && !hadAll) Spread(effects);
+        Requests.ConfirmKept(effects);
         Replan(effects);
     }
 
     public void OnResourceReport(NodeId from, ResourceReport report, Effects effects)
     {
-        if (!_view.IsReportFor(from, report.View) || !Reports.HasAllResourcesOf(from)) return;
+        if (!_view.IsReportFor(from, report.View)) return;
+        Requests.OnReport(from, report);
+        if (!Reports.HasAllResourcesOf(from)) return;
         if (Configuration.FindResource(report.Resource) is not (>= 0 and var resource)) return;
         var before = Reports.Table[from, resource];
         Absorb(from, resource, report.Status, report.Refused);
@@ -138,7 +161,7 @@ internal sealed class Coordinator
         if (!report.Refused && Plan.Scheduled?.TryGoOn(resource, from, before, report.Status) == true) Order(effects);
         else Replan(effects);
         Invariant.That(Actions.Count == 0 || _askAgain.IsArmed); // Else an order that is lost would be waited for.
-        Requests.OnReport(from, resource, report, effects);
+        Requests.ConfirmKept(effects);
     }
 
     public void OnMemberReport(NodeId from, MemberReport report, Effects effects)
@@ -155,7 +178,7 @@ internal sealed class Coordinator
     {
         if (_askAgain.Take(due) is not { } view) return;
         Invariant.That(view.Nodes.Contains(Reports.Reported));
-        MemberReports.AskFor(view.Nodes - Reports.Reported, view, effects);
+        Reports.AskMissing(view, effects);
         if (Reports.AreComplete) Spread(effects);
         Actions.Repeat(effects);
         Replan(effects);

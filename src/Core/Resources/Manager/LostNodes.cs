@@ -19,7 +19,7 @@ internal sealed class LostNodes(ManagerView view)
 
     // By resource: the members that did not run it when the last view began.
     private readonly NodeSet[] _idle = new NodeSet[view.Configuration.Resources.Count];
-    private View? _last;
+    private View? _last = view.Current;
 
     /// <summary>By resource: the nodes that may run it, if they are neither members nor off.</summary>
     public IReadOnlyList<NodeSet> MayRun => _mayRun;

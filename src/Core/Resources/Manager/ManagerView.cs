@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -7,10 +8,14 @@ namespace Ocf.Resources;
 /// <summary>The view of this node's manager, and the part that the node plays in it.</summary>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
-    private ulong _settings = SettingList.Of(configuration).Hash;
+    /// <summary>The hash of the configuration.</summary>
+    public ulong Settings { get; private set; } = SettingList.Of(configuration).Hash;
 
-    // The view is of an earlier configuration. No report counts until the next one, so nothing is planned.
-    private bool _isOutdated;
+    /// <summary>The configuration needs another view. No report counts until then, so nothing is planned.</summary>
+    public bool IsOutdated { get; private set; }
+
+    /// <summary>Null until the first view of this incarnation.</summary>
+    public QuorumDecided? Decided { get; private set; }
 
     public ClusterConfiguration Configuration => configuration;
 
@@ -42,9 +47,9 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         var isNew = Current is null || Current.Id != decided.View.Id;
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
-        Current = decided.View;
+        (Decided, Current) = (decided, decided.View);
         // Once told what all members run, an administrator may change the votes again.
-        if (isNew) _isOutdated = Current.Votes != 0 && Current.Votes != VoteChange.HashOf(configuration);
+        if (isNew) IsOutdated = Current.Votes != 0 && Current.Votes != VoteChange.HashOf(configuration);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return isNew;
     }
@@ -52,12 +57,13 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public void Take(ClusterConfiguration next)
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
-        (configuration, _settings, _isOutdated) = (next, SettingList.Of(next).Hash, true);
+        (configuration, Settings) = (next, SettingList.Of(next).Hash);
+        IsOutdated = Current is not { Level: >= Reconfigured.InViewLevel } || Current.Votes != VoteChange.HashOf(next);
     }
 
     /// <summary>Whether the sender of the report means the same resources as this node.</summary>
     public bool Understands(NodeReport report) =>
-        !_isOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, _settings));
+        !IsOutdated && (report.Settings == 0 || SettingList.AgreeOnVital(report.Settings, Settings));
 
     /// <summary>Said by the coordinator of this node's own view.</summary>
     public bool IsFromCoordinator(NodeId from, ViewId view) =>

@@ -14,6 +14,9 @@ internal sealed class MemberReports(ManagerView view)
     private NodeSet _resourcesReported;
     private NodeSet _membersReported;
 
+    // Members that may still begin an action up to that id, which their reports would not show.
+    private (NodeSet Nodes, long UpTo) _revoking;
+
     /// <summary>Which resource is in which state on which node. Most lives never get a report.</summary>
     public ResourceTable Table => _table ??= new ResourceTable(view.Configuration);
 
@@ -36,7 +39,7 @@ internal sealed class MemberReports(ManagerView view)
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
-        Leaving = NodeSet.Empty;
+        (Leaving, _revoking) = (NodeSet.Empty, default);
         Invariant.That(!AreComplete);
     }
 
@@ -45,15 +48,23 @@ internal sealed class MemberReports(ManagerView view)
     {
         (_table, Seen) = (null, Seen & view.Configuration.AllNodes);
         view.Configuration.AllNodes.MakeRoomIn(ref _reportedUpTo);
-        if (view.Current is { } current) Begin(current);
-        Invariant.That(Reported.IsEmpty);
+        Array.Clear(_reportedUpTo);
+        _resourcesReported = NodeSet.Empty;
+    }
+
+    /// <summary>No report of a member that may have got actions counts until it has confirmed their end.</summary>
+    public void Revoke(long upTo) => _revoking = (_revoking.Nodes | _resourcesReported, upTo);
+
+    public void OnRevoked(NodeId from, ActionsRevoked revoked)
+    {
+        if (view.IsReportFor(from, revoked.View) && revoked.UpTo >= _revoking.UpTo) _revoking.Nodes -= from;
     }
 
     /// <summary>Whether that part of a report follows the last one, and may be taken.</summary>
     public bool IsNextPart(NodeId from, NodeReport report)
     {
         var follows = report.First == 0 || report.First == _reportedUpTo[from.Index];
-        return follows && view.Understands(report)
+        return follows && view.Understands(report) && !_revoking.Nodes.Contains(from)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }
 
@@ -89,9 +100,12 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>
     /// A member that installed the view first has reported to a coordinator that was not ready to hear it.
     /// </summary>
-    public static void AskFor(NodeSet nodes, View asked, Effects effects)
+    public void AskMissing(View asked, Effects effects)
     {
-        Invariant.That(asked.Nodes.Contains(nodes));
+        var nodes = asked.Nodes - Reported;
+        Invariant.That(nodes.Contains(_revoking.Nodes));
+        if (!_revoking.Nodes.IsEmpty && !view.IsOutdated)
+            effects.Send(_revoking.Nodes, new RevokeActions(asked.Id, _revoking.UpTo));
         effects.Send(nodes, new NodeReportWanted(asked.Id));
         effects.Send(nodes, new MemberReportWanted(asked.Id));
     }

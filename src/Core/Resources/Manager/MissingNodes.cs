@@ -84,7 +84,7 @@ internal sealed class MissingNodes(ManagerView view)
     /// </summary>
     public void OnReconfigured(NodeSet formerNodes)
     {
-        (IsRegrouping, Missed) = (true, Missed & view.Configuration.AllNodes);
+        (IsRegrouping, Missed) = (IsRegrouping || view.IsOutdated, Missed & view.Configuration.AllNodes);
         Invariant.That(formerNodes.Contains(Missed));
         if (formerNodes.Contains(view.Configuration.AllNodes)) return;
         (IsDeadtimeOver, _deadtimeRuns) = (false, false);

@@ -36,6 +36,10 @@ internal sealed class OperatorRequests(
         (_awaitingCalm, _lastWish) = (NodeSet.Empty, 0);
     }
 
+    /// <summary>No member reports on a deleted resource. The sender gives such a command up by itself.</summary>
+    public void ForgetDeleted() =>
+        _unconfirmed.RemoveAll(each => !each.Asked.IsEmpty && view.Configuration.FindResource(each.Subject) < 0);
+
     /// <summary>True if it was taken, now or before; the sender repeats what was not.</summary>
     /// <param name="isDecision">It has changed the state that is to be kept.</param>
     public bool TryTake(NodeId from, OperatorRequest request, Effects effects, out bool isDecision)
@@ -83,7 +87,7 @@ internal sealed class OperatorRequests(
             OperatorAction.Refresh or OperatorAction.Reload => view.Members,
             _ => reports.Table.FailedOn(resource),
         };
-        _unconfirmed.Add(new Unconfirmed(from, request.Id, resource, request.Action)
+        _unconfirmed.Add(new Unconfirmed(from, request.Id, request.Subject, request.Action)
         {
             Asked = asked,
             Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
@@ -96,14 +100,12 @@ internal sealed class OperatorRequests(
     }
 
     /// <summary>A member may have heard what it was told, such as to forget failures.</summary>
-    public void OnReport(NodeId from, int resource, ResourceReport report, Effects effects)
+    public void OnReport(NodeId from, ResourceReport report)
     {
-        Invariant.That(view.IsHead && resource >= 0);
-        if (_unconfirmed.Count == 0) return;
+        Invariant.That(view.IsHead);
         foreach (var each in _unconfirmed)
-            if (each.Resource == resource && report.Heard >= each.Wish && HasHeard(each.Action, report.Status))
+            if (each.Subject == report.Resource && report.Heard >= each.Wish && HasHeard(each.Action, report.Status))
                 each.Asked -= from;
-        ConfirmKept(effects);
     }
 
     private static bool HasHeard(OperatorAction action, in ResourceStatus status) => action switch
@@ -123,8 +125,8 @@ internal sealed class OperatorRequests(
     /// <summary>Confirms what has been done, if no crash can undo it.</summary>
     public void ConfirmKept(Effects effects)
     {
-        if (_unconfirmed.Count == 0) return;
-        Invariant.That(view.IsHead && reports.AreComplete);
+        if (_unconfirmed.Count == 0 || !reports.AreComplete) return;
+        Invariant.That(view.IsHead);
         KeepKeys(effects);
         var isKept = decisions.IsKept;
         foreach (var each in _unconfirmed)
@@ -156,7 +158,7 @@ internal sealed class OperatorRequests(
         _awaitingCalm = NodeSet.Empty;
     }
 
-    private sealed record Unconfirmed(NodeId From, long Id, int Resource, OperatorAction Action)
+    private sealed record Unconfirmed(NodeId From, long Id, string Subject, OperatorAction Action)
     {
         /// <summary>Members that have yet to do what the command asks of them.</summary>
         public NodeSet Asked { get; set; }

@@ -14,7 +14,6 @@ internal sealed class OrderedActions
     private int _width;
     private int[] _pendingOn;
     private PendingAction?[] _pending;
-    private long _lastActionId;
 
     public OrderedActions(ManagerView view)
     {
@@ -29,6 +28,8 @@ internal sealed class OrderedActions
 
     public int Count { get; private set; }
 
+    public long LastActionId { get; private set; }
+
     /// <summary>Nothing that was ordered in one view is remembered in the next.</summary>
     public void Forget()
     {
@@ -37,7 +38,7 @@ internal sealed class OrderedActions
         Count = 0;
     }
 
-    /// <summary>Nothing more is ordered in this view, and the reports of the next one show what is under way.</summary>
+    /// <summary>The next full reports show what is under way.</summary>
     public void OnReconfigured()
     {
         Invariant.That(_view.Configuration.Nodes.Count >= _view.Members.IndexLimit);
@@ -59,7 +60,7 @@ internal sealed class OrderedActions
         if (IsClassBusy(action.Resource, action.Node)) return false;
         if (limits.MigrationLimit > 0 && action is { Action: AgentAction.MigrateTo, Peer: { } target }
             && Math.Max(MigrationsOf(action.Node), MigrationsOf(target)) >= limits.MigrationLimit) return false;
-        _pending[place] = new PendingAction(++_lastActionId, action.Node, action.Action, Progress.Ordered)
+        _pending[place] = new PendingAction(++LastActionId, action.Node, action.Action, Progress.Ordered)
         {
             News = news,
             Peer = action.Peer,
@@ -78,7 +79,7 @@ internal sealed class OrderedActions
         var place = PlaceOf(resource, node);
         if (_pending[place] is not { } pending) return;
         Invariant.That(_view.IsHead && _view.Members.Contains(pending.Node));
-        Invariant.That(status.ActionId <= _lastActionId); // Else the report would end an action that is yet to come.
+        Invariant.That(status.ActionId <= LastActionId); // Else the report would end an action that is yet to come.
         if (pending.Node != node || pending.ActionId != status.ActionId) return;
         // A refusal is kept until the next pace, so that a node that cannot obey now is not asked without end.
         if (refused) _pending[place] = pending with { Progress = Progress.Refused };
@@ -143,7 +144,8 @@ internal sealed class OrderedActions
         Invariant.That(pending is { Progress: Progress.Ordered } && _view.Current is not null);
         _pending[place] = pending with { Copies = pending.Copies + 1 };
         var id = _view.Configuration.Resources[place / _width].Id;
-        var order = new RunAction(_view.Current.Id, pending.ActionId, id, pending.Action, pending.News, pending.Peer);
+        var order = new RunAction(
+            _view.Current.Id, pending.ActionId, id, pending.Action, pending.News, pending.Peer, _view.Settings);
         effects.Send(pending.Node, order, _view.Configuration.Timing.Token);
     }
 

@@ -30,6 +30,9 @@ internal sealed class ReportIntake(
             case MemberReportWanted wanted when view.IsFromMember(input.From, wanted.View):
                 effects.Send(input.From, coordinator.Report(wanted.View));
                 break;
+            case ActionsRevoked revoked:
+                coordinator.Reports.OnRevoked(input.From, revoked);
+                break;
             case AskAgainDue due:
                 coordinator.OnAskAgainDue(due, effects);
                 break;

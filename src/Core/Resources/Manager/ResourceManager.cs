@@ -27,7 +27,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
-            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire,
+            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -180,6 +180,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
+            case ActionsRevoked:
                 _reports.Step(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
@@ -226,15 +227,17 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _coordinator.Replan(effects);
     }
 
-    /// <summary>Commands, decisions and a departure go on. Plans wait for the next view.</summary>
+    /// <summary>Commands, decisions and a departure go on. Plans wait until all members have the change.</summary>
     private void OnReconfigured(Reconfigured changed, Effects effects)
     {
         var former = Configuration;
         _view.Take(changed.Next);
         _decisions.OnReconfigured(effects);
         _coordinator.OnReconfigured(former, changed, effects);
-        _picture.OnReconfigured();
+        _picture.OnReconfigured(effects);
         _commands.OnReconfigured(effects);
+        // Properties such as no-quorum-policy say what the same view may do now.
+        if (_view is { IsOutdated: false, Decided: { } decided }) OnQuorumDecided(decided, effects);
         Invariant.That(!KnowsAll);
     }
 

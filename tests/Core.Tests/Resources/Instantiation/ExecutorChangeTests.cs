@@ -53,7 +53,20 @@ public sealed class ExecutorChangeTests
     }
 
     [Fact]
-    public void No_order_is_obeyed_and_nothing_is_reported_until_the_next_view()
+    public void An_action_that_is_revoked_or_planned_by_another_configuration_does_not_begin()
+    {
+        var bench = ExecutorBench.Ready(Only(0));
+        var start = new RunAction(ExecutorBench.First.Id, 1, "r0", AgentAction.Start);
+        bench.Tell(ExecutorBench.Coordinator, new RevokeActions(start.View, UpTo: 1));
+        bench.Tell(ExecutorBench.Coordinator, start);
+        bench.Tell(ExecutorBench.Coordinator, start with { ActionId = 2, Settings = SettingList.Of(Two).Hash });
+        Assert.Empty(bench.Calls());
+        bench.Tell(ExecutorBench.Coordinator, start with { ActionId = 3, Settings = SettingList.Of(Only(0)).Hash });
+        Assert.Equal(AgentAction.Start, bench.Call().Action);
+    }
+
+    [Fact]
+    public void Before_level_3_no_order_is_obeyed_and_nothing_is_reported_until_the_next_view()
     {
         var bench = ExecutorBench.Ready(Only(0));
         Change(bench, Two);

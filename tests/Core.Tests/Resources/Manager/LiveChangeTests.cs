@@ -33,6 +33,34 @@ public sealed class LiveChangeTests
         Assert.All(_cluster.World.Nodes, node => Assert.Empty(node.Raised.OfType<ConfigurationDiffers>()));
     }
 
+    [Theory]
+    [InlineData(0, 1, 2)]
+    [InlineData(2, 1, 0)]
+    public void A_new_resource_starts_in_the_same_view_without_any_timer(int first, int second, int third)
+    {
+        _cluster.Command(0, OperatorAction.Disable, 1);
+        _cluster.Run(2);
+        var view = _cluster[0].View;
+        foreach (var next in (ClusterConfiguration[])[First, Both])
+            foreach (var node in (int[])[first, second, third])
+            {
+                Change(next, node);
+                _cluster.World.Run(Both.Timing.Heartbeat);
+            }
+
+        _cluster.AssertAllRun();
+        Assert.Equal(view, _cluster[0].View);
+    }
+
+    [Fact]
+    public void A_restart_is_answered_although_the_configuration_changes_meanwhile()
+    {
+        _cluster.Command(0, OperatorAction.Restart, 1);
+        Change(Both with { Properties = Both.Properties with { Stickiness = 5 } }, 0, 1, 2);
+        _cluster.Run(3).AssertAllRun();
+        Assert.Equal(OperatorOutcome.Done, Assert.Single(_cluster[0].Raised.OfType<OperatorAnswer>()).Outcome);
+    }
+
     [Fact]
     public void A_member_that_does_not_follow_is_kept_out_in_the_end()
     {

@@ -61,8 +61,12 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
                 _table.Note(input.Now, input.From, seen.Device, seen.Problem, effects);
                 break;
             case Reconfigured { Next: var next }:
-                // A device may have been mended, so all are asked in the next view.
+                // A device may have been fixed, so all are checked again.
+                if (_hasAskedAll) effects.After(Settling, new RecheckDue());
                 (configuration, _table, _hasAskedAll) = (next, _table.Under(next), false);
+                break;
+            case RecheckDue when !_hasAskedAll:
+                AskInTurn(0, effects);
                 break;
             case TestDevices test:
                 OnTest(test, effects);
@@ -141,6 +145,8 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
     }
 
     private static Func<Question, bool> IsOf(ClientCall call) => question => question.Call == call;
+
+    private sealed record RecheckDue : Alarm;
 
     private readonly record struct Question(FencingDevice Device, NodeId Target, ulong Life, ClientCall? Call);
 }
