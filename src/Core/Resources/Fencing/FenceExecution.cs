@@ -52,6 +52,11 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
         call.Running.At = reply.At;
         switch (reply.Outcome)
         {
+            case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Remove(call.Device)
+                && !reply.IsStateless:
+                _calls.Add(++_nextCall, call);
+                effects.Ask(call.Running.CallOf(_nextCall, call.Device, PowerAction.Status));
+                return null;
             case PowerOutcome.Off:
                 if (reply.IsStateless) call.Running.ToAsk.Remove(call.Device);
                 if (call.Running.Action == PowerAction.Off && call.Device.Reboots && !reply.ForbidsOn)
@@ -169,10 +174,7 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
             var isToWait = device.IsPoisonPill && action == PowerAction.Off;
             _calls.Add(id, new Call(running, device, isToWait));
             var steps = action == PowerAction.Off ? WholeWait : 0;
-            var call = new PowerCall(id, device, running.Order.Target, action, device.Timeout)
-            {
-                SharesLevel = running.Level.IsSharedBy(device),
-            };
+            var call = running.CallOf(id, device, action);
             if (isToWait) call = call with { Action = PowerAction.Condemn, Life = running.Order.Life };
             if (device.IsWatchdog && !isToWait) effects.After(TimeSpan.Zero, new ResetDue(id, steps));
             else effects.Ask(call, staleAfter);
@@ -201,6 +203,12 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
 
         public bool IsAlone => Level?.Devices.Count == 1;
 
+        /// <summary>
+        /// Power supplies must be off at the same time. A node that keeps its power stops its resources and unfences
+        /// itself, which it may do at one device before a slower one has answered.
+        /// </summary>
+        public bool ChecksEachAlone => !IsAlone && Level?.Devices.All(device => device.LeavesPower) == true;
+
         public PowerAction Action { get; set; }
 
         /// <summary>The view in which the wait for a watchdog is being counted.</summary>
@@ -221,6 +229,9 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
             view.Level >= AbsenceReport.Level && view.Coordinator == coordinator
             && now - since < Level?.Timeout + Level?.Timeout
             && !view.Contains(Order.Target) && view.LastLifeOf(Order.Target) == Order.Life;
+
+        public PowerCall CallOf(long id, FencingDevice device, PowerAction action) =>
+            new(id, device, Order.Target, action, device.Timeout) { SharesLevel = Level?.IsSharedBy(device) == true };
 
         public FenceResult End(Instant now, FenceOutcome outcome, string text) =>
             new(Order, coordinator, outcome, now - since, text, At);

@@ -146,7 +146,8 @@ public sealed class Fencer : IFencing, IDescribed
         switch (input.Event)
         {
             case FenceExecute execute:
-                OnFenceExecute(input, execute, effects);
+                if (!_access.TryHold((input.From, execute), execute.Target, _configuration, effects))
+                    OnFenceExecute(input.Now, input.From, execute, effects);
                 break;
             case FenceExecuted executed:
                 _attempts.OnExecuted(input.Now, input.From, executed, effects);
@@ -275,9 +276,9 @@ public sealed class Fencer : IFencing, IDescribed
         return false;
     }
 
-    private void OnFenceExecute(in Input input, FenceExecute execute, Effects effects)
+    private void OnFenceExecute(Instant now, NodeId from, FenceExecute execute, Effects effects)
     {
-        var (from, view) = (input.From, _off.View);
+        var view = _off.View;
         // Only a quorate view may fence, and only its coordinator may order it: an order of an older view is void.
         if (!_off.IsQuorate || view?.Id != execute.View || from != view.Coordinator || execute.Target == _self)
         {
@@ -286,7 +287,7 @@ public sealed class Fencer : IFencing, IDescribed
         }
 
         Invariant.That(view.Contains(_self));
-        Report(input.Now, _execution.Begin(input.Now, execute, from, effects), effects);
+        Report(now, _execution.Begin(now, execute, from, effects), effects);
     }
 
     private void OnFenceNode(Instant now, FenceNode request, Effects effects)
@@ -300,6 +301,10 @@ public sealed class Fencer : IFencing, IDescribed
     {
         switch (_access.OnReply(reply))
         {
+            case (ValueTuple<NodeId, FenceExecute>(var from, var execute), var why):
+                if (why is null) OnFenceExecute(now, from, execute, effects);
+                else effects.Send(from, new FenceExecuted(execute.Id, FenceOutcome.Failed, 0, why));
+                break;
             case (FenceResult result, var why):
                 Report(now, why is null ? result : result with { Outcome = FenceOutcome.Failed, Text = why }, effects);
                 break;

@@ -7,7 +7,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Keeps a fenced node of a pair from taking over. A device that leaves a node its power also leaves it quorum, while
 /// its peer commits alone. So before it takes the peer for fenced, a node asks these devices about itself. Each node
-/// fences first and asks then, so at most one finds itself unfenced.
+/// asks after it has fenced, so at most one finds itself unfenced. It also asks before, to spare a working peer.
 /// </summary>
 /// <remarks>
 /// A device that gives no answer raises no objection: a further level and <c>fence confirm</c> exist for that case.
@@ -18,7 +18,7 @@ internal sealed class OwnAccess(NodeId self)
 
     private static readonly TimeSpan MaxTimeout = TimeSpan.FromSeconds(5);
 
-    private readonly List<(long Call, string Device, object Proof)> _open = [];
+    private readonly List<(long Call, string Device, object Held)> _open = [];
 
     // Counts down, because the calls of FenceExecution share the component and count up.
     private long _lastCall = long.MaxValue;
@@ -29,16 +29,16 @@ internal sealed class OwnAccess(NodeId self)
     public static bool MattersIn(ClusterConfiguration cluster) =>
         cluster.Quorum.TwoNode && cluster.Fencing.Any(device => device.LeavesPower);
 
-    /// <summary>Holds the proof that the target is fenced until the devices have answered.</summary>
+    /// <summary>Holds an order to fence, or the proof of it, until the devices have answered.</summary>
     /// <returns>False if there is nothing to ask.</returns>
-    public bool TryHold(object proof, NodeId target, ClusterConfiguration cluster, Effects effects)
+    public bool TryHold(object held, NodeId target, ClusterConfiguration cluster, Effects effects)
     {
         if (!MattersIn(cluster) || !cluster.MemberNodes.Contains(target)) return false;
         var before = _open.Count;
         foreach (var device in cluster.Fencing)
         {
             if (!device.LeavesPower || !device.Targets.Contains(self)) continue;
-            _open.Add((--_lastCall, device.Id, proof));
+            _open.Add((--_lastCall, device.Id, held));
             var timeout = device.Timeout < MaxTimeout ? device.Timeout : MaxTimeout;
             effects.Ask(new PowerCall(_lastCall, device, self, PowerAction.Check, timeout));
         }
@@ -46,16 +46,16 @@ internal sealed class OwnAccess(NodeId self)
         return _open.Count > before;
     }
 
-    /// <returns>The proof that this reply releases, and why it must not be used; or null.</returns>
-    public (object Proof, string? Objection)? OnReply(PowerReply reply)
+    /// <returns>What this reply releases, and why it must not be used; or null.</returns>
+    public (object Held, string? Objection)? OnReply(PowerReply reply)
     {
         var index = _open.FindIndex(each => each.Call == reply.Id);
         if (index < 0) return null;
-        var (_, device, proof) = _open[index];
+        var (_, device, held) = _open[index];
         _open.RemoveAt(index);
         if (reply.Outcome != PowerOutcome.Off)
-            return _open.Exists(each => each.Proof == proof) ? null : (proof, null);
-        _open.RemoveAll(each => each.Proof == proof);
-        return (proof, $"this node is itself fenced by {device} and may lack changes; bring the other node back");
+            return _open.Exists(each => each.Held == held) ? null : (held, null);
+        _open.RemoveAll(each => each.Held == held);
+        return (held, $"this node is itself fenced by {device} and may lack changes; bring the other node back");
     }
 }

@@ -35,10 +35,10 @@ public sealed class UnfencingTests
     {
         var node = Start();
         Answer(node, PowerOutcome.On);
-        node.Tell(new ViewInstalled(View(1, 0, 1, 2)));
+        node.Tell(new QuorumDecided(View(2, 0, 1, 2), true));
         Answer(node, PowerOutcome.Unknown);
         Assert.Empty(node.Take<StorageLifeOver>());
-        node.Tell(new ViewInstalled(View(2, 0, 1)));
+        node.Tell(new QuorumDecided(View(3, 0, 1), true));
         Answer(node, PowerOutcome.Off);
         Assert.Single(node.Take<StorageLifeOver>());
     }
@@ -66,13 +66,27 @@ public sealed class UnfencingTests
         Assert.Equal([0, 2], node.Take<StorageChanged>().Select(changed => changed.CutBy.Count));
     }
 
-    private static ComponentBench Start()
+    /// <summary>Else a node that was fenced in between reports its old role, and the new primary is demoted.</summary>
+    [Fact]
+    public void A_check_from_before_the_node_joined_does_not_count()
+    {
+        var node = Start(joins: false);
+        Answer(node, PowerOutcome.On);
+        node.Tell(new QuorumDecided(View(1, 0, 1, 2), true));
+        Assert.Empty(node.Take<StorageChanged>());
+        Answer(node, PowerOutcome.On);
+        Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
+    }
+
+    private static ComponentBench Start(bool joins = true)
     {
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         cluster = cluster with { Fencing = [cluster.Fencing[0] with { Cuts = FencingScope.Storage }] };
         var node = new ComponentBench(new Unfencing(Self, cluster), Self).Tell(new Started(1, []));
         Assert.Equal(StorageAccess.Asked, Assert.Single(node.Take<StorageChanged>()).Access);
-        return node;
+        if (!joins) return node;
+        node.Take<PowerCall>();
+        return node.Tell(new QuorumDecided(View(1, 0, 1, 2), true));
     }
 
     private static void Answer(

@@ -29,15 +29,17 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private View? _view;
+    private NoQuorumPolicy _policy;
     private StorageLifeOver? _end;
     private StorageAccess _told = StorageAccess.Open;
     private int _toldCuts;
     private bool _isUnused;
+    private bool _hasJoined;
     private long _lastCall;
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
-        _self = self;
+        (_self, _policy) = (self, configuration.Properties.NoQuorumPolicy);
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
@@ -49,7 +51,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         RunsOnRemoteNodes = true,
         Create = node => new Unfencing(node.Self, node.Configuration),
         Messages = [StorageRestart.Wire],
-        Hears = [typeof(ViewInstalled), typeof(StorageUnused)],
+        Hears = [typeof(ViewInstalled), typeof(QuorumDecided), typeof(StorageUnused), typeof(Reconfigured)],
         Raises = [typeof(StorageChanged), typeof(RestartsAwaited)],
         Tells = [typeof(StorageLifeOver)],
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.LeavesPower && device.Owns(path)),
@@ -78,9 +80,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             case ViewInstalled installed:
                 _restarts.OnView(_view = installed.View, effects);
                 if (_end is not null) TryAnnounceEnd(effects);
-                foreach (var gate in _gates)
-                    if (gate.Access == StorageAccess.Open)
-                        Ask(gate, PowerAction.Check, effects);
+                break;
+            case QuorumDecided decided:
+                CheckAgain(decided.Quorate, effects);
+                break;
+            case Reconfigured changed:
+                _policy = changed.Next.Properties.NoQuorumPolicy;
+                if (!_hasJoined) CheckAgain(isQuorate: false, effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
                 OnReply(gate, reply, effects);
@@ -107,6 +113,19 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     }
 
     private Gate? GateOf(long call) => _end is null ? _gates.Find(gate => gate.Call == call) : null;
+
+    /// <summary>
+    /// Fencing that was meant for the last incarnation may hit this one at any time before it joins. So only a check
+    /// that begins afterwards shows that its resources still have their storage, and their roles.
+    /// </summary>
+    private void CheckAgain(bool isQuorate, Effects effects)
+    {
+        var joins = (isQuorate || _policy == NoQuorumPolicy.Ignore) && !_hasJoined;
+        _hasJoined |= joins;
+        foreach (var gate in _gates)
+            if (gate.Access == StorageAccess.Open || (joins && gate.Access == StorageAccess.Asked))
+                Ask(gate, PowerAction.Check, effects);
+    }
 
     private void OnStorageUnused(Effects effects)
     {
@@ -143,6 +162,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 break;
         }
 
+        gate.IsCurrent = _hasJoined;
         Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
         effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
     }
@@ -169,7 +189,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         // Nothing that runs here may write again what other nodes have changed since.
         Invariant.That(action == PowerAction.Check || (_isUnused && gate.Access == StorageAccess.Cut));
         var timeout = gate.Device.Timeout;
-        if (gate.Access == StorageAccess.Asked && timeout > FirstPatience) timeout = FirstPatience;
+        if (gate.IsAwaited && timeout > FirstPatience) timeout = FirstPatience;
         (gate.Call, gate.Action) = (++_lastCall, action);
         effects.Ask(new PowerCall(gate.Call, gate.Device, _self, action, timeout));
     }
@@ -182,6 +202,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 access = gate.Access;
         // A resource behind a device that has yet to answer would be reported as running, beside its successor.
         if (_gates.Exists(static gate => gate.Access == StorageAccess.Asked)) access = StorageAccess.Asked;
+        if (access == StorageAccess.Open && _gates.Exists(static gate => gate.IsAwaited)) access = StorageAccess.Asked;
         FencingDevice[] cutBy = access == StorageAccess.Cut
             ? [.. from gate in _gates where gate.Access == StorageAccess.Cut select gate.Device]
             : [];
@@ -197,6 +218,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         public FencingDevice Device { get; } = device;
 
         public StorageAccess Access { get; set; } = StorageAccess.Asked;
+
+        /// <summary>It has answered since this incarnation was first in a view with quorum.</summary>
+        public bool IsCurrent { get; set; }
+
+        public bool IsAwaited => Access == StorageAccess.Asked || (Access == StorageAccess.Open && !IsCurrent);
 
         public long Call { get; set; }
 
