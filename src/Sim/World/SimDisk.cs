@@ -33,6 +33,9 @@ internal sealed class SimDisk : IDisk, IWorldPart
     private SpanDistribution _drain;
     private bool _misdirects;
     private int _attempt;
+
+    // As in the real store, one slow sync covers all writes that waited for it. Else a backlog would grow for ever.
+    private (int Attempt, int Left) _batch;
     private int _cacheLife;
     private bool _busy;
 
@@ -231,7 +234,10 @@ internal sealed class SimDisk : IDisk, IWorldPart
     {
         if (_busy || IsStalled || _pending.Count == 0) return;
         _busy = true;
-        _world.Simulation.Schedule(_dice.Draw(Latency), new Occurrence(this, Synced, _attempt));
+        var isCovered = _batch.Attempt == _attempt && _batch.Left > 0;
+        var left = isCovered ? _batch.Left : _how == DiskFaultKind.Slow ? _pending.Count : 1;
+        _batch = (_attempt, left - 1);
+        _world.Simulation.Schedule(isCovered ? 0 : _dice.Draw(Latency), new Occurrence(this, Synced, _attempt));
     }
 
     private readonly record struct Pending(long Sequence, StoreChange Change);

@@ -241,6 +241,7 @@ internal sealed class LogLeader
 
         Invariant.That(entries.Count > 0 || follower.Next > _log.Last.Position); // Else it would never catch up.
         (follower.IsBusy, follower.Told, follower.Asked, follower.GivenAt) = (true, Agreed, _round, _now);
+        follower.HasUsedBudget = bytes >= follower.Budget;
         var previous = _log.PointAt(follower.Next - 1);
         effects.Send(node, new EntriesGiven(_view.Id, previous, entries, Agreed, _round));
     }
@@ -248,6 +249,9 @@ internal sealed class LogLeader
     /// <summary>What the leader knows of a member that follows it.</summary>
     private sealed class Follower
     {
+        // How long it took to answer the last message of the least size.
+        private TimeSpan _latency;
+
         /// <summary>The first position that it lacks.</summary>
         public ulong Next { get; set; }
 
@@ -266,6 +270,8 @@ internal sealed class LogLeader
         /// <summary>About how many bytes it is given at once.</summary>
         public int Budget { get; private set; } = EntriesGiven.LeastLength;
 
+        public bool HasUsedBudget { get; set; }
+
         /// <summary>The position that it was told to be agreed on.</summary>
         public ulong Told { get; set; }
 
@@ -273,13 +279,14 @@ internal sealed class LogLeader
         public ulong Asked { get; set; }
 
         /// <summary>
-        /// Gives it more at once while it answers quickly. On a narrow link a large message would hold up the
-        /// heartbeats behind it, and the node would be taken for lost.
+        /// Messages grow while their size adds little delay. On a narrow link a large one would hold up the heartbeats
+        /// behind it. A slow disk or a long link delays all sizes alike, and small messages would never catch up.
         /// </summary>
         public void Answered(Instant now)
         {
             IsBusy = false;
-            Budget = now - GivenAt > Quick
+            if (Budget == EntriesGiven.LeastLength) _latency = now - GivenAt;
+            Budget = now - GivenAt > (HasUsedBudget ? _latency + Quick : Quick)
                 ? EntriesGiven.LeastLength
                 : Math.Min(2 * Budget, EntriesGiven.Length);
             Invariant.That(Budget >= EntriesGiven.LeastLength);
