@@ -40,6 +40,12 @@ internal sealed class HeldAttributes
         _holds.Remove(due.Name);
     }
 
+    /// <summary>The last coordinator may have acted on these changes, so a new view must know them.</summary>
+    public void ReleaseAll(Func<AttributeName, string?> valueOf, Effects effects)
+    {
+        foreach (var (name, hold) in _holds.ToArray()) OnDue(new(name, hold.LastChange), valueOf, effects);
+    }
+
     private sealed record Hold(Instant Since, TimeSpan Calm, List<AttributeName> Names)
     {
         public long LastChange { get; set; }

@@ -90,6 +90,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             case QuorumDecided decided:
                 (_isQuorate, _isCoordinator) = (decided.Quorate, decided.View.Coordinator == self);
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
+                _held?.ReleaseAll(Find, effects);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
                 break;
             case StateCurrent current:
