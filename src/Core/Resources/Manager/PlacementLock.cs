@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
 
@@ -29,8 +30,24 @@ public sealed record PlacementLock(int Group, NodeId? Node)
             return held is { Node: null } ? null : new PlacementLock(group.Index, null);
         var running = situation.Table.RunningOn(group.Members[0].Index);
         return properties.ShutdownLock && held is null && running.Count == 1 && situation.Leaving.Contains(running)
-            ? new PlacementLock(group.Index, running.Lowest)
-            : null;
+            && !FollowsPrimary(group, situation.Configuration)
+                ? new PlacementLock(group.Index, running.Lowest)
+                : null;
+    }
+
+    /// <summary>The promoted role moves on. A lock would leave it without the group, and later pull it back.</summary>
+    private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
+    {
+        List<int> chain = [group.Index];
+        for (var i = 0; i < chain.Count; i++)
+            foreach (var each in cluster.Colocations)
+            {
+                if (each.Score < Score.Infinity || !cluster.Groups[chain[i]].Has(each.Dependent)) continue;
+                if (each.PrimaryRole == Role.Promoted) return true;
+                if (cluster.FindGroupWith(each.Primary) is >= 0 and var next && !chain.Contains(next)) chain.Add(next);
+            }
+
+        return false;
     }
 
     /// <summary>
