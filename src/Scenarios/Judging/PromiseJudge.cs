@@ -27,6 +27,9 @@ public sealed class PromiseJudge
     private NodeSet _booted;
     private TimeSpan _bootTook;
 
+    // When each checker last missed nothing. A degraded node can cause a new failover long after the last fault.
+    private readonly Dictionary<IChecker, TimeSpan> _completeAt = [];
+
     /// <param name="tell">Is told of every offence, in a sentence.</param>
     public PromiseJudge(ITruth truth, Testbed testbed, Expectations expect, Action<string> tell)
     {
@@ -78,12 +81,19 @@ public sealed class PromiseJudge
             return false;
         }
 
-        var (isComplete, waited) = (true, sinceLastFault - _bootTook - _truth.Cluster.Properties.FencingTimeout);
+        var isComplete = true;
         _exemptions.IsProvisional = true;
         foreach (var (promise, checker, isOn) in _checkers)
         {
-            if (checker.Missing() is null) continue;
+            if (checker.Missing() is null)
+            {
+                _completeAt[checker] = sinceLastFault;
+                continue;
+            }
+
             isComplete = false;
+            var from = _completeAt.TryGetValue(checker, out var at) && at > _bootTook ? at : _bootTook;
+            var waited = sinceLastFault - from - _truth.Cluster.Properties.FencingTimeout;
             if (isOn && waited > ConvergenceBound && checker.Overdue(waited) is { } missing) Record(promise, missing);
         }
 

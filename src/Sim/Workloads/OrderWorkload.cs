@@ -8,9 +8,15 @@ namespace Ocf.Sim;
 /// <summary>
 /// Programs on the nodes that move, restart or clean up a resource. MODEL: each gives its order on some node, and again
 /// on others until it hears that it is done. Then it may give the order once more, as if that answer had been lost.
+/// Once the cluster may have forgotten the key, a client makes one last attempt, marked as the .NET client marks it.
 /// </summary>
 internal sealed class OrderWorkload(World world, Workload workload) : SimWorkload(world, workload)
 {
+    /// <summary>Half of the keys that the cluster keeps. Commands that began earlier need room too.</summary>
+    private const int SurelyKept = 50;
+
+    private const int RetryLevel = 3;
+
     private readonly string _resource = workload.Via;
     private long _last;
 
@@ -28,6 +34,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
 
     private sealed class Program(OrderWorkload workload, OrderGiven order, Dice dice) : IWorkingProgram
     {
+        private readonly long _number = workload._last;
         private long _left = dice.Between(1, 3);
         private SimNode? _node;
         private ClientCall _call;
@@ -36,14 +43,17 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
         public void GoOn()
         {
             _node = workload.World.Nodes.DrawRunning(dice);
-            if (_node is null)
+            var isLate = workload._last - _number > SurelyKept;
+            if (isLate) _left = 0;
+            if (_node is null
+                || (isLate && workload.World.Truth.Beliefs.ViewOf(_node.Id) is not { Level: >= RetryLevel }))
             {
                 End();
                 return;
             }
 
             _call = _node.Programs.Connect(this);
-            _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call });
+            _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call, IsRetry = isLate });
         }
 
         public void Told(ClientAnswer answer, bool isLast)

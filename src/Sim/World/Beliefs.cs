@@ -41,6 +41,11 @@ internal sealed class Beliefs(World world)
 
         switch (raised)
         {
+            case LeftCluster:
+                // Its goodbye counts, also if it is killed before it has repeated that.
+                _departedIn[node.Index] = world.Nodes[node.Index].Life;
+                world.Truth.Changed |= Aspect.Views;
+                break;
             case NodeDeparted departed:
                 _departedIn[departed.Node.Index] = world.Nodes[departed.Node.Index].Life;
                 world.Truth.Changed |= Aspect.Views;
