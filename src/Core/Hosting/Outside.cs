@@ -140,6 +140,12 @@ public sealed record AgentCall(long Id, Resource Definition, AgentAction Action,
     /// </summary>
     public ulong Token { get; init; }
 
+    /// <summary>
+    /// Of a reload for changed parameters: the definition with which the instance runs. Unless the agent declares all
+    /// that differ as reloadable, it is not run, and the answer is exit code 3.
+    /// </summary>
+    public Resource? Former { get; init; }
+
     /// <summary>Of a monitor: how thorough it is (<c>OCF_CHECK_LEVEL</c>).</summary>
     public int Depth { get; init; }
 

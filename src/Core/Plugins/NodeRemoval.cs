@@ -10,7 +10,7 @@ namespace Ocf.Plugins;
 /// <summary>
 /// When a node may take up a configuration that lacks other nodes (paper 4.7). A removed node cannot be fenced any
 /// more, and no recovery waits for it. So it must be off, also if it has joined again since the operator looked
-/// (a-node-that-joins-again-holds-up-its-removal). The resources that it lacks are stopped first, too.
+/// (a-node-that-joins-again-holds-up-its-removal).
 /// </summary>
 /// <remarks>
 /// A quorum by the new nodes shares a member with the last quorum that had the removed node. That member knew the node
@@ -20,7 +20,6 @@ namespace Ocf.Plugins;
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
     private NodeSet _dismissed;
-    private bool _hasAnnounced;
 
     private View? View => stack.Context.IsRemote ? stack.Of<RemoteAttachment>().View : stack.Of<IMembership>().View;
 
@@ -32,17 +31,7 @@ public sealed class NodeRemoval(Stack stack, Action<Event> tell)
         var dismissed = removed.IsEmpty || AreOff(removed) || AreForgotten(removed, runs) ? removed : NodeSet.Empty;
         // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
         if (dismissed != _dismissed && !stack.Context.IsRemote) tell(new NodesDismissed(_dismissed = dismissed));
-        if (!TryStopDeleted(next)) return false;
         return removed.IsEmpty || (dismissed == removed && !HasMemberAmong(removed));
-    }
-
-    private bool TryStopDeleted(ClusterConfiguration next)
-    {
-        if (stack.Of<IInstantiation>() is not Executor { Deletions: var deletions }) return true;
-        var deleted = deletions.MissingIn(next);
-        if (deleted.Length > 0 || _hasAnnounced) tell(new DeletionAnnounced(deleted));
-        _hasAnnounced = deleted.Length > 0;
-        return deletions.AreStopped;
     }
 
     private bool HasMemberAmong(NodeSet nodes) => View?.Nodes.Overlaps(nodes) == true;

@@ -9,51 +9,32 @@ namespace Ocf.Resources;
 /// </summary>
 internal sealed class AgentCalls(LocalResources resources)
 {
-    private int _nextProbe;
+    private readonly Queue<LocalResource> _toProbe = new();
     private long _calls;
     private long _lastId;
 
-    /// <summary>Finds out, a few at a time, what runs here from an earlier life of this node's process.</summary>
-    public void ProbeNext(Effects effects)
-    {
-        while (_nextProbe < resources.Count && resources[_nextProbe] is not { State: ResourceState.Unknown, CallId: 0 })
-            _nextProbe++;
-        if (_nextProbe < resources.Count) Probe(resources[_nextProbe++], effects);
-    }
+    /// <summary>Reloads under way.</summary>
+    public int Reloading { get; private set; }
 
-    /// <summary>The resources have other indexes now, and those that are new or doubted are probed.</summary>
-    public void OnRearranged(Effects effects)
+    private int Stride => Math.Max(1, resources.Count);
+
+    /// <summary>The resources have other indexes now, and no id of a call may be used twice.</summary>
+    public void OnRearranged() => _calls = _lastId / Stride;
+
+    /// <summary>Probes, a few at a time, all resources whose state is unknown.</summary>
+    public void ProbeUnknown(Effects effects)
     {
-        (_nextProbe, _calls) = (0, _lastId / Math.Max(1, resources.Count));
+        _toProbe.Clear();
         var probes = 0;
-        for (var i = 0; i < resources.Count; i++)
-        {
-            TakeDefinition(resources[i], effects);
-            if (resources[i] is { State: ResourceState.Unknown, CallId: not 0 }) probes++;
-        }
-
+        foreach (var resource in resources.All)
+            if (resource is { State: ResourceState.Unknown, CallId: 0 }) _toProbe.Enqueue(resource);
+            else if (resource.State == ResourceState.Unknown) probes++;
         for (; probes < Executor.ProbesAtOnce; probes++) ProbeNext(effects);
-        Invariant.That(resources.Count == 0 || (_calls + 1) * resources.Count > _lastId); // No id is used twice.
-    }
-
-    /// <summary>Does what a new definition asks for, unless the agent is busy. True if a probe is due.</summary>
-    public bool TakeDefinition(LocalResource resource, Effects effects)
-    {
-        resource.TakeOtherWatch(effects);
-        if (resource is not { IsDoubted: true, CallId: 0 }) return false;
-        Invariant.That(!resource.State.IsChanging());
-        resource.IsDoubted = false;
-        // What may come from another node is probed when the coordinator knows that nothing can come any more.
-        var isDue = resource.State != ResourceState.Expected
-            && resource is not { IsUnprobed: true, State: ResourceState.Stopped };
-        if (isDue && resource.State != ResourceState.Unknown) resources.Enter(resource, ResourceState.Unknown, effects);
-        else resources.Report(resource, effects);
-        return isDue;
     }
 
     public void Probe(LocalResource resource, Effects effects)
     {
-        Invariant.That(resource.State == ResourceState.Unknown);
+        Invariant.That(resource.State is ResourceState.Unknown or ResourceState.StopFailed);
         Call(resource, AgentAction.Monitor, TimeSpan.Zero, resource.Definition.MonitorTimeout, effects);
     }
 
@@ -72,10 +53,11 @@ internal sealed class AgentCalls(LocalResources resources)
         Probe(resource, effects);
     }
 
-    /// <param name="how">By a start, or by taking over what comes alive from another node.</param>
-    public void BeginStart(
-        LocalResource resource, Effects effects, AgentAction how = AgentAction.Start, PeerNews? news = null)
+    /// <param name="order">To start it, or to take over what comes alive from another node.</param>
+    public void BeginStart(LocalResource resource, RunAction order, Effects effects)
     {
+        var (how, news) = (order.Action, order.News);
+        resource.Obey(order);
         resources.Enter(resource, ResourceState.Starting, effects);
         var (start, migrate) = (resource.Definition.StartTimeout, resource.Definition.MigrateTimeout);
         Call(resource, how, TimeSpan.Zero, how == AgentAction.Start ? start : migrate, effects, news);
@@ -86,19 +68,26 @@ internal sealed class AgentCalls(LocalResources resources)
     /// Begins to stop, promote or demote what runs. A call that changes no state ends first; what it finds no longer
     /// matters.
     /// </summary>
-    public void Change(LocalResource resource, ResourceState change, Effects effects, PeerNews? news = null)
+    public void Change(LocalResource resource, ResourceState change, Effects effects, RunAction? order = null)
     {
-        resource.NewsOfChange = news;
+        resource.Obey(order);
         resources.Enter(resource, change, effects);
         Invariant.That(resource.CallId == 0 || !resource.CallAction.ChangesState());
         if (resource.CallId == 0) CallChange(resource, effects);
         Invariant.That(resource.CallId != 0);
     }
 
+    /// <summary>Demotes what is promoted, and stops what else may be stopped.</summary>
+    public void StepDown(LocalResource resource, Effects effects)
+    {
+        if (resource.State == ResourceState.Promoted) Change(resource, ResourceState.Demoting, effects);
+        else if (LocalResources.MayStop(resource)) Change(resource, ResourceState.Stopping, effects);
+    }
+
     public void OnReply(LocalResource resource, AgentReply reply, Effects effects)
     {
-        Invariant.That(resource.CallId == reply.Id);
-        resource.CallId = 0;
+        resource.EndCall(reply);
+        if (resource.CallAction == AgentAction.Reload) OnReloadEnded(resource, effects);
         switch (resource.CallAction)
         {
             case AgentAction.Start:
@@ -112,6 +101,10 @@ internal sealed class AgentCalls(LocalResources resources)
                 break;
             case AgentAction.Monitor when resource.State == ResourceState.Stopped:
                 OnStoppedChecked(resource, reply, effects);
+                break;
+            case AgentAction.Monitor when resource.State == ResourceState.StopFailed:
+                if (AgentVerdict.IsAbsent(reply)) LookAgain(resource, effects);
+                else effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
                 break;
             case AgentAction.Promote or AgentAction.Demote:
                 OnRoleChanged(resource, reply, effects);
@@ -143,8 +136,7 @@ internal sealed class AgentCalls(LocalResources resources)
     /// </summary>
     public void OnHeld(LocalResource resource, AgentCall call, Effects effects)
     {
-        Invariant.That(resource.CallId == call.Id);
-        resource.CallId = 0;
+        resource.CancelCall(call);
         var before = call.Action switch
         {
             AgentAction.Start => ResourceState.Stopped,
@@ -160,6 +152,23 @@ internal sealed class AgentCalls(LocalResources resources)
             Probe(resource, effects);
     }
 
+    private void ProbeNext(Effects effects)
+    {
+        while (_toProbe.TryDequeue(out var next))
+        {
+            if (next is not { State: ResourceState.Unknown, CallId: 0, IsGone: false }) continue;
+            Probe(next, effects);
+            return;
+        }
+    }
+
+    private void OnReloadEnded(LocalResource resource, Effects effects)
+    {
+        Reloading--;
+        resources.Report(resource, effects);
+        resources.Store(resource, effects);
+    }
+
     private void OnStartEnded(LocalResource resource, AgentReply reply, Effects effects)
     {
         Invariant.That(resource.State == ResourceState.Starting);
@@ -167,7 +176,6 @@ internal sealed class AgentCalls(LocalResources resources)
         if (hasStarted || resource.Definition.OnFail.Start == OnFail.Ignore)
         {
             if (!hasStarted) resource.Blame(AgentAction.Start, reply, ResourceBan.None);
-            else if (resource.FailCount == 0) resource.Reason = "";
             resources.Enter(resource, ResourceState.Started, effects);
             return;
         }
@@ -175,7 +183,7 @@ internal sealed class AgentCalls(LocalResources resources)
         if (reply.Outcome == AgentOutcome.CouldNotRun)
         {
             // Nothing was started, so there is nothing to stop; this node cannot run it for now.
-            LocalResources.CountFailure(resource, AgentAction.Start, reply, ResourceBan.Here, effects);
+            resource.Fail(reply, ResourceBan.Here, effects);
             resources.Enter(resource, ResourceState.Stopped, effects);
             return;
         }
@@ -183,7 +191,7 @@ internal sealed class AgentCalls(LocalResources resources)
         // A failed start may have left half of the resource running, so it is stopped before anything else.
         var ban = AgentVerdict.BanFor(reply);
         if (ban == ResourceBan.None && resources.Configuration.Properties.StartFailureIsFatal) ban = ResourceBan.Here;
-        LocalResources.CountFailure(resource, AgentAction.Start, reply, ban, effects);
+        resource.Fail(reply, ban, effects);
         resources.Enter(resource, ResourceState.Failed, effects);
     }
 
@@ -197,13 +205,12 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(isPromotion || resource.State == ResourceState.Demoting);
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
-            if (!isPromotion) resource.Settle(OnFail.Demote);
             resources.Enter(resource, isPromotion ? ResourceState.Promoted : ResourceState.Started, effects);
             return;
         }
 
         var ban = isPromotion ? ResourceBan.Here : AgentVerdict.BanFor(reply);
-        LocalResources.CountFailure(resource, resource.CallAction, reply, ban, effects);
+        resource.Fail(reply, ban, effects);
         resources.Enter(resource, ResourceState.Failed, effects);
     }
 
@@ -212,14 +219,11 @@ internal sealed class AgentCalls(LocalResources resources)
         Invariant.That(resource.State == ResourceState.Stopping);
         if (AgentVerdict.Exited(reply, AgentVerdict.Success))
         {
-            // The others could not do without this node, or it would have been cut off.
-            resource.Settle(OnFail.Fence);
-            resource.Settle(OnFail.Restart);
             resources.Enter(resource, ResourceState.Stopped, effects);
             return;
         }
 
-        LocalResources.CountFailure(resource, AgentAction.Stop, reply, AgentVerdict.BanFor(reply), effects);
+        resource.Fail(reply, AgentVerdict.BanFor(reply), effects);
         resources.Enter(resource, ResourceState.StopFailed, effects);
         effects.After(Executor.TryAgainPause, new StopAgainDue(resource.Number, resource.Generation));
     }
@@ -284,14 +288,10 @@ internal sealed class AgentCalls(LocalResources resources)
     {
         Invariant.That(resource.CallId == 0);
         // The index is part of the id, so that a reply finds its resource without a table.
-        resource.BeginCall(_lastId = ++_calls * resources.Count + resource.Definition.Index, action);
-        var call = new AgentCall(resource.CallId, resource.Definition, action, interval, timeout)
-        {
-            Token = resource.Token,
-            Depth = depth,
-            News = news,
-            Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? resource.Peer : null,
-        };
+        _lastId = ++_calls * Stride + resource.Definition.Index % Stride;
+        var call = resource.BeginCall(_lastId, action, interval, timeout);
+        if (depth != 0 || news is not null) call = call with { Depth = depth, News = news };
+        if (action == AgentAction.Reload) Reloading++;
         effects.Ask(call, action.MayActivate() ? resources.Configuration.Timing.Token : TimeSpan.Zero);
     }
 }

@@ -20,6 +20,8 @@ public static class AgentVerdict
     public const int Degraded = 190;
     public const int DegradedPromoted = 191;
 
+    internal const int Unimplemented = 3;
+
     public static bool Exited(AgentReply reply, int code) =>
         reply.Outcome == AgentOutcome.Exited && reply.ExitCode == code;
 
@@ -30,6 +32,10 @@ public static class AgentVerdict
     /// <summary>A probe that found nothing of the resource.</summary>
     public static bool IsAbsent(AgentReply reply) =>
         reply is { Outcome: AgentOutcome.Exited, ExitCode: NotRunning or NotInstalled };
+
+    /// <summary>The agent has done nothing, because it cannot work with these parameters or as this user.</summary>
+    internal static bool RejectsDefinition(AgentReply reply) =>
+        reply.Outcome == AgentOutcome.CouldNotRun || Exited(reply, InvalidHere) || Exited(reply, NotConfigured);
 
     /// <summary>After that action the resource runs on this node.</summary>
     public static bool LeavesRunning(AgentAction action, AgentReply reply) => action == AgentAction.Monitor

@@ -27,20 +27,21 @@ public sealed class Executor : IInstantiation, IDescribed
         [
             RunAction.Wire, ForgetFailures.Wire, NodeReportWanted.Wire, RestartWanted.Wire, ReloadWanted.Wire,
             ReportHealth.Wire, HealthNoted.Wire, TraceResource.Wire, ResourceTraced.Wire, RevokeActions.Wire,
+            StopOrphan.Wire,
         ],
-        Records = [ExpectedRecord.Wire],
+        Records = [ExpectedRecord.Wire, DefinitionRecord.Wire, DefinitionBootRecord.Wire],
         Hears =
         [
             typeof(QuorumDecided), typeof(NodeLeaving), typeof(RestartAnnounced), typeof(LeaseChanged),
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
-            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted), typeof(DeletionAnnounced),
+            typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted),
         ],
         Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered)],
         Tells = [typeof(FailureNoticed)],
         Commands =
         [
             typeof(ReportHealth), typeof(TraceResource), typeof(ResourceProcessEnded), typeof(CallEnded),
-            typeof(RestartAnnounced), typeof(DeletionAnnounced),
+            typeof(RestartAnnounced),
         ],
     };
 
@@ -55,7 +56,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly PeerNotices _notices;
     private readonly OrderIntake _orders;
     private readonly ResourceWatch _watch;
-    private readonly Reloads _reloads;
+    private readonly Reconciler _reconciler;
     private readonly StandAlone _alone;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
@@ -63,14 +64,11 @@ public sealed class Executor : IInstantiation, IDescribed
         _resources = new LocalResources(configuration, self);
         _calls = new AgentCalls(_resources);
         _notices = new PeerNotices(_resources, _calls);
-        _reloads = new Reloads(_resources, _calls);
+        _reconciler = new Reconciler(_resources, _calls);
         _alone = new StandAlone(_resources, _calls);
         _orders = new OrderIntake(_resources, _calls, _notices, _alone);
         _watch = new ResourceWatch(_resources, _calls, _alone);
-        Deletions = new Deletions(_resources, _calls);
     }
-
-    internal Deletions Deletions { get; }
 
     public ResourceState StateOf(int resource) => _resources[resource].State;
 
@@ -85,12 +83,12 @@ public sealed class Executor : IInstantiation, IDescribed
     public void Describe(StateText state)
     {
         state.Add("stops everything", _alone.StopsEverything);
-        for (var i = 0; i < _resources.Count; i++)
+        foreach (var resource in _resources.All)
         {
-            var resource = _resources[i];
+            var kind = resource.IsOrphan ? ", orphan" : resource.IsOutdated ? ", outdated" : "";
             var call = resource.CallId == 0 ? "" : $", {resource.CallAction} under way";
             var failures = resource.FailCount == 0 ? "" : $", failed {resource.FailCount} times: {resource.Reason}";
-            state.Add(resource.Definition.Id, $"{resource.State}{call}{failures}");
+            state.Add(resource.Definition.Id, $"{resource.State}{kind}{call}{failures}");
         }
     }
 
@@ -105,6 +103,7 @@ public sealed class Executor : IInstantiation, IDescribed
             case QuorumDecided decided:
                 _resources.Take(decided.WithRemotes(), effects);
                 _alone.OnQuorumDecided(effects);
+                _reconciler.ReloadOutdated(effects);
                 break;
             case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:
                 OnReply(input.Now, resource, reply, effects);
@@ -114,9 +113,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case HeldTooLong { Held: AgentCall call } when _resources.Awaiting(call.Id) is { } resource:
                 _calls.OnHeld(resource, call, effects);
-                _reloads.OnAgentFree(resource, effects);
-                if (_calls.TakeDefinition(resource, effects)) _calls.Probe(resource, effects);
-                _watch.GoOn(resource, effects);
+                OnAgentFree(resource, effects);
                 break;
             case NodeLeaving leaving:
                 _alone.OnNodeLeaving(leaving, effects);
@@ -137,9 +134,6 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case RestartAnnounced:
                 _alone.OnRestartAnnounced(effects);
-                break;
-            case DeletionAnnounced announced:
-                Deletions.OnAnnounced(announced, effects);
                 break;
             case Reconfigured changed:
                 OnReconfigured(changed.Next, effects);
@@ -176,7 +170,10 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnRestartWanted(wanted, effects);
                 break;
             case ReloadWanted wanted when _resources.TryTake(input.From, wanted):
-                if (_resources.Find(wanted.Resource) is { } changed) _reloads.Take(changed, effects);
+                if (_resources.Find(wanted.Resource) is { } changed) _reconciler.OnReloadWanted(changed, effects);
+                break;
+            case StopOrphan order when _resources.IsFromCoordinator(input.From, order.View):
+                _reconciler.OnStopOrphan(order, effects);
                 break;
         }
     }
@@ -206,43 +203,41 @@ public sealed class Executor : IInstantiation, IDescribed
     private void OnStarted(Started started, Effects effects)
     {
         Invariant.That(_resources.View is null);
-        if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is { } expected) _resources.Restore(expected);
-        else _resources.Forget();
-        for (var i = 0; i < ProbesAtOnce; i++) _calls.ProbeNext(effects);
+        _resources.Restore(started);
+        _calls.ProbeUnknown(effects);
         effects.After(_alone.Patience, new AloneTooLong());
     }
 
     /// <summary>No agent that is at work is disturbed. Reports resume with the manager's CareChanged.</summary>
     private void OnReconfigured(ClusterConfiguration next, Effects effects)
     {
-        _resources.Take(next);
+        _resources.Take(next, effects);
         Invariant.That(_resources.Count == next.Resources.Count);
         _watch.ForgetDeleted(effects);
-        for (var i = 0; i < _resources.Count; i++)
-        {
-            // Its failure-timeout has changed.
-            if (_resources[i] is not { FailCount: > 0 } failed || failed.Failure == failed.KeptFailure) continue;
-            LocalResources.ArmExpiry(failed, effects);
-            _resources.Report(failed, effects);
-        }
-
-        _calls.OnRearranged(effects);
+        _reconciler.OnReconfigured(effects);
         for (var i = 0; i < _resources.Count; i++) _watch.GoOn(_resources[i], effects);
         _alone.OnCallEnded(effects);
     }
 
     private void OnReply(Instant now, LocalResource resource, AgentReply reply, Effects effects)
     {
+        var wasReload = resource.CallAction == AgentAction.Reload;
         _watch.Trace(now, resource, reply, effects);
         _calls.OnReply(resource, reply, effects);
+        OnAgentFree(resource, effects);
+        if (wasReload) _reconciler.ReloadOutdated(effects);
+        Invariant.That(resource.CallId != reply.Id);
+    }
+
+    /// <summary>Each of these may begin the next call, so the most urgent comes first.</summary>
+    private void OnAgentFree(LocalResource resource, Effects effects)
+    {
         _alone.OnCallEnded(effects);
-        // It judges the answer, so it comes before what begins the next call.
-        _reloads.OnCallEnded(resource, reply, effects);
-        if (_calls.TakeDefinition(resource, effects)) _calls.Probe(resource, effects);
-        _notices.OnCallEnded(resource, effects);
+        _reconciler.GoOn(resource, effects);
+        if (resource.IsOrphan) _alone.OnCallEnded(effects);
+        _notices.GoOn(resource, effects);
         _orders.OnCallEnded(resource, effects);
         _watch.GoOn(resource, effects);
-        Invariant.That(resource.CallId != reply.Id);
     }
 
     /// <summary>
@@ -250,27 +245,30 @@ public sealed class Executor : IInstantiation, IDescribed
     /// </summary>
     private void OnCareChanged(CareChanged care, Effects effects)
     {
-        var wasUnderMaintenance = _resources.Care.IsUnderMaintenance;
-        _resources.Care = care;
-        Invariant.That(care.IsManaged.Count == _resources.Configuration.Groups.Count);
-        if (!wasUnderMaintenance || care.IsUnderMaintenance) return;
-        for (var i = 0; i < _resources.Count; i++)
-            if (_resources[i] is { CallId: 0, State: not (ResourceState.Unknown or ResourceState.Expected) } resource)
+        var last = _resources.Care;
+        _resources.Take(care, effects);
+        if (last.IsUnderMaintenance == care.IsUnderMaintenance && last.IsManaged.SequenceEqual(care.IsManaged)) return;
+        var hasEnded = last.IsUnderMaintenance && !care.IsUnderMaintenance;
+        foreach (var resource in _resources.All)
+            if (hasEnded && resource is { CallId: 0, State: not (ResourceState.Unknown or ResourceState.Expected) })
                 _calls.LookAgain(resource, effects);
+            else if (resource.IsOutdated) _resources.Report(resource, effects);
+        _reconciler.ReloadOutdated(effects);
     }
 
     /// <summary>The coordinator sees to it, since others may depend on the resource.</summary>
     private void OnRestartWanted(RestartWanted wanted, Effects effects)
     {
         if (_resources.Find(wanted.Resource) is not { } resource) return;
-        if (resource is { Demands: OnFail.Ignore } && resource.State.IsRunning()) resource.Demands = OnFail.Restart;
+        resource.RequestRestart();
         _resources.Report(resource, effects);
     }
 
     private void OnForgetFailures(ForgetFailures forget, Effects effects)
     {
         if (_resources.Find(forget.Resource) is not { } resource) return;
-        resource.Forgive();
+        resource.CleanUp();
+        if (resource.IsGone) _reconciler.GoOn(resource, effects);
         _watch.ForgetEvidence(resource);
         var isDown = resource.State is ResourceState.Stopped or ResourceState.Failed or ResourceState.StopFailed;
         if (resource.CallId == 0 && (isDown || (forget.LooksAlways && resource.State.IsRunning())))

@@ -75,17 +75,29 @@ public sealed partial record ResourceReport(
 /// The hash of the configuration of the sender. A report counts only where the vital settings are the same, because
 /// nodes take up a change at different moments. Zero at protocol level 1, where nodes that differ share no view.
 /// </param>
+/// <param name="Orphans">How many orphans the sender has reported just before.</param>
 [Wire(7, 7)]
 public sealed partial record NodeReport(
     ViewId View,
     [Max(NodeReport.MaxResources)] int First,
     [Max(NodeReport.MaxStatuses)] IReadOnlyList<NamedStatus> Statuses,
-    [Since(2)] ulong Settings = 0) : Message
+    [Since(2)] ulong Settings = 0,
+    [Since(DefinitionRecord.Level), Max(int.MaxValue)] int Orphans = 0) : Message
 {
     /// <summary>As many as fit a datagram, however long their reasons are.</summary>
     public const int MaxStatuses = 120;
 
     public const int MaxResources = 1 << 20;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public NodeReport(ViewId View, int First, IReadOnlyList<NamedStatus> Statuses, ulong Settings)
+        : this(View, First, Statuses, Settings, 0)
+    {
+    }
+
+    public void Deconstruct(
+        out ViewId View, out int First, out IReadOnlyList<NamedStatus> Statuses, out ulong Settings) =>
+        (View, First, Statuses, Settings, _) = this;
 
     public override Channel Channel => Channel.Reliable;
 }

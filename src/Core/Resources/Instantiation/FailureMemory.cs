@@ -9,7 +9,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Keeps in the replicated state what has failed on this node (paper 4.4.2), for its next life: a restart of the
 /// process makes no broken node fit. A boot of the machine may, so what failed is forgotten then, as is every attribute
-/// of that kind.
+/// of that kind. Failures count only for the definition that has failed.
 /// </summary>
 /// <remarks>
 /// It is no part of the executor, which would have to wait for the disk before it stops what has failed.
@@ -58,12 +58,19 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         Invariant.That(!isClean || changed.Demands == OnFail.Ignore);
         Invariant.That(changed.FailCount >= 0 && !_boot.Contains(' ')); // Else it could not be read back.
         if (isClean && !_kept.Remove(changed.Resource)) return;
-        if (!isClean) _kept.Add(changed.Resource);
-        var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);
-        var why = $"{FailedAction.WordOf(changed.Failed)} {changed.Reason}";
         effects.Raise(new ComponentCommand(StateCommand.Of(isClean
             ? new StateAction(StateActionKind.Remove, key)
-            : new StateAction(StateActionKind.Set, key, $"{_boot} {count} {changed.Ban} {changed.Demands} {why}"))));
+            : new StateAction(StateActionKind.Set, key, TextOf(changed)))));
+        if (!isClean) _kept.Add(changed.Resource);
+    }
+
+    /// <summary>The digest is part of the first word, which an earlier release ignores on other nodes.</summary>
+    private string TextOf(FailuresChanged changed)
+    {
+        var digest = configuration.Resources[configuration.FindResource(changed.Resource)].Digest();
+        var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);
+        var why = $"{FailedAction.WordOf(changed.Failed)} {changed.Reason}";
+        return $"{_boot}@{digest} {count} {changed.Ban} {changed.Demands} {why}";
     }
 
     /// <summary>
@@ -77,10 +84,12 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         foreach (var (name, value) in changed.Changes)
         {
             if (name.Owner != self || ResourceOf(name) is not { } id) continue;
-            if (Read(id, value, out var boot) is not { } failures) continue;
-            if (configuration.FindResource(id) < 0)
+            if (value is null) continue;
+            if (configuration.FindResource(id) is not (>= 0 and var index)
+                || Read(configuration.Resources[index], value, out var boot) is not { } failures)
             {
-                // It was deleted. Another one of that name has not failed yet.
+                // It was deleted or changed. What this incarnation has written since is newer.
+                if (_kept.Contains(id)) continue;
                 effects.Raise(new ComponentCommand(StateCommand.Of(new StateAction(StateActionKind.Remove, name.Key))));
                 continue;
             }
@@ -97,17 +106,17 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
             ? name.Name[Prefix.Length..]
             : null;
 
-    /// <summary>Null if nothing is kept, or something else stands there.</summary>
-    internal static FailuresRecalled? Read(string resource, string? value, out string boot)
+    /// <summary>Null if nothing is kept for this definition, or something else stands there.</summary>
+    internal static FailuresRecalled? Read(Resource resource, string? value, out string boot)
     {
-        Invariant.That(resource != "");
         boot = "";
         if (value?.Split(' ', 6) is not [var machine, var count, var ban, var demands, var failed, var reason])
             return null;
-        boot = machine;
+        boot = machine.Split('@')[0];
+        if (machine != boot && machine != $"{boot}@{resource.Digest()}") return null;
         return int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var failures)
             && Enum.TryParse<ResourceBan>(ban, out var where) && Enum.TryParse<OnFail>(demands, out var what)
-            ? new FailuresRecalled(resource, failures, where, what, reason, FailedAction.Read(failed))
+            ? new FailuresRecalled(resource.Id, failures, where, what, reason, FailedAction.Read(failed))
             : null;
     }
 }

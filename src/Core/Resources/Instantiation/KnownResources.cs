@@ -4,130 +4,200 @@ using Ocf.Kernel;
 namespace Ocf.Resources;
 
 /// <summary>
-/// The resources that this life of the node knows. A resource keeps its state, its alarms and its call under way when
-/// the configuration changes (paper 4.7), although its index may change. So alarms name it by a number of its own.
+/// The configured resources and the orphans of this node, and their stored definitions. A resource keeps its state,
+/// its timers and its call under way when the configuration changes (paper 4.7), although its index may change. So
+/// timers name it by a number of its own.
 /// </summary>
 internal abstract class KnownResources
 {
+    private readonly SortedDictionary<string, LocalResource> _orphans = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<int, LocalResource> _byNumber = [];
+    private readonly DefinitionStore _store = new();
     private LocalResource[] _all = [];
     private int[] _groupOf = [];
     private int _numbers;
 
-    // Null until the first change, because the number of each resource is its index until then.
-    private SortedDictionary<int, LocalResource>? _byNumber;
-
-    // Resources that were deleted while their agent was at work. Another one of that name must wait for that agent.
-    private List<LocalResource>? _deleted;
-
     protected KnownResources(ClusterConfiguration configuration, NodeId self)
     {
         (Configuration, Self) = (configuration, self);
-        var all = new LocalResource[configuration.Resources.Count];
-        foreach (var group in configuration.Groups)
-        {
-            var isUnprobed = configuration.UnprobedBy(group).Contains(self);
-            for (var i = 0; i < group.Members.Count; i++)
-                all[group.Members[i].Index] = Create(group.Members[i], isUnprobed);
-        }
-
-        Arrange(all);
-        Invariant.That(_numbers == Count);
+        Care = new CareChanged(
+            [.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
+        Arrange(configuration, (member, _, isUnprobed) => Create(member, isUnprobed));
     }
 
     public ClusterConfiguration Configuration { get; private set; }
 
+    /// <summary>What operators want to be left alone.</summary>
+    public CareChanged Care { get; private set; }
+
+    /// <summary>Without the orphans.</summary>
     public int Count => _all.Length;
 
-    protected NodeId Self { get; }
+    public IReadOnlyCollection<LocalResource> Orphans => _orphans.Values;
 
-    /// <summary>By their index in the present configuration.</summary>
-    protected LocalResource[] All => _all;
+    /// <summary>The orphans, and then the others by their index. A later change leaves the array as it is.</summary>
+    public LocalResource[] All => _orphans.Count == 0 ? _all : [.. _orphans.Values, .. _all];
+
+    protected NodeId Self { get; }
 
     public LocalResource this[int resource] => _all[resource];
 
     /// <summary>Null if this node's configuration has no such resource.</summary>
     public LocalResource? Find(string id) => Configuration.FindResource(id) is >= 0 and var index ? _all[index] : null;
 
-    /// <summary>Null if that resource has been deleted.</summary>
-    public LocalResource? Numbered(int number) =>
-        _byNumber is null ? _all[number] : _byNumber.GetValueOrDefault(number);
+    public LocalResource? FindOrphan(string id) => _orphans.GetValueOrDefault(id);
+
+    /// <summary>Null if that resource has been deleted, and is gone.</summary>
+    public LocalResource? Numbered(int number) => _byNumber.GetValueOrDefault(number);
 
     public ResourceGroup GroupOf(int resource) => Configuration.Groups[_groupOf[resource]];
 
-    /// <summary>The resource whose call has ended; null if that is of another life or a deleted resource.</summary>
+    /// <summary>Whether the cluster may start, stop and reload it here.</summary>
+    public bool IsManaged(LocalResource resource) => !Care.IsUnderMaintenance && StopsWhenDeleted(resource);
+
+    /// <summary>The resource whose call has ended; null if that is of another incarnation.</summary>
     public LocalResource? Awaiting(long call)
     {
         Invariant.That(call > 0);
-        if (Count > 0 && _all[call % Count] is var likely && likely.CallId == call) return likely;
-        return _byNumber is null ? null : FindCaller(call);
+        return Count > 0 && _all[call % Count] is var likely && likely.CallId == call ? likely : FindCaller(call);
     }
 
-    /// <summary>Takes another configuration. What is new is unknown, and what has changed is marked.</summary>
-    protected void Rearrange(ClusterConfiguration next)
+    /// <summary>Finds what an earlier incarnation may have left running, or was about to receive.</summary>
+    public void Restore(Started started)
     {
-        Invariant.That(next.AllNodes.Contains(Self));
-        var all = new LocalResource[next.Resources.Count];
-        foreach (var group in next.Groups)
+        foreach (var record in _store.Restore(started))
         {
-            var isUnprobed = next.UnprobedBy(group).Contains(Self);
-            foreach (var member in group.Members) all[member.Index] = Carry(member, group, isUnprobed);
+            var resource = Find(record.Resource);
+            if (resource is null && record.IsManaged && !Configuration.Properties.MaintenanceMode)
+            {
+                _orphans.Add(record.Resource, resource = Create(record.ToResource(), isUnprobed: false));
+                resource.Orphan(record.Dependencies, isReleased: false);
+            }
+
+            resource?.Restore(record);
         }
 
-        foreach (var resource in _all)
-            if (resource.CallId != 0 && next.FindResource(resource.Definition.Id) < 0)
-                (_deleted ??= []).Add(resource);
-        Configuration = next;
-        Arrange(all);
-        _byNumber = [];
-        foreach (var resource in all) _byNumber.Add(resource.Number, resource);
+        // Without a record the disk may be another one than that of the last incarnation.
+        if (started.Records.OfType<ExpectedRecord>().SingleOrDefault() is not { } expected)
+            foreach (var resource in _all)
+                resource.SuspectMigration();
+        else
+            foreach (var id in expected.Resources)
+                (Find(id) ?? FindOrphan(id))?.RestoreExpected();
     }
 
-    private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed)
+    public void Take(CareChanged care, Effects effects)
     {
-        Invariant.That(group.Has(next.Id));
+        Invariant.That(care.IsManaged.Count == Configuration.Groups.Count);
+        (var last, Care) = (Care, care);
+        if (!care.IsManaged.SequenceEqual(last.IsManaged)) StoreAll(effects);
+    }
+
+    /// <summary>The host holds every later call of an agent until the definition is durable.</summary>
+    public void Store(LocalResource resource, Effects effects)
+    {
+        if (!_store.IsOpen) return;
+        if (IsToBeStored(resource)) _store.Write(RecordOf(resource), effects);
+        else _store.Delete(resource.Definition.Id, effects);
+    }
+
+    protected void OpenStore(Effects effects)
+    {
+        if (!_store.IsOpen) _store.Replace(All.Where(IsToBeStored).Select(RecordOf), effects);
+    }
+
+    protected void Remove(LocalResource orphan, Effects effects)
+    {
+        Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
+        _orphans.Remove(orphan.Definition.Id);
+        _byNumber.Remove(orphan.Number);
+        Store(orphan, effects);
+    }
+
+    /// <summary>
+    /// Applies another configuration: what is new is unknown, and what is deleted is an orphan. What operators want to
+    /// be left alone stays so until the manager has said it anew.
+    /// </summary>
+    protected void Rearrange(ClusterConfiguration next, Effects effects)
+    {
+        Invariant.That(next.AllNodes.Contains(Self));
+        foreach (var resource in _all.Where(each => next.FindResource(each.Definition.Id) < 0))
+        {
+            var isReleased = !StopsWhenDeleted(resource) || next.Properties.MaintenanceMode;
+            resource.Orphan(Dependencies.Of(resource.Definition, Configuration), isReleased);
+            _orphans.Add(resource.Definition.Id, resource);
+        }
+
+        Care = new CareChanged(
+            [.. next.Groups.Select(group => group.IsLookedAfter && group.Members.All(WasManaged))],
+            Care.IsUnderMaintenance || next.Properties.MaintenanceMode);
+        Arrange(next, (member, group, isUnprobed) => Carry(member, group, isUnprobed, effects));
+        StoreAll(effects);
+
+        bool WasManaged(Resource member) =>
+            Configuration.FindResource(member.Id) is not (>= 0 and var known) || Care.IsManaged[_groupOf[known]];
+    }
+
+    /// <summary>The maintenance of one node only defers the stop: who deletes the resource may not know of it.</summary>
+    private bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
+        ? !resource.IsReleased
+        : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
+
+    private void StoreAll(Effects effects)
+    {
+        if (_store.IsOpen) _store.Replace(All.Where(IsToBeStored).Select(RecordOf), effects);
+    }
+
+    /// <summary>The next incarnation probes whatever is stored, also where discovery has ended meanwhile.</summary>
+    private static bool IsToBeStored(LocalResource resource) => resource is not
+        ({ IsReleased: true } or { IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
+
+    private DefinitionRecord RecordOf(LocalResource resource) => DefinitionRecord.Of(
+        resource.Applied, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
+        StopsWhenDeleted(resource), resource.IsInDoubt);
+
+    private LocalResource Carry(Resource next, ResourceGroup group, bool isUnprobed, Effects effects)
+    {
         if (Find(next.Id) is { } known)
         {
             // An administrator may have started or stopped anything under maintenance.
-            var wasLeftAlone = GroupOf(known.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance;
-            known.Redefine(next, isUnprobed, isDoubted: wasLeftAlone);
+            if (GroupOf(known.Definition.Index).IsUnderMaintenance && !group.IsUnderMaintenance) known.Doubt();
+            known.Reconfigure(next, isUnprobed, effects);
             return known;
         }
 
-        if (_deleted?.Find(each => each.Definition.Id == next.Id) is { } busy)
+        if (_orphans.Remove(next.Id, out var orphan))
         {
-            _deleted.Remove(busy);
-            busy.Forgive();
-            busy.Redefine(next, isUnprobed, isDoubted: true);
-            return busy;
+            orphan.Reconfigure(next, isUnprobed, effects);
+            return orphan;
         }
 
         // A resource of that name may have been on its way here when it was deleted.
-        return Create(next, isUnprobed, mayBeForgotten: next.AllowsMigration && !isUnprobed);
+        var created = Create(next, isUnprobed);
+        created.SuspectMigration();
+        return created;
     }
 
-    private LocalResource Create(Resource definition, bool isUnprobed, bool mayBeForgotten = false) =>
-        new(definition, Self, _numbers++)
+    private LocalResource Create(Resource definition, bool isUnprobed)
+    {
+        var resource = new LocalResource(definition, Self, _numbers++, isUnprobed);
+        _byNumber.Add(resource.Number, resource);
+        return resource;
+    }
+
+    private LocalResource? FindCaller(long call) => Array.Find(All, each => each.CallId == call);
+
+    private void Arrange(ClusterConfiguration next, Func<Resource, ResourceGroup, bool, LocalResource> get)
+    {
+        var (all, groupOf) = (new LocalResource[next.Resources.Count], new int[next.Resources.Count]);
+        foreach (var group in next.Groups)
         {
-            IsUnprobed = isUnprobed,
-            State = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown,
-            MayBeForgotten = mayBeForgotten,
-        };
+            var isUnprobed = next.UnprobedBy(group).Contains(Self);
+            foreach (var member in group.Members)
+                (all[member.Index], groupOf[member.Index]) = (get(member, group, isUnprobed), group.Index);
+        }
 
-    private LocalResource? FindCaller(long call)
-    {
-        Invariant.That(_byNumber is not null);
-        _deleted?.RemoveAll(each => each.CallId == call);
-        return Array.Find(_all, each => each.CallId == call);
-    }
-
-    private void Arrange(LocalResource[] all)
-    {
-        _all = all;
-        _groupOf = new int[Configuration.Resources.Count];
-        foreach (var group in Configuration.Groups)
-            for (var i = 0; i < group.Members.Count; i++)
-                _groupOf[group.Members[i].Index] = group.Index;
-        for (var i = 0; i < all.Length; i++) Invariant.That(all[i].Definition.Index == i);
-        Invariant.That(_groupOf.Length == all.Length);
+        (Configuration, _all, _groupOf) = (next, all, groupOf);
+        Invariant.That(_byNumber.Count == Count + _orphans.Count);
     }
 }

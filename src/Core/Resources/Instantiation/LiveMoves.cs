@@ -13,20 +13,17 @@ internal sealed class LiveMoves(LocalResources resources, AgentCalls calls)
     /// <summary>False if the node may not or cannot do that now.</summary>
     public bool TryObey(LocalResource resource, RunAction order, Effects effects)
     {
-        Invariant.That(resource.ActionId == order.ActionId);
+        Invariant.That(resource.LastActionIn(order.View) == order.ActionId);
         switch (order.Action)
         {
             case AgentAction.Expect when resources.MayStart(resource):
                 resources.Enter(resource, ResourceState.Expected, effects);
                 return true;
             case AgentAction.MigrateTo when resources.MayMove(resource) && order.Peer is not null:
-                resource.Peer = order.Peer;
-                calls.Change(resource, ResourceState.Departing, effects);
+                calls.Change(resource, ResourceState.Departing, effects, order);
                 return true;
             case AgentAction.MigrateFrom when resources.MayTakeOver(resource) && order.Peer is not null:
-                resource.Peer = order.Peer;
-                resource.Token = order.Token;
-                calls.BeginStart(resource, effects, AgentAction.MigrateFrom);
+                calls.BeginStart(resource, order, effects);
                 return true;
             case AgentAction.Monitor when resource.State == ResourceState.Expected:
                 calls.LookAgain(resource, effects);
@@ -43,8 +40,7 @@ internal sealed class LiveMoves(LocalResources resources, AgentCalls calls)
         Invariant.That(isArrival || resource.State == ResourceState.Departing);
         var hasMoved = AgentVerdict.Exited(reply, AgentVerdict.Success);
         var state = isArrival ? ResourceState.Started : ResourceState.Departed;
-        if (!hasMoved)
-            LocalResources.CountFailure(resource, resource.CallAction, reply, AgentVerdict.BanFor(reply), effects);
+        if (!hasMoved) resource.Fail(reply, AgentVerdict.BanFor(reply), effects);
         resources.Enter(resource, hasMoved ? state : ResourceState.Failed, effects);
     }
 }

@@ -5,130 +5,197 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// What the executor remembers about one resource on its own node. At most one agent call is ever under way.
+/// One resource on this node: its state, the definition with which it runs, its failures, and the agent call under
+/// way, of which there is at most one.
 /// </summary>
-/// <param name="number">Names the resource in alarms. No other resource of this life has it.</param>
-internal sealed class LocalResource(Resource definition, NodeId self, int number)
+/// <param name="number">Names the resource in timers. No other resource of this incarnation has it.</param>
+internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed)
 {
     private long _lastCall;
     private bool _hasOtherWatch;
 
+    // The state may be wrong, so the resource is probed as soon as its agent is free.
+    private bool _isDoubted;
+
+    // Something may have run with the applied definition since the last stop.
+    private bool _mayHaveRun;
+
+    // The last call ended because the agent cannot work with the applied definition.
+    private bool _isRejected;
+
+    private bool _isReloadWanted;
+    private bool _cannotReload;
+    private Resource? _reloadingTo;
+
+    // Grows with every failure and every cleanup; and its last value that FailureMemory knows.
+    private long _failure;
+    private long _keptFailure;
+
+    private (ViewId View, long Id) _lastAction;
+    private (NodeId From, RunAction Order)? _deferred;
+    private RunAction? _notified;
+    private string? _reportedConcern;
+
+    /// <summary>As configured; of an orphan, as last configured, with an index that means nothing.</summary>
     public Resource Definition { get; private set; } = definition;
+
+    /// <summary>What the agent is called with: the configured options, and the definition of the instance.</summary>
+    public Resource Applied { get; private set; } = definition;
+
+    /// <summary>See <see cref="DefinitionRecord.IsInDoubt"/>.</summary>
+    public bool IsInDoubt { get; private set; }
+
+    public bool IsOutdated => !ReferenceEquals(Applied, Definition) || IsInDoubt;
+
+    /// <summary>Null unless the resource has been deleted.</summary>
+    public Dependencies? OrphanDependencies { get; private set; }
+
+    public bool IsOrphan => OrphanDependencies is not null;
+
+    /// <summary>An orphan that is left running. It is known only until its agent has ended.</summary>
+    public bool IsReleased { get; private set; }
+
+    /// <summary>
+    /// It has not been seen stopped with its definition. So what a probe finds may be the instance of a renamed or
+    /// changed resource, and end with that.
+    /// </summary>
+    public bool MayBeAlias { get; private set; } = true;
+
+    /// <summary>Nothing is left of an orphan or of an outdated instance.</summary>
+    public bool IsGone => (IsOrphan || IsOutdated)
+        && (State == ResourceState.Stopped || (IsStuckOnDefinition && !_mayHaveRun));
 
     public int Number => number;
 
-    /// <summary>Its state is of an earlier definition, so it is probed as soon as its agent is free.</summary>
-    public bool IsDoubted { get; set; }
+    public ResourceState State { get; private set; } = isUnprobed ? ResourceState.Stopped : ResourceState.Unknown;
 
-    public ResourceState State { get; set; } = ResourceState.Unknown;
+    /// <summary>Grows with every change of state, so that timers of an older state are known as stale.</summary>
+    public long Generation { get; private set; }
 
-    /// <summary>This node never looks for the resource and never runs it (<c>resource-discovery</c>).</summary>
-    public bool IsUnprobed { get; set; }
-
-    public int FailCount { get; set; }
-
-    public ResourceBan Ban { get; set; }
-
-    public string Reason { get; set; } = "";
-
-    /// <summary>The action of which <see cref="Reason"/> tells, if it tells of one.</summary>
-    public FailedAction? Failed { get; private set; }
-
-    /// <summary>What its failures ask of the cluster, until that is done or an operator has cleaned up.</summary>
-    public OnFail Demands { get; set; }
-
-    /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
-    public long CallId { get; set; }
-
-    public AgentAction CallAction { get; private set; }
-
-    /// <summary>Grows with every change of state, so that alarms of an older state are known as stale.</summary>
-    public long Generation { get; set; }
-
-    /// <summary>Grows with every failure and with its forgiveness.</summary>
-    public long Failure { get; set; }
-
-    /// <summary>The last of those of which <see cref="FailureMemory"/> knows.</summary>
-    public long KeptFailure { get; set; }
-
-    /// <summary>The view whose coordinator gave the last action, and that action.</summary>
-    public ViewId ActionView { get; set; }
-
-    public long ActionId { get; set; }
-
-    /// <summary>An order of which the agent has yet to be told, or is being told; null if there is none.</summary>
-    public RunAction? Notice { get; set; }
-
-    /// <summary>The last order of which the agent was told, or is being told.</summary>
-    public RunAction? Told { get; set; }
-
-    /// <summary>What came with the order to stop, promote or demote; the call may have to wait for another.</summary>
-    public PeerNews? NewsOfChange { get; set; }
-
-    public bool IsDegraded => Health?.Concern is not null;
-
-    /// <summary>Its agent has yet to take up changed parameters.</summary>
-    public bool IsToReload { get; set; }
-
-    /// <summary>The call by which it does; zero if there is none.</summary>
-    public long ReloadId { get; set; }
+    /// <summary>This node never probes and never starts the resource (<c>resource-discovery</c>).</summary>
+    public bool IsUnprobed { get; private set; } = isUnprobed;
 
     /// <summary>The node began on an empty disk, and may have forgotten that the resource is on its way.</summary>
-    public bool MayBeForgotten { get; set; }
+    public bool MayBeForgotten { get; private set; }
 
-    /// <summary>Of the last live migration here: the node at its other end.</summary>
-    public NodeId? Peer { get; set; }
+    public int FailCount { get; private set; }
 
-    /// <summary>See <see cref="AgentCall.Token"/>.</summary>
-    public ulong Token { get; set; }
+    public ResourceBan Ban { get; private set; }
 
-    /// <summary>The token with which the instance was started: a smaller one is of an earlier instance.</summary>
-    public ulong StartToken { get; private set; }
+    public string Reason { get; private set; } = "";
+
+    /// <summary>The action that <see cref="Reason"/> is about, if there is one.</summary>
+    public FailedAction? Failed { get; private set; }
+
+    /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
+    public long CallId { get; private set; }
+
+    public AgentAction CallAction { get; private set; }
 
     /// <summary>The last call by which the agent may have replaced the processes of the resource.</summary>
     public long LastChange { get; private set; }
 
-    /// <summary>An order that waits for the end of a monitor of the stopped resource.</summary>
-    public (NodeId From, RunAction Order)? Waiting { get; set; }
+    /// <summary>The view whose coordinator ordered the last action.</summary>
+    public ViewId ActionView => _lastAction.View;
+
+    /// <summary>A notification that the agent has yet to get, or is getting.</summary>
+    public RunAction? Notice { get; private set; }
+
+    /// <summary>What came with the order to stop, promote or demote; the call may have to wait for another.</summary>
+    public PeerNews? NewsOfChange { get; private set; }
+
+    /// <summary>See <see cref="AgentCall.Token"/>.</summary>
+    public ulong Token { get; private set; }
+
+    /// <summary>The token with which the instance was started: a smaller one is of an earlier instance.</summary>
+    public ulong StartToken { get; private set; }
 
     public MonitorSchedule Monitors { get; } = new(definition, self, number);
 
     /// <summary>Null unless an instance runs, or is being started, promoted or demoted.</summary>
     public InstanceHealth? Health { get; private set; }
 
-    /// <summary>The <see cref="InstanceHealth.Concern"/> of the last report.</summary>
-    public string? ToldConcern { get; set; }
+    public bool IsDegraded => Health?.Concern is not null;
+
+    public bool HasUnreportedConcern => Health?.Concern != _reportedConcern;
 
     /// <summary>What is wrong now, or else what went wrong last.</summary>
     public string Remark =>
         Health?.Concern is { } concern ? ResourceStatus.Shortened(ResourceStatus.Degraded + concern) : Reason;
 
-    public void BeginCall(long id, AgentAction action)
+    /// <summary>What its failures ask of the cluster, until that is done or an operator has cleaned up.</summary>
+    private OnFail Demands { get; set; }
+
+    /// <summary>Of the last live migration here: the node at its other end.</summary>
+    private NodeId? Peer { get; set; }
+
+    private bool MustRestart => IsOutdated && _reloadingTo is null
+        && (IsInDoubt || _cannotReload || !Applied.HasSameAgent(Definition));
+
+    private bool IsStuckOnDefinition =>
+        _isRejected && CallId == 0 && State is ResourceState.StopFailed or ResourceState.Unknown;
+
+    private bool MayBeFoundRunning => State is ResourceState.Unknown or ResourceState.Expected;
+
+    /// <summary>An earlier incarnation may have started it with that definition.</summary>
+    public void Restore(DefinitionRecord record)
     {
-        Invariant.That(CallId == 0 && id > _lastCall);
-        (CallId, _lastCall, CallAction) = (id, id, action);
-        if (action != AgentAction.Monitor) LastChange = id;
+        Invariant.That(Generation == 0 && record.Resource == Definition.Id);
+        Apply(record.ToResource());
+        (State, IsInDoubt, _mayHaveRun, MayBeAlias) = (ResourceState.Unknown, record.IsInDoubt, true, false);
     }
 
-    /// <summary>
-    /// Takes the definition of another configuration. A running instance is not probed for other parameters, because
-    /// its agent is about to take them up.
-    /// </summary>
-    /// <param name="isDoubted">The state may be wrong for a reason that the definition does not show.</param>
-    public void Redefine(Resource next, bool isUnprobed, bool isDoubted)
+    /// <summary>It was on its way here when the last incarnation ended.</summary>
+    public void RestoreExpected()
+    {
+        Invariant.That(Generation == 0);
+        if (State == ResourceState.Unknown) State = ResourceState.Expected;
+    }
+
+    /// <summary>No record says whether it is on its way here.</summary>
+    public void SuspectMigration() => MayBeForgotten = Definition.AllowsMigration && !IsUnprobed;
+
+    /// <summary>Applies the options of another configuration. An instance keeps its definition.</summary>
+    public void Reconfigure(Resource next, bool isNowUnprobed, Effects effects)
     {
         var last = Definition;
         Invariant.That(next.Id == last.Id);
-        var runs = State.IsRunning() || State is ResourceState.Promoting or ResourceState.Demoting;
-        var hasOtherParameters = next.Parameters.Count != last.Parameters.Count
-            || !next.Parameters.All(last.Parameters.Contains);
-        IsDoubted |= isDoubted || (IsUnprobed && !isUnprobed) || (hasOtherParameters && !runs)
-            || (next.Agent, next.Process.User, next.IsPromotable) != (last.Agent, last.Process.User, last.IsPromotable);
+        _isDoubted |= IsOrphan || (IsUnprobed && !isNowUnprobed) || next.IsPromotable != last.IsPromotable;
         _hasOtherWatch |= (next.Monitor, next.MonitorTimeout) != (last.Monitor, last.MonitorTimeout)
-            || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isUnprobed;
-        // The alarm of the old timeout becomes stale.
-        if (next.FailureTimeout != last.FailureTimeout && FailCount > 0) Failure++;
-        (Definition, IsUnprobed) = (next, isUnprobed);
+            || !next.Watch.IsSameAs(last.Watch) || IsUnprobed != isNowUnprobed;
+        if (IsOrphan || !next.HasSameDefinition(last)) RetireDefinition();
+        (Definition, IsUnprobed, OrphanDependencies, IsReleased) = (next, isNowUnprobed, null, false);
+        Apply(Applied);
+        if (next.FailureTimeout == last.FailureTimeout || FailCount == 0) return;
+        _failure++; // The timer of the old timeout becomes stale.
+        ArmExpiry(effects);
+    }
+
+    /// <summary>The configuration no longer has the resource.</summary>
+    public void Orphan(Dependencies dependencies, bool isReleased)
+    {
+        Invariant.That(!IsOrphan);
+        (OrphanDependencies, IsReleased, _deferred, Notice) = (dependencies, isReleased, null, null);
+        RetireDefinition();
+    }
+
+    /// <summary>The outdated instance is gone. Something may run with the new definition, so a probe is due.</summary>
+    public void ApplyDefinition()
+    {
+        Invariant.That(IsGone && !IsOrphan && CallId == 0);
+        (Applied, IsInDoubt, _isRejected, _isDoubted, MayBeAlias) = (Definition, false, false, true, true);
+        Forgive();
+    }
+
+    public void Doubt() => _isDoubted = true;
+
+    /// <summary>True once after each doubt, when the agent is free.</summary>
+    public bool TryTakeDoubt()
+    {
+        if (!_isDoubted || CallId != 0) return false;
+        Invariant.That(!State.IsChanging());
+        _isDoubted = false;
+        return true;
     }
 
     /// <summary>
@@ -154,6 +221,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var before = State;
         State = state;
         Generation++;
+        if (before == ResourceState.Expected || state.IsRunning()) MayBeForgotten = false;
+        if (state == ResourceState.Stopped && before != state) (_mayHaveRun, MayBeAlias) = (false, false);
+        _mayHaveRun |= state.IsRunning() || state == ResourceState.Expected;
         MonitorRole? role = state switch
         {
             ResourceState.Started => MonitorRole.Unpromoted,
@@ -170,6 +240,40 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         if (state.IsRunning()) Health?.Begin(Generation, before == ResourceState.Starting, effects);
     }
 
+    public AgentCall BeginCall(long id, AgentAction action, TimeSpan interval, TimeSpan timeout)
+    {
+        Invariant.That(CallId == 0 && id > _lastCall);
+        Invariant.That(action != AgentAction.Start || !(IsOutdated || IsOrphan));
+        (CallId, _lastCall, CallAction) = (id, id, action);
+        if (action != AgentAction.Monitor) LastChange = id;
+        return new AgentCall(id, _reloadingTo ?? Applied, action, interval, timeout)
+        {
+            Token = Token,
+            Former = _reloadingTo is null ? null : Applied,
+            Peer = action is AgentAction.MigrateTo or AgentAction.MigrateFrom ? Peer : null,
+        };
+    }
+
+    public void EndCall(AgentReply reply)
+    {
+        Invariant.That(CallId == reply.Id);
+        (CallId, _isRejected) = (0, AgentVerdict.RejectsDefinition(reply));
+        _mayHaveRun |= CallAction == AgentAction.Start && !_isRejected;
+        if (CallAction == AgentAction.Reload) EndReload(reply);
+        if (!AgentVerdict.Exited(reply, AgentVerdict.Success)) return;
+        if (CallAction == AgentAction.Start && FailCount == 0) (Reason, Failed) = ("", null);
+        // If fencing was demanded, the others could not do without this node.
+        if ((CallAction, Demands) is (AgentAction.Demote, OnFail.Demote)
+            or (AgentAction.Stop, OnFail.Fence or OnFail.Restart)) Demands = OnFail.Ignore;
+    }
+
+    /// <summary>The call has not reached the agent.</summary>
+    public void CancelCall(AgentCall call)
+    {
+        Invariant.That(CallId == call.Id);
+        CallId = 0;
+    }
+
     /// <summary>The state in which a monitor has found it running.</summary>
     public ResourceState RoleIn(AgentReply reply)
     {
@@ -179,6 +283,73 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
             : ResourceState.Started;
     }
 
+    /// <summary>Zero if that view's coordinator has ordered none.</summary>
+    public long LastActionIn(ViewId view) => _lastAction.View == view ? _lastAction.Id : 0;
+
+    /// <summary>The next report answers this order, whether it is obeyed or refused.</summary>
+    public void Acknowledge(RunAction order)
+    {
+        Invariant.That(ActionView.CompareTo(order.View) <= 0);
+        _lastAction = (order.View, order.ActionId);
+    }
+
+    /// <summary>Keeps what the agent will be told of the order; null if the node acts by itself.</summary>
+    public void Obey(RunAction? order)
+    {
+        (NewsOfChange, Peer) = (order?.News, order?.Peer);
+        if (order is { Action: AgentAction.Start or AgentAction.Promote or AgentAction.MigrateFrom })
+            Token = order.Token;
+    }
+
+    /// <summary>An order waits for the end of a monitor of the stopped resource.</summary>
+    public bool TryDefer(NodeId from, RunAction order)
+    {
+        if (State != ResourceState.Stopped || CallId == 0) return false;
+        _deferred = (from, order);
+        return true;
+    }
+
+    public (NodeId From, RunAction Order)? TakeDeferred()
+    {
+        (var deferred, _deferred) = (_deferred, null);
+        return deferred;
+    }
+
+    /// <summary>A new coordinator may send a notification while the agent gets that of the last one.</summary>
+    public void QueueNotice(RunAction order)
+    {
+        if (Notice is not { } known || known.View != order.View || known.ActionId < order.ActionId) Notice = order;
+    }
+
+    /// <summary>What the agent is to be called with; null if the notification is over, and then it is gone.</summary>
+    public PeerNews? AdvanceNotice()
+    {
+        Invariant.That(CallId == 0 && Notice is not null);
+        var news = _notified != Notice && State.IsRunning() ? Notice.News : null;
+        Notice = _notified = news is null ? null : Notice;
+        return news;
+    }
+
+    public void RequestRestart()
+    {
+        if (Demands == OnFail.Ignore && State.IsRunning()) Demands = OnFail.Restart;
+    }
+
+    /// <summary>An instance that starts later needs no reload.</summary>
+    public void RequestReload() => _isReloadWanted = Health is not null || MayBeFoundRunning;
+
+    /// <summary>True if the agent is to be called now, for an operator or for changed parameters.</summary>
+    /// <param name="isDropped">A reload that an operator wanted is not carried out now.</param>
+    public bool TryBeginReload(bool mayApply, out bool isDropped)
+    {
+        Invariant.That(CallId == 0);
+        var isDue = State.IsRunning() && !IsOrphan && !MustRestart && (_isReloadWanted || (IsOutdated && mayApply));
+        isDropped = _isReloadWanted && !isDue;
+        _isReloadWanted &= MayBeFoundRunning;
+        if (isDue && IsOutdated) (_reloadingTo, IsInDoubt) = (Definition, true);
+        return isDue;
+    }
+
     /// <summary>Says what went wrong, which need not count as a failure.</summary>
     public void Blame(AgentAction action, AgentReply reply, ResourceBan ban) =>
         Blame(AgentVerdict.Describe(action, reply), FailedAction.Of(action, reply), ban);
@@ -186,62 +357,124 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     public void Blame(string reason, FailedAction? failed, ResourceBan ban)
     {
         Invariant.That(CallId == 0);
-        Failure++;
+        _failure++;
         (Reason, Failed) = (reason, failed);
         Invariant.That(Reason != ""); // That stands for no failure.
         if (ban > Ban) Ban = ban;
     }
 
-    public void Fail(string reason, FailedAction? failed, ResourceBan ban)
+    /// <summary>Counts the failure of the call that has just ended.</summary>
+    public void Fail(AgentReply reply, ResourceBan ban, Effects effects) =>
+        Fail(AgentVerdict.Describe(CallAction, reply), FailedAction.Of(CallAction, reply), ban, effects);
+
+    public void Fail(string reason, FailedAction? failed, ResourceBan ban, Effects effects)
     {
+        Invariant.That(State != ResourceState.Unknown); // What a probe finds is no failure of this incarnation.
         FailCount = Math.Min(FailCount + 1, Score.Infinity);
         Blame(reason, failed, ban);
         var onFail = AgentVerdict.After(failed?.Action ?? AgentAction.Monitor, Definition.OnFail);
         // Every failure asks for a restart: to say so would hide what else is asked.
         if (Demands == OnFail.Restart) Demands = OnFail.Ignore;
         if (onFail > Demands && onFail != OnFail.Restart) Demands = onFail;
-        Invariant.That(Demands != OnFail.Restart);
+        ArmExpiry(effects);
     }
 
-    /// <summary>What has failed in an earlier life of this node's process counts still.</summary>
-    public void Recall(FailuresRecalled recalled)
+    /// <summary>What has failed in an earlier incarnation counts still.</summary>
+    public void Recall(FailuresRecalled recalled, Effects effects)
     {
         Invariant.That(FailCount == 0 && Ban == ResourceBan.None);
         (FailCount, Ban, Reason, Demands) = (recalled.FailCount, recalled.Ban, recalled.Reason, recalled.Demands);
         Failed = recalled.Failed;
-        KeptFailure = ++Failure;
+        _keptFailure = ++_failure;
+        ArmExpiry(effects);
     }
 
-    /// <summary>What a failure asked for has been done.</summary>
-    public void Settle(OnFail demand)
+    /// <summary>False if the timer is stale, or the failure waits for an operator.</summary>
+    public bool TryExpire(FailureExpired expired)
     {
-        Invariant.That(demand != OnFail.Ignore);
-        if (Demands == demand) Demands = OnFail.Ignore;
+        Invariant.That(expired.Failure <= _failure);
+        if (expired.Failure != _failure || Demands == OnFail.Block) return false;
+        Invariant.That(FailCount > 0);
+        Forgive();
+        return true;
     }
 
-    public void Forgive()
+    /// <summary>If the agent rejects the definition, only the operator can say that nothing runs with it.</summary>
+    public void CleanUp()
     {
-        FailCount = 0;
-        Ban = ResourceBan.None;
-        (Reason, Failed) = ("", null);
-        Demands = OnFail.Ignore;
-        Failure++;
+        _mayHaveRun &= !(IsOutdated && IsStuckOnDefinition);
+        Forgive();
     }
 
-    /// <summary>What its next life is to know: what lasts until a cleanup.</summary>
-    public FailuresChanged Keep()
+    /// <summary>Has what lasts until a cleanup kept for the next incarnation.</summary>
+    public void NoteReported(Effects effects)
     {
-        Invariant.That(KeptFailure < Failure);
-        Invariant.That(Failed is null || Reason != "");
-        KeptFailure = Failure;
-        var lasts = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby;
-        return new FailuresChanged(Definition.Id, FailCount, Ban, lasts ? Demands : OnFail.Ignore, Reason, Failed);
+        _reportedConcern = Health?.Concern;
+        if (_keptFailure == _failure || IsOrphan) return;
+        _keptFailure = _failure;
+        var lasting = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby ? Demands : OnFail.Ignore;
+        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lasting, Reason, Failed));
     }
 
-    public ResourceStatus StatusIn(ViewId view) => new(
-        IsDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark, Demands, IsDegraded,
-        Failed);
+    /// <param name="isManaged">An unmanaged instance goes on with its definition, and counts as healthy.</param>
+    public ResourceStatus StatusIn(ViewId view, bool isManaged)
+    {
+        if (IsGone) return ResourceStatus.Unknown with { ActionId = LastActionIn(view) };
+        var restarts = isManaged && Demands == OnFail.Ignore && MustRestart && State.IsRunning();
+        return new ResourceStatus(
+            _isDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark,
+            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated);
+    }
 
-    /// <summary>Zero if that view's coordinator has given none.</summary>
-    public long LastActionIn(ViewId view) => ActionView == view ? ActionId : 0;
+    /// <summary>Files and processes that are watched belong to the instance too.</summary>
+    private void Apply(Resource instance) => Applied = instance.HasSameDefinition(Definition)
+        ? Definition
+        : Definition with
+        {
+            Agent = instance.Agent,
+            Parameters = instance.Parameters,
+            Process = instance.Process,
+            Watch = instance.Watch,
+        };
+
+    /// <summary>Failures end with their definition, as after a cleanup. An operator's restart stays due.</summary>
+    private void RetireDefinition()
+    {
+        var restarts = Demands == OnFail.Restart;
+        Forgive();
+        if (restarts) Demands = OnFail.Restart;
+        _cannotReload = false;
+        _isDoubted |= State == ResourceState.StopFailed;
+    }
+
+    private void EndReload(AgentReply reply)
+    {
+        (var target, _reloadingTo) = (_reloadingTo, null);
+        if (AgentVerdict.Exited(reply, AgentVerdict.Success))
+        {
+            IsInDoubt = false;
+            Apply(target ?? Applied);
+        }
+        else if (target is not null && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented))
+        {
+            (IsInDoubt, _cannotReload) = (false, target.HasSameDefinition(Definition));
+        }
+        else if (State.IsRunning())
+        {
+            Blame(AgentAction.Reload, reply, ResourceBan.None);
+            RequestRestart();
+        }
+    }
+
+    private void Forgive()
+    {
+        (FailCount, Ban, Reason, Failed, Demands) = (0, ResourceBan.None, "", null, OnFail.Ignore);
+        _failure++;
+    }
+
+    private void ArmExpiry(Effects effects)
+    {
+        if (Definition.FailureTimeout > TimeSpan.Zero && FailCount > 0)
+            effects.After(Definition.FailureTimeout, new FailureExpired(number, _failure));
+    }
 }

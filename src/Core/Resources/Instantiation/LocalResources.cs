@@ -13,7 +13,6 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     : KnownResources(configuration, self)
 {
     private IReadOnlyList<FencingDevice> _cutBy = [];
-    private IReadOnlyList<string> _beingDeleted = [];
     private ulong _settings = SettingList.Of(configuration).Hash;
     private ulong _heard;
     private NamedStatus[] _reported = [];
@@ -47,33 +46,10 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>A topic of the cluster is open for the states of the resources.</summary>
     public bool IsPublished { get; set; }
 
-    /// <summary>What operators want to be left alone.</summary>
-    public CareChanged Care { get; set; } =
-        new([.. configuration.Groups.Select(group => group.IsLookedAfter)], configuration.Properties.MaintenanceMode);
-
     public bool IsWatched(int resource) => !Care.IsUnderMaintenance && !GroupOf(resource).IsUnderMaintenance;
 
     /// <summary>Stops under way.</summary>
     public int Stopping { get; private set; }
-
-    /// <summary>What was to come when the last life of this node's process ended may come still.</summary>
-    public void Restore(ExpectedRecord expected)
-    {
-        Invariant.That(View is null);
-        foreach (var id in expected.Resources)
-        {
-            if (Find(id) is not { IsUnprobed: false } resource) continue;
-            Invariant.That(resource.State == ResourceState.Unknown);
-            resource.State = ResourceState.Expected;
-        }
-    }
-
-    /// <summary>No record says what was to come: the disk may be another one than that of the last life.</summary>
-    public void Forget()
-    {
-        Invariant.That(View is null);
-        foreach (var each in All) each.MayBeForgotten = each.Definition.AllowsMigration && !each.IsUnprobed;
-    }
 
     /// <summary>Where a resource that does not run here stands: it may come still.</summary>
     public ResourceState StateOfAbsent(LocalResource resource) =>
@@ -97,20 +73,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
             if (resource is { State: ResourceState.Stopped, CallId: 0 } && StateOfAbsent(resource) != resource.State)
                 Enter(resource, ResourceState.Expected, effects);
         ReportAll(View.Coordinator, effects);
+        if (View.Level >= DefinitionRecord.Level) OpenStore(effects);
     }
 
-    /// <summary>What operators want to be left alone stays so until the manager has said it anew.</summary>
-    public void Take(ClusterConfiguration next)
+    public void Take(ClusterConfiguration next, Effects effects)
     {
-        Invariant.That(Care.IsManaged.Count == Configuration.Groups.Count);
-        Care = new CareChanged(
-            [.. next.Groups.Select(group => group.IsLookedAfter
-                && (Configuration.FindGroup(group.Id) is not (>= 0 and var known) || Care.IsManaged[known]))],
-            Care.IsUnderMaintenance || next.Properties.MaintenanceMode);
-        Rearrange(next);
-        _beingDeleted = [];
+        Rearrange(next, effects);
         (_settings, _isOutdated) = (SettingList.Of(next).Hash, true);
-        Stopping = All.Count(each => each.State == ResourceState.Stopping);
     }
 
     /// <summary>Reports everything by the new configuration, once the probes that it calls for have begun.</summary>
@@ -148,9 +117,12 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         if (View is not null) ReportAll(View.Coordinator, effects);
     }
 
-    public void Take(DeletionAnnounced announced) => _beingDeleted = announced.Resources;
-
-    public bool IsBeingDeleted(LocalResource resource) => _beingDeleted.Contains(resource.Definition.Id);
+    /// <summary>The orphan is gone, or is left running.</summary>
+    public void Forget(LocalResource orphan, Effects effects)
+    {
+        Remove(orphan, effects);
+        Report(orphan, effects);
+    }
 
     public bool IsFromCoordinator(NodeId from, ViewId view) =>
         View is not null && View.Id == view && View.Coordinator == from && !_isOutdated;
@@ -167,26 +139,21 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
 
     public void OnFailureExpired(FailureExpired expired, Effects effects)
     {
-        if (Numbered(expired.Resource) is not { } resource) return;
-        Invariant.That(expired.Failure <= resource.Failure);
-        if (expired.Failure != resource.Failure || resource.Demands == OnFail.Block) return;
-        Invariant.That(resource.FailCount > 0);
-        resource.Forgive();
-        Report(resource, effects);
+        if (Numbered(expired.Resource) is { } resource && resource.TryExpire(expired)) Report(resource, effects);
     }
 
     /// <summary>A start is obeyed only with quorum, and only from a known stop.</summary>
     public bool MayStart(LocalResource resource) =>
         MayBegin && !IsLeaving && HasStorage(resource)
-        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false } && !IsBeingDeleted(resource);
+        && resource is { State: ResourceState.Stopped, CallId: 0, IsUnprobed: false };
 
     /// <summary>What comes alive from another node is as dangerous as a start.</summary>
     public bool MayTakeOver(LocalResource resource) =>
         MayBegin && !IsLeaving && HasStorage(resource) && resource is { State: ResourceState.Expected, CallId: 0 };
 
-    /// <summary>Whether it may go to another node alive.</summary>
+    /// <summary>Whether it may go to another node alive, which takes it over as it is configured.</summary>
     public bool MayMove(LocalResource resource) =>
-        MayBegin && resource is { State: ResourceState.Started, Definition.AllowsMigration: true };
+        MayBegin && resource is { State: ResourceState.Started, Definition.AllowsMigration: true, IsOutdated: false };
 
     /// <summary>What is promoted is demoted first.</summary>
     public static bool MayStop(LocalResource resource) => resource.State is ResourceState.Started
@@ -195,7 +162,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// <summary>To accept writes is as dangerous as to start.</summary>
     public bool MayPromote(LocalResource resource) =>
         MayBegin && !IsLeaving && resource.State == ResourceState.Started
-        && resource.Definition.IsPromotable && !IsBeingDeleted(resource);
+        && resource.Definition.IsPromotable;
 
     public bool AreAllStopped(Predicate<Resource> areMeant)
     {
@@ -223,13 +190,13 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(state != ResourceState.Failed || resource.State != ResourceState.Stopped);
         if (resource.State == ResourceState.Stopping) Stopping--;
         if (state == ResourceState.Stopping) Stopping++;
-        if (resource.State == ResourceState.Expected || state.IsRunning()) resource.MayBeForgotten = false;
         // Without a record the next life knows that it may have forgotten something.
         var isNews = resource.State == ResourceState.Expected
             || (state == ResourceState.Expected && !resource.MayBeForgotten);
         resource.Become(state, effects);
         if (isNews) effects.Write(Expected());
         Report(resource, effects);
+        if (resource.IsUnprobed) Store(resource, effects);
         if (IsPublished) effects.Raise(new StateEntered(resource.Definition.Id, state));
         Invariant.That(Stopping >= 0);
     }
@@ -245,16 +212,21 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     {
         if (Find(recalled.Resource) is not { FailCount: 0, Ban: ResourceBan.None } resource) return;
         Invariant.That(!resource.State.IsChanging() || resource.CallId != 0);
-        resource.Recall(recalled);
-        ArmExpiry(resource, effects);
+        resource.Recall(recalled, effects);
         Report(resource, effects);
     }
 
     public void Report(LocalResource resource, Effects effects, bool refused = false)
     {
-        if (resource.KeptFailure != resource.Failure) effects.Raise(resource.Keep());
-        resource.ToldConcern = resource.Health?.Concern;
+        resource.NoteReported(effects);
         if (View is null || _isOutdated) return;
+        if (resource.IsOrphan)
+        {
+            if (View.Level >= DefinitionRecord.Level)
+                effects.Send(View.Coordinator, new OrphanReport(View.Id, 0, [OrphanStatusOf(resource, View.Id)]));
+            return;
+        }
+
         Invariant.That(!refused || resource.ActionView == View.Id); // The coordinator knows a refusal by its action.
         var status = StatusOf(resource, View.Id);
         effects.Send(View.Coordinator, new ResourceReport(View.Id, resource.Definition.Id, status, refused, _heard));
@@ -274,7 +246,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
     /// </summary>
     private ResourceStatus StatusOf(LocalResource resource, ViewId view)
     {
-        var status = resource.StatusIn(view);
+        var status = resource.StatusIn(view, resource.IsOutdated && IsManaged(resource));
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
         if (status.State != ResourceState.Stopped && !IsCutOff(resource.Definition)) return status;
@@ -283,21 +255,25 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         return new ResourceStatus(ResourceState.Stopped, 0, ResourceBan.Here, status.ActionId, why);
     }
 
-    public static void CountFailure(
-        LocalResource resource, AgentAction action, AgentReply reply, ResourceBan ban, Effects effects)
+    private OrphanStatus OrphanStatusOf(LocalResource orphan, ViewId view)
     {
-        Invariant.That(resource.CallId == 0);
-        Invariant.That(resource.State != ResourceState.Unknown); // What a probe finds is no failure of this life.
-        resource.Fail(AgentVerdict.Describe(action, reply), FailedAction.Of(action, reply), ban);
-        ArmExpiry(resource, effects);
+        Invariant.That(orphan.OrphanDependencies is not null);
+        var isOver = orphan.IsReleased || Numbered(orphan.Number) is null;
+        return new OrphanStatus(
+            orphan.Definition.Id, ResourceStatus.Shortened(orphan.Applied.Agent),
+            isOver ? ResourceState.Stopped : StatusOf(orphan, view).State, orphan.Reason,
+            orphan.Definition.OnFail.Stop != OnFail.Block, orphan.OrphanDependencies);
     }
 
-    public static void ArmExpiry(LocalResource resource, Effects effects)
+    /// <returns>How many were reported.</returns>
+    private int ReportOrphans(NodeId to, View view, Effects effects)
     {
-        Invariant.That(resource.Failure > 0);
-        var timeout = resource.Definition.FailureTimeout;
-        if (timeout > TimeSpan.Zero && resource.FailCount > 0)
-            effects.After(timeout, new FailureExpired(resource.Number, resource.Failure));
+        if (Orphans.Count == 0 || view.Level < DefinitionRecord.Level) return 0;
+        var all = Orphans.Select(each => OrphanStatusOf(each, view.Id))
+            .Where(each => each.State != ResourceState.Stopped).ToArray();
+        foreach (var (index, part) in all.Chunk(OrphanReport.MaxOrphans).Index())
+            effects.Send(to, new OrphanReport(view.Id, index + 1, part));
+        return all.Length;
     }
 
     public void ReportAll(NodeId to, Effects effects)
@@ -305,7 +281,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         Invariant.That(View is not null && View.Contains(to));
         if (_isOutdated) return;
         _reportedTo += to;
-        var first = 0;
+        var (first, orphans) = (0, ReportOrphans(to, View, effects));
         do
         {
             // The coordinator asks for what this node has just sent, and most views change nothing here.
@@ -319,7 +295,7 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
                 statuses[i] = status;
             }
 
-            effects.Send(to, new NodeReport(View.Id, first, _reported = statuses, _settings));
+            effects.Send(to, new NodeReport(View.Id, first, _reported = statuses, _settings, orphans));
             first += statuses.Length;
         }
         while (first < Count);

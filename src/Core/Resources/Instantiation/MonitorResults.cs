@@ -49,8 +49,7 @@ internal static class MonitorResults
             return;
         }
 
-        resource.Fail(reason, failed, ban);
-        LocalResources.ArmExpiry(resource, effects);
+        resource.Fail(reason, failed, ban, effects);
         // The coordinator first stops what depends on the promoted role.
         if (onFail == OnFail.Demote && resource.State == ResourceState.Promoted) resources.Report(resource, effects);
         else resources.Enter(resource, ResourceState.Failed, effects);

@@ -13,19 +13,13 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
         // The order of a coordinator that this node has outlived, or of a node that is not the coordinator.
         if (!resources.IsFromCoordinator(from, action.View) || !resources.IsCurrent(action)) return;
         if (resources.Find(action.Resource) is not { } resource) return;
-        Invariant.That(resource.Waiting is null || resource.CallId != 0);
-        if (resource.ActionView == action.View && action.ActionId <= resource.ActionId)
+        if (resource.ActionView == action.View && action.ActionId <= resource.LastActionIn(action.View))
         {
             resources.Report(resource, effects);
             return;
         }
 
-        if (resource is { State: ResourceState.Stopped, CallId: not 0 })
-        {
-            resource.Waiting = (from, action);
-            return;
-        }
-
+        if (resource.TryDefer(from, action)) return;
         if (action.Action == AgentAction.Notify)
         {
             notices.Take(resource, action, effects);
@@ -38,40 +32,33 @@ internal sealed class OrderIntake(LocalResources resources, AgentCalls calls, Pe
     /// <summary>An order that has waited is judged anew, because its view may be over.</summary>
     public void OnCallEnded(LocalResource resource, Effects effects)
     {
-        if (resource.Waiting is not var (from, order)) return;
-        resource.Waiting = null;
-        Take(from, order, effects);
-        Invariant.That(resource.Waiting is null);
+        if (resource.TakeDeferred() is var (from, order)) Take(from, order, effects);
     }
 
     private void Obey(LocalResource resource, RunAction action, Effects effects)
     {
-        Invariant.That(resource.ActionView.CompareTo(action.View) <= 0);
         Invariant.That(action.Token > resource.Token); // Or storage would refuse what is started now.
         Invariant.That(resource is not { State: ResourceState.Stopped, CallId: not 0 }); // Such an order waits.
-        resource.ActionView = action.View;
-        resource.ActionId = action.ActionId;
+        resource.Acknowledge(action);
         // The coordinator follows the action by the reports of this view, and else orders it elsewhere too.
         Invariant.That(resources.View is { } view && resource.LastActionIn(view.Id) == action.ActionId);
         switch (action.Action)
         {
             case AgentAction.Start when resources.MayStart(resource):
                 Invariant.That(!alone.StopsEverything);
-                resource.Token = action.Token;
-                calls.BeginStart(resource, effects, news: action.News);
+                calls.BeginStart(resource, action, effects);
                 break;
             case AgentAction.Stop when LocalResources.MayStop(resource):
-                calls.Change(resource, ResourceState.Stopping, effects, action.News);
+                calls.Change(resource, ResourceState.Stopping, effects, action);
                 break;
             case AgentAction.Stop when resource.State is ResourceState.Stopped or ResourceState.Stopping:
                 resources.Report(resource, effects);
                 break;
             case AgentAction.Promote when resources.MayPromote(resource):
-                resource.Token = action.Token;
-                calls.Change(resource, ResourceState.Promoting, effects, action.News);
+                calls.Change(resource, ResourceState.Promoting, effects, action);
                 break;
             case AgentAction.Demote when resource.State == ResourceState.Promoted:
-                calls.Change(resource, ResourceState.Demoting, effects, action.News);
+                calls.Change(resource, ResourceState.Demoting, effects, action);
                 break;
             case AgentAction.Expect or AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Monitor
                 when _moves.TryObey(resource, action, effects):

@@ -78,6 +78,7 @@ public enum ResourceBan
 /// <param name="Demands">What its failures ask of the cluster beyond a new start.</param>
 /// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
 /// <param name="Failed">The action that failed last; absent if none did, or a watch has found the failure.</param>
+/// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
 [Wire]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
@@ -87,13 +88,27 @@ public readonly partial record struct ResourceStatus(
     [Max(ResourceStatus.MaxReason * 4)] string Reason,
     [Since(2)] OnFail Demands = OnFail.Ignore,
     [Since(2)] bool IsDegraded = false,
-    [Since(2)] FailedAction? Failed = null)
+    [Since(2)] FailedAction? Failed = null,
+    [Since(DefinitionRecord.Level)] bool IsOutdated = false)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;
 
     /// <summary>Begins the reason of a resource that runs, but not as it should.</summary>
     public const string Degraded = "degraded: ";
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public ResourceStatus(
+        ResourceState State, int FailCount, ResourceBan Ban, long ActionId, string Reason, OnFail Demands,
+        bool IsDegraded, FailedAction? Failed)
+        : this(State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, false)
+    {
+    }
+
+    public void Deconstruct(
+        out ResourceState State, out int FailCount, out ResourceBan Ban, out long ActionId, out string Reason,
+        out OnFail Demands, out bool IsDegraded, out FailedAction? Failed) =>
+        (State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, _) = this;
 
     public static ResourceStatus Unknown => new(ResourceState.Unknown, 0, ResourceBan.None, 0, "");
 

@@ -24,13 +24,14 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
 
     public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Number);
 
-    public void ForgetDeleted(Effects effects) => _traces?.Forget(each => resources.Numbered(each) is null, effects);
+    public void ForgetDeleted(Effects effects) =>
+        _traces?.Forget(each => resources.Numbered(each) is not { IsOrphan: false }, effects);
 
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
-            case WatchAlarm alarm when resources.Numbered(alarm.Resource) is { } resource:
+            case WatchAlarm alarm when resources.Numbered(alarm.Resource) is { IsOrphan: false } resource:
                 OnAlarm(input.Now, resource, alarm, effects);
                 break;
             case ResourceProcessEnded ended when resources.Find(ended.Resource) is { } resource:
@@ -60,7 +61,9 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
         var mayBeAbsent = !resource.State.IsRunning() && AgentVerdict.IsAbsent(reply);
         var hasSucceeded = AgentVerdict.Exited(reply, AgentVerdict.Success);
         var isWell = hasSucceeded || (isMonitor && (AgentVerdict.IsRunning(reply) || mayBeAbsent));
-        if (isWell && _traces is not { IsFollowed: true }) return;
+        var isDeclined = resource is { CallAction: AgentAction.Reload, IsOutdated: true }
+            && AgentVerdict.Exited(reply, AgentVerdict.Unimplemented);
+        if (resource.IsOrphan || isDeclined || (isWell && _traces is not { IsFollowed: true })) return;
         var text = hasSucceeded
             ? $"{resource.CallAction.Word()} succeeded"
             : AgentVerdict.Describe(resource.CallAction, reply);
@@ -73,7 +76,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     public void GoOn(LocalResource resource, Effects effects)
     {
         Invariant.That(resource.Health is not null || !resource.State.IsRunning());
-        if (resource.Health?.Concern != resource.ToldConcern) resources.Report(resource, effects);
+        if (resource.IsOrphan) return;
+        if (resource.HasUnreportedConcern) resources.Report(resource, effects);
         if (!resources.IsWatched(resource.Definition.Index)) return;
         if (resource is { CallId: 0, Health: { Failure: { } failure } health })
         {

@@ -6,7 +6,7 @@ namespace Ocf.Resources;
 /// <summary>
 /// Stops on the node's own authority: without quorum (<c>no-quorum-policy=stop</c>) and when it leaves while no
 /// coordinator can move things away (paper 4.4.1). Groups are independent; within one, a member is stopped only when
-/// all after it are.
+/// all after it are. Orphans stop before their prerequisites.
 /// </summary>
 internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 {
@@ -43,11 +43,15 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private bool IsCutOff => resources.Storage == StorageAccess.Cut;
 
+    /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
+    private bool StopsOrphans => StopsAlone || IsCutOff || resources.View is { Level: < DefinitionRecord.Level };
+
     public void OnQuorumDecided(Effects effects)
     {
         Invariant.That(resources.View is not null);
         _mayRejoin &= !resources.IsQuorate;
         if (StopsAlone) StopAll(again: true, effects);
+        else StopOrphans(effects);
     }
 
     public void OnAloneTooLong(Effects effects)
@@ -77,6 +81,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     public void OnCallEnded(Effects effects)
     {
         if (StopsAlone || IsCutOff) StopAll(again: false, effects);
+        else StopOrphans(effects);
         TellStopped(effects);
         TellUnused(effects);
     }
@@ -94,8 +99,20 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     {
         if (resources.Numbered(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
         Invariant.That(resource.State == ResourceState.StopFailed);
-        if (resources.GroupOf(resource.Definition.Index) is var group && MustStop(group))
-            StopNextOf(group, true, effects);
+        if (!resource.IsOrphan)
+        {
+            if (resources.GroupOf(resource.Definition.Index) is var group && MustStop(group))
+                StopNextOf(group, true, effects);
+        }
+        else if (StopsOrphans && resources.IsManaged(resource))
+        {
+            calls.StepDown(resource, effects);
+        }
+        else if (resource.CallId == 0)
+        {
+            // No command can name an orphan, so the node itself notices when an operator has stopped it.
+            calls.Probe(resource, effects);
+        }
     }
 
     public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
@@ -120,6 +137,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private void StopAll(bool again, Effects effects)
     {
         Invariant.That(StopsAlone || IsCutOff);
+        StopOrphans(effects);
         foreach (var group in resources.Configuration.Groups)
         {
             if (resources.Stopping >= StopsAtOnce) return;
@@ -139,12 +157,27 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
             if (resource.State == ResourceState.Stopped) continue;
             if (mayStay && resource.State == ResourceState.Started) continue;
             var mayTry = again || resource.State != ResourceState.StopFailed;
-            if (resource.State == ResourceState.Promoted) calls.Change(resource, ResourceState.Demoting, effects);
-            else if (mayTry && LocalResources.MayStop(resource))
-                calls.Change(resource, ResourceState.Stopping, effects);
+            if (mayTry && !IsNeededByOrphan(resource)) calls.StepDown(resource, effects);
             return;
         }
     }
+
+    private void StopOrphans(Effects effects)
+    {
+        if (resources.Orphans.Count == 0 || !StopsOrphans) return;
+        var active = resources.Orphans.Where(IsToBeStopped).ToList();
+        // The orders of different revisions can form a cycle.
+        var due = active.TrueForAll(IsNeededByOrphan) ? active.Take(1) : active.Where(each => !IsNeededByOrphan(each));
+        foreach (var orphan in due.TakeWhile(_ => resources.Stopping < StopsAtOnce))
+            if (orphan.State != ResourceState.StopFailed)
+                calls.StepDown(orphan, effects);
+    }
+
+    private bool IsToBeStopped(LocalResource orphan) =>
+        resources.IsManaged(orphan) && orphan is { IsGone: false, State: not ResourceState.Expected };
+
+    private bool IsNeededByOrphan(LocalResource resource) => resources.Orphans.Any(
+        each => each.OrphanDependencies?.Prerequisites.Contains(resource.Definition.Id) == true && IsToBeStopped(each));
 
     private bool MustStop(ResourceGroup group) =>
         StopsAlone || (IsCutOff && group.Members.Any(member => member.RequiresUnfencing));

@@ -20,6 +20,7 @@ internal sealed class Coordinator
     private WhatIsSaid _said;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
     private NodeSet _condemned;
+    private bool _awaitsOrphans;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
     {
@@ -70,7 +71,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled && !Departure.Locked.IsUnderWay;
+        && Plan.IsSettled && !_awaitsOrphans && !Departure.Locked.IsUnderWay;
 
     private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
 
@@ -181,6 +182,7 @@ internal sealed class Coordinator
         Reports.AskMissing(view, effects);
         if (Reports.AreComplete) Spread(effects);
         Actions.Repeat(effects);
+        Reports.Orphans.ForgetOrders();
         Replan(effects);
         if (Actions.Count > 0 || !Reports.AreComplete || !_decisions.Behind.IsEmpty) _askAgain.Arm(effects);
     }
@@ -259,6 +261,7 @@ internal sealed class Coordinator
     /// <summary>Orders what the plan has next.</summary>
     private void Order(Effects effects)
     {
+        _awaitsOrphans = Reports.Orphans.All.Count > 0 && !TrySettleOrphans(effects);
         Peers.GoOn(Plan, effects);
         foreach (var action in Plan.Actions)
         {
@@ -273,6 +276,23 @@ internal sealed class Coordinator
 
         Departure.GoOn(effects);
         if (IsStable) Requests.TellSettled(effects);
+    }
+
+    /// <summary>Orders what is due for orphans, and takes the steps that wait for them out of the plan.</summary>
+    private bool TrySettleOrphans(Effects effects)
+    {
+        if (Plan.Scheduled is null) return false;
+        var orphans = new OrphanPlan(Observe(Reports), Plan);
+        Plan.Actions.RemoveAll(orphans.Holds);
+        foreach (var orphan in orphans.Due())
+        {
+            if (StopOrphan.NextIn(orphan.Status.State) is not { } action) continue;
+            Reports.Orphans.MarkOrdered(orphan);
+            effects.Send(orphan.Node, new StopOrphan(_view.Id, orphan.Id, action));
+            _askAgain.Arm(effects);
+        }
+
+        return orphans.IsSettled;
     }
 
     /// <summary>Everything that a plan is made from.</summary>
@@ -306,6 +326,7 @@ internal sealed class Coordinator
         Currency = Currency,
         Date = Dates.Date,
         Locks = Locks.All,
+        Orphans = reports.Orphans.All,
     };
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>

@@ -84,7 +84,7 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
         for (var i = 0; i < view.Configuration.Resources.Count; i++)
             if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasOn(i, node))
                 return false;
-        return true;
+        return !reports.Orphans.AreOn(node);
     }
 
     private void SayLeft(Effects effects)

@@ -27,7 +27,7 @@ internal sealed class EarlierFailures(ClusterConfiguration configuration)
             if (configuration.FindResource(id) is not (>= 0 and var resource)) continue;
             Invariant.That(configuration.AllNodes.Contains(node));
             var threshold = configuration.Resources[resource].MigrationThreshold;
-            var isBanned = FailureMemory.Read(id, value, out _) is { } failures
+            var isBanned = FailureMemory.Read(configuration.Resources[resource], value, out _) is { } failures
                 && (failures.Ban != ResourceBan.None || (threshold > 0 && failures.FailCount >= threshold));
             _bans[resource] = isBanned ? _bans[resource] + node : _bans[resource] - node;
         }

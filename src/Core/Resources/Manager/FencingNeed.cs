@@ -92,6 +92,7 @@ public static class FencingNeed
                 nodes |= situation.Table.BeyondRepair(members[i].Index) - situation.Maintenance;
         }
 
+        foreach (var orphan in OrphanPlan.BeyondRepair(situation)) nodes += orphan.Node;
         foreach (var ticket in situation.Configuration.Tickets) nodes |= LeftWithout(ticket, situation);
         nodes &= situation.Members;
         return nodes.IsEmpty || MayAct(situation.Configuration, situation.Members - nodes) ? nodes : NodeSet.Empty;
@@ -131,6 +132,9 @@ public static class FencingNeed
         foreach (var ticket in situation.Configuration.Tickets)
             if (LeftWithout(ticket, situation).Contains(node))
                 return $" runs {ticket.Resource} without the ticket {ticket.Ticket}";
+        foreach (var orphan in OrphanPlan.BeyondRepair(situation))
+            if (orphan.Node == node)
+                return $" could not stop the deleted {orphan.Id} ({orphan.Status.Reason})";
         Invariant.That(situation.Condemned.Contains(node)); // It has yet to report in this view.
         return " could not stop a resource";
     }

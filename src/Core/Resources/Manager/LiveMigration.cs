@@ -82,6 +82,9 @@ internal static class LiveMigration
         var expecting = arrivals & situation.Table.In(step.Resource, ResourceState.Expected);
         var target = (expecting.IsEmpty ? arrivals : expecting).Lowest;
         Invariant.That(target != step.Node);
+        // It would take the instance over with a former definition.
+        if (situation.Table[target, step.Resource] is { State: ResourceState.Expected, IsOutdated: true })
+            return new PlannedAction(step.Resource, target, AgentAction.Monitor);
         return situation.Table[target, step.Resource].State == ResourceState.Expected
             ? step with { Peer = target }
             : new PlannedAction(step.Resource, target, AgentAction.Expect) { Peer = step.Node };

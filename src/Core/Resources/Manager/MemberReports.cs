@@ -20,6 +20,8 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Which resource is in which state on which node. Most lives never get a report.</summary>
     public ResourceTable Table => _table ??= new ResourceTable(view.Configuration);
 
+    public ReportedOrphans Orphans { get; } = new();
+
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public NodeSet Seen { get; private set; }
 
@@ -36,6 +38,7 @@ internal sealed class MemberReports(ManagerView view)
     {
         Seen |= begun.Nodes;
         _table?.Clear();
+        Orphans.Clear();
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
@@ -65,6 +68,7 @@ internal sealed class MemberReports(ManagerView view)
     {
         var follows = report.First == 0 || report.First == _reportedUpTo[from.Index];
         return follows && view.Understands(report) && !_revoking.Nodes.Contains(from)
+            && Orphans.HasListFor(from, report)
             && report.First + report.Statuses.Count <= view.Configuration.Resources.Count;
     }
 
@@ -81,6 +85,7 @@ internal sealed class MemberReports(ManagerView view)
         _reportedUpTo[from.Index] = report.First + report.Statuses.Count;
         Invariant.That(_reportedUpTo[from.Index] <= view.Configuration.Resources.Count);
         if (_reportedUpTo[from.Index] < view.Configuration.Resources.Count) return false;
+        Orphans.ApplyListFor(from, report);
         _resourcesReported += from;
         return true;
     }

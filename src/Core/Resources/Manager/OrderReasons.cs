@@ -34,6 +34,7 @@ internal static class OrderReasons
             var status = situation.Table[node, member.Index];
             if (status.State == ResourceState.Failed || status.Demands > OnFail.Restart)
                 return $"{member.Id} failed there ({status.Reason})";
+            if (status is { Demands: OnFail.Restart, IsOutdated: true }) return $"{member.Id} has a new definition";
             if (status.Demands == OnFail.Restart) return $"{member.Id} is to be restarted";
         }
 

@@ -21,6 +21,10 @@ internal sealed class ReportIntake(
             case NodeReport report:
                 coordinator.OnNodeReport(input.From, report, effects);
                 break;
+            case OrphanReport report when view.IsFromMember(input.From, report.View):
+                picture.Reports.Orphans.Take(input.From, report);
+                if (report.IsChange && coordinator.Reports.AreComplete) coordinator.Replan(effects);
+                break;
             case ResourceReport report:
                 coordinator.OnResourceReport(input.From, report, effects);
                 break;

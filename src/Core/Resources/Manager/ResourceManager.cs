@@ -24,6 +24,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Create = node => new ResourceManager(node.Configuration, node.Self),
         Messages =
         [
+            OrphanReport.Wire,
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
@@ -83,6 +84,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
             foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
                 yield return $"takes {Configuration.NameOf(node)} for sick, so resources prefer other nodes";
+            foreach (var orphan in _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10))
+                yield return $"knows that {orphan.Describe(Configuration)}";
         }
     }
 
@@ -180,7 +183,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
-            case ActionsRevoked:
+            case ActionsRevoked or OrphanReport:
                 _reports.Step(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:

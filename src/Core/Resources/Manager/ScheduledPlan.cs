@@ -221,7 +221,8 @@ internal sealed class ScheduledPlan
         var fences = _situation.Configuration.Properties.FencingEnabled;
         if (!heldBack.IsEmpty)
             return Obstacle.Of(fences ? ObstacleKind.WaitsForFencing : ObstacleKind.WaitsForUnseen, heldBack);
-        var changing = BusyWith(resource) | _steps.NodesOf(resource);
+        var changing = BusyWith(resource) | _steps.NodesOf(resource)
+            | _situation.Reloading(_model.GroupOf(resource), resource);
         return changing.IsEmpty
             ? Obstacle.Of(ObstacleKind.None)
             : Obstacle.Of(ObstacleKind.WaitsForAction, changing, resource);

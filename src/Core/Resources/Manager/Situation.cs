@@ -113,6 +113,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>The locks that the replicated state has; another list after each change.</summary>
     public IReadOnlyList<PlacementLock> Locks { get; init; } = [];
 
+    internal IReadOnlyCollection<Orphan> Orphans { get; init; } = [];
+
     /// <summary>Members that run nothing because something failed there (<c>on-fail: standby</c>).</summary>
     public NodeSet StandbyByFailure
     {
@@ -162,6 +164,17 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public AgentAction? UnderWay(int resource, NodeId node) => Table[node, resource].State.UnderWay()
         ?? (IsPending(resource, node) ? Pending[resource * Configuration.Nodes.Count + node.Index]?.Action : null);
+
+    /// <summary>The members that have yet to reload changed parameters, or to find that they cannot.</summary>
+    internal NodeSet Reloading(ResourceGroup group, int resource)
+    {
+        var nodes = NodeSet.Empty;
+        if (!IsManaged[group.Index] || Configuration.Properties.MaintenanceMode) return nodes;
+        foreach (var node in Table.RunningOn(resource) - Maintenance)
+            if (Table[node, resource] is { IsOutdated: true, Demands: OnFail.Ignore })
+                nodes += node;
+        return nodes;
+    }
 
     public bool IsPending(int resource, NodeId node)
     {

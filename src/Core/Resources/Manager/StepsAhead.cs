@@ -68,7 +68,7 @@ internal sealed class StepsAhead(SchedulerModel model)
     /// <summary>True if the change is a part of these steps.</summary>
     public bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
-        if ((before.FailCount, before.Ban) != (now.FailCount, now.Ban)) return false;
+        if ((before.FailCount, before.Ban) != (now.FailCount, now.Ban) || now.IsOutdated) return false;
         if (Lead(before.State, now.State) is not { } action || !Contain(action, resource, node)) return false;
         Invariant.That(_count > 0);
         if (now.State.IsChanging()) return true;

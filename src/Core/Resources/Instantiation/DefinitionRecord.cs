@@ -1,0 +1,90 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>All that a node needs to find and stop an instance after the configuration has changed.</summary>
+/// <param name="Parameters">Each as <c>name=value</c>, like the limits.</param>
+/// <param name="IsManaged">If not, a deletion leaves the instance running.</param>
+/// <param name="IsInDoubt">A reload has begun and not succeeded, so the instance may have other parameters.</param>
+[Wire(6, 33), Since(DefinitionRecord.Level)]
+internal sealed partial record DefinitionRecord(
+    ulong Slot,
+    [Max(WireBounds.Id)] string Resource,
+    [Max(DefinitionRecord.MaxText)] string Agent,
+    [Max(DefinitionRecord.MaxText, DefinitionRecord.MaxText)] IReadOnlyList<string> Parameters,
+    [Max(DefinitionRecord.MaxText)] string User,
+    [Max(DefinitionRecord.MaxText, DefinitionRecord.MaxText)] IReadOnlyList<string> Limits,
+    bool HasCgroup,
+    TimeSpan StopTimeout,
+    TimeSpan MonitorTimeout,
+    OnFail OnFailedStop,
+    Requirement Requires,
+    StoredClone? InClone,
+    Dependencies Dependencies,
+    bool IsManaged,
+    bool IsInDoubt) : Record
+{
+    /// <summary>Since this protocol level nodes store definitions, and the coordinator stops orphans.</summary>
+    public const int Level = 3;
+
+    /// <summary>Linux passes no longer variable to an agent (MAX_ARG_STRLEN).</summary>
+    private const int MaxText = 128 << 10;
+
+    public override ulong Key => Slot;
+
+    public static DefinitionRecord Of(Resource resource, Dependencies dependencies, bool isManaged, bool isInDoubt) =>
+        new(0, resource.Id, resource.Agent, Join(resource.Parameters), resource.Process.User,
+            Join(resource.Process.Limits), resource.Process.HasCgroup, resource.StopTimeout, resource.MonitorTimeout,
+            resource.OnFail.Stop, resource.Requires, StoredClone.Of(resource), dependencies, isManaged, isInDoubt);
+
+    /// <summary>A resource without monitors, and without a place in any configuration.</summary>
+    public Resource ToResource()
+    {
+        var resource = new Resource(
+            0, Resource, Agent, Split(Parameters), default, StopTimeout, StopTimeout, MonitorTimeout, 0, default)
+        {
+            Process = new ProcessOptions(User, Split(Limits), HasCgroup),
+            OnFail = new FailurePolicy(Stop: OnFailedStop),
+            Requires = Requires,
+        };
+        return InClone?.ApplyTo(resource) ?? resource;
+    }
+
+    private static string[] Join(IReadOnlyList<KeyValuePair<string, string>> pairs) =>
+        [.. pairs.Select(each => $"{each.Key}={each.Value}")];
+
+    private static KeyValuePair<string, string>[] Split(IReadOnlyList<string> pairs) =>
+        [.. pairs.Select(each => each.Split('=', 2)).Select(parts => KeyValuePair.Create(parts[0], parts[^1]))];
+}
+
+/// <summary>What an agent is told about the clone of its instance.</summary>
+/// <param name="NodeMax">Zero for an anonymous clone, which has no <paramref name="Number"/>.</param>
+[Wire, Since(DefinitionRecord.Level)]
+internal readonly partial record struct StoredClone(
+    int Max, int PromotedMax, bool Notifies, int NodeMax, int PromotedNodeMax, int Number, bool IsBundle)
+{
+    public static StoredClone? Of(Resource resource) => resource switch
+    {
+        { CloneOptions: { } clone } => new(clone.Max, clone.PromotedMax, clone.Notifies, 0, 0, 0, false),
+        { Instance: var (clone, number) } =>
+            new(clone.Max, clone.PromotedMax, false, clone.NodeMax, clone.PromotedNodeMax, number, clone.IsBundle),
+        _ => null,
+    };
+
+    public Resource ApplyTo(Resource resource)
+    {
+        if (NodeMax == 0)
+            return resource with { CloneOptions = new(Max, PromotedMax, false, false) { Notifies = Notifies } };
+        var clone = new UniqueClone(new ResourceGroup(0, resource.Id, [resource], [], 0, false), Max, NodeMax)
+        {
+            PromotedMax = PromotedMax,
+            PromotedNodeMax = PromotedNodeMax,
+            IsBundle = IsBundle,
+        };
+        return resource with { Instance = new CloneInstance(clone, Number) };
+    }
+}
+
+/// <summary>The boot of the machine in which instances may have been started with the stored definitions.</summary>
+[Wire(6, 34), Since(DefinitionRecord.Level)]
+internal sealed partial record DefinitionBootRecord([Max(200)] string Boot) : Record;

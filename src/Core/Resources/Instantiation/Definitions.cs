@@ -1,0 +1,24 @@
+using System.Globalization;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The definition of a resource is what tells its agent which instance is meant: agent, user and parameters. An
+/// instance can be found and stopped only with the definition with which it was started.
+/// </summary>
+internal static class Definitions
+{
+    public static bool HasSameDefinition(this Resource one, Resource other) =>
+        one.HasSameAgent(other) && one.Parameters.Count == other.Parameters.Count
+        && one.Parameters.All(other.Parameters.Contains);
+
+    public static bool HasSameAgent(this Resource one, Resource other) =>
+        one.Agent == other.Agent && one.Process.User == other.Process.User;
+
+    /// <summary>FNV-1a of each part, added up so that the order of the parameters does not matter.</summary>
+    public static string Digest(this Resource resource) => resource.Parameters
+        .Select(each => $"{each.Key}={each.Value}").Append($"{resource.Agent} {resource.Process.User}")
+        .Select(part => part.Aggregate(2166136261u, (hash, letter) => unchecked((hash ^ letter) * 16777619u)))
+        .Aggregate((sum, hash) => unchecked(sum + (hash ^ hash >> 15) * 2654435769u))
+        .ToString("x8", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,64 @@
+using System.Runtime.CompilerServices;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The place of a resource in the order of stops, by groups and order constraints. An orphan keeps it, because the
+/// configuration no longer says it.
+/// </summary>
+/// <param name="Prerequisites">The resources that stop after it, nearest first.</param>
+/// <param name="Dependents">The resources that stop before it, nearest first.</param>
+[Wire, Since(DefinitionRecord.Level)]
+internal sealed partial record Dependencies(
+    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Prerequisites,
+    [Max(Dependencies.Max, WireBounds.Id)] IReadOnlyList<string> Dependents)
+{
+    /// <summary>A longer chain is still stopped in order, because each of its resources names its neighbours.</summary>
+    public const int Max = 32;
+
+    private static readonly ConditionalWeakTable<ClusterConfiguration, Dependencies[]> Known = [];
+
+    public static Dependencies Of(Resource resource, ClusterConfiguration configuration) =>
+        Known.GetValue(configuration, Find)[resource.Index];
+
+    private static Dependencies[] Find(ClusterConfiguration configuration)
+    {
+        var edges = new List<(int First, int Then)>();
+        var groups = new SortedDictionary<string, ResourceGroup>(StringComparer.Ordinal);
+        foreach (var group in configuration.Groups)
+        {
+            groups[group.Id] = group;
+            edges.AddRange(group.Members.Skip(1).Select(member => (member.Index - 1, member.Index)));
+        }
+
+        foreach (var order in configuration.Orders)
+        foreach (var first in order.Firsts)
+            if (Stops(order.FirstAction) && Stops(order.ThenAction))
+                edges.Add((Member(order.Then, ^1), Member(first, 0)));
+            else if (order is { Symmetrical: true, Kind: not OrderKind.Serialize }
+                && !Stops(order.FirstAction) && !Stops(order.ThenAction))
+                edges.Add((Member(first, ^1), Member(order.Then, 0)));
+
+        var before = edges.ToLookup(edge => edge.Then, edge => edge.First);
+        var after = edges.ToLookup(edge => edge.First, edge => edge.Then);
+        return [.. configuration.Resources.Select(each => new Dependencies(Reach(each, before), Reach(each, after)))];
+
+        static bool Stops(string action) => action is "stop" or "demote";
+
+        int Member(string id, Index end) =>
+            groups.TryGetValue(id, out var group) ? group.Members[end].Index : configuration.FindResource(id);
+
+        string[] Reach(Resource from, ILookup<int, int> next)
+        {
+            var found = new List<int> { from.Index };
+            for (var i = 0; i < found.Count; i++)
+                foreach (var each in next[found[i]].TakeWhile(_ => found.Count <= Max))
+                    if (!found.Contains(each))
+                        found.Add(each);
+            return [.. found.Skip(1).Select(index => configuration.Resources[index].Id)];
+        }
+    }
+}

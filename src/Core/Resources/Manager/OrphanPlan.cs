@@ -1,0 +1,102 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Fits the stops of orphans into a plan (paper 4.7). The scheduler knows only what is configured, so the order comes
+/// from the <see cref="Dependencies"/> that each orphan had: it stops after those of its dependents that stop too, and
+/// before its prerequisites.
+/// </summary>
+internal sealed class OrphanPlan
+{
+    private readonly Situation _situation;
+    private readonly Plan _plan;
+
+    // The orphans that a stop or fencing is going to end without an operator.
+    private readonly Orphan[] _ending;
+    private readonly SortedSet<string> _needed;
+    private readonly SortedSet<string> _promoted;
+    private readonly SortedSet<string> _departing;
+    private readonly SortedSet<string> _blocked;
+
+    public OrphanPlan(Situation situation, Plan plan)
+    {
+        Invariant.That(situation.Reported == situation.Members);
+        (_situation, _plan) = (situation, plan);
+        var all = Managed(situation).ToArray();
+        _needed = Names(all.SelectMany(each => each.Status.Dependencies.Prerequisites));
+        _promoted = In(ResourceState.Promoting, ResourceState.Promoted, ResourceState.Demoting);
+        _departing = In(ResourceState.Departing, ResourceState.Unknown);
+        _blocked = Names(
+            all.Where(each => each.HasFailedToStop).SelectMany(each => each.Status.Dependencies.Prerequisites));
+        _ending = [.. all.Where(each => plan.Fence.Contains(each.Node) || !IsBlocked(each))];
+
+        SortedSet<string> In(params ResourceState[] states) =>
+            Names(all.Where(each => states.Contains(each.Status.State)).Select(each => each.Id));
+    }
+
+    public bool IsSettled => _ending.Length == 0;
+
+    /// <summary>The orphans whose failed stop has their node fenced.</summary>
+    public static IEnumerable<Orphan> BeyondRepair(in Situation situation) => situation.Orphans.Count == 0
+        ? []
+        : Managed(situation).Where(each => each is { HasFailedToStop: true, Status.Fences: true });
+
+    /// <summary>
+    /// Whether a step waits for an orphan. What starts may be its successor under another name, or need what it
+    /// occupies on its node.
+    /// </summary>
+    public bool Holds(PlannedAction step)
+    {
+        var resource = _situation.Configuration.Resources[step.Resource];
+        if (step.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo)
+            return _needed.Contains(resource.Id);
+        var agent = ResourceStatus.Shortened(resource.Agent);
+        return step.Action == AgentAction.Start
+            && _ending.Any(each => each.Node == step.Node || each.Status.Agent == agent);
+    }
+
+    /// <summary>The orphans whose next action is due, within <c>node-action-limit</c> and <c>batch-limit</c>.</summary>
+    public IEnumerable<Orphan> Due()
+    {
+        var ready = _ending.Where(each => !each.IsBusy && !_plan.Fence.Contains(each.Node) && IsItsTurn(each)).ToList();
+        var due = ready.FindAll(each => !_needed.Contains(each.Id) && !DependentsOf(each).Any(MayStop));
+        // The orders of different revisions can form a cycle.
+        if (due.Count == 0 && IsIdle()) return ready.OrderBy(each => _needed.Contains(each.Id)).Take(1);
+        var (limits, busy) = (_situation.Configuration.Properties, Array.FindAll(_ending, each => each.IsBusy));
+        return due.GroupBy(each => each.Node)
+            .SelectMany(here => here.Take(limits.NodeActionLimit - busy.Count(each => each.Node == here.Key)))
+            .Take(limits.BatchLimit > 0 ? limits.BatchLimit - busy.Length : due.Count);
+    }
+
+    private static IEnumerable<Orphan> Managed(Situation situation) => situation.Orphans.Where(
+        each => !situation.Configuration.Properties.MaintenanceMode && !situation.Maintenance.Contains(each.Node));
+
+    private static SortedSet<string> Names(IEnumerable<string> ids) => new(ids, StringComparer.Ordinal);
+
+    private bool IsBlocked(Orphan orphan) => orphan.HasFailedToStop || _blocked.Contains(orphan.Id)
+        || DependentsOf(orphan).Any(each => !_situation.Table.In(each, ResourceState.StopFailed).IsEmpty);
+
+    /// <summary>A primary is demoted before its replicas stop. A target is probed when nothing can arrive.</summary>
+    private bool IsItsTurn(Orphan orphan) => orphan.Status.State switch
+    {
+        ResourceState.Promoted => true,
+        ResourceState.Expected => _plan.NotKnownOff.IsEmpty && !_departing.Contains(orphan.Id),
+        _ => !_promoted.Contains(orphan.Id),
+    };
+
+    /// <summary>Those that are still configured.</summary>
+    private IEnumerable<int> DependentsOf(Orphan orphan) => orphan.Status.Dependencies.Dependents
+        .Select(id => _situation.Configuration.FindResource(id)).Where(index => index >= 0);
+
+    private bool MayStop(int resource) =>
+        !_situation.Table.In(resource, ResourceState.Stopped).Contains(_situation.Members)
+        && _plan.Obstacles[SchedulerModel.Of(_situation.Configuration).GroupOf(resource).Index].IsPassing;
+
+    private bool IsIdle() => _plan.Actions.Count == 0 && (_plan.Fence | _plan.NotKnownOff).IsEmpty
+        && !_ending.Any(each => each.IsBusy) && _situation.Pending.All(each => each is null)
+        && _situation.Configuration.Groups.All(group => group.Members.All(each =>
+            (_situation.Table.ChangingOn(each.Index) | _situation.Table.In(each.Index, ResourceState.Unknown)
+                | _situation.Reloading(group, each.Index)).IsEmpty));
+}

@@ -1,0 +1,78 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>An instance of a deleted resource on a member.</summary>
+/// <param name="IsOrdered">The coordinator has ordered the action that fits its state.</param>
+internal sealed record Orphan(NodeId Node, OrphanStatus Status, bool IsOrdered = false)
+{
+    public string Id => Status.Resource;
+
+    public bool HasFailedToStop => Status.State == ResourceState.StopFailed;
+
+    public bool IsBusy => IsOrdered || Status.State == ResourceState.Unknown || Status.State.IsChanging();
+
+    public string Describe(ClusterConfiguration configuration) => HasFailedToStop
+        ? $"the deleted {Id} could not be stopped on {configuration.NameOf(Node)} ({Status.Reason}): stop it by hand"
+        : $"the deleted {Id} has yet to be stopped on {configuration.NameOf(Node)}";
+}
+
+/// <summary>The orphans that the members have reported in this view.</summary>
+internal sealed class ReportedOrphans
+{
+    private static readonly Comparer<(string Id, NodeId Node)> ByName = Comparer<(string Id, NodeId Node)>.Create(
+        (one, other) => one.Id == other.Id
+            ? one.Node.Index - other.Node.Index
+            : string.CompareOrdinal(one.Id, other.Id));
+
+    private readonly SortedDictionary<(string Id, NodeId Node), Orphan> _all = new(ByName);
+
+    // By node: the parts of a whole list. It counts only with the report that follows it.
+    private readonly SortedDictionary<byte, List<OrphanStatus>> _listed = [];
+
+    public IReadOnlyCollection<Orphan> All => _all.Values;
+
+    public void Clear()
+    {
+        _all.Clear();
+        _listed.Clear();
+    }
+
+    public bool AreOn(NodeId node) => All.Any(each => each.Node == node);
+
+    public void Take(NodeId from, OrphanReport report)
+    {
+        if (report.Part == 1) _listed[from.Index] = [];
+        if (report.IsChange) Set(from, report.Orphans);
+        else _listed.GetValueOrDefault(from.Index)?.AddRange(report.Orphans);
+    }
+
+    /// <summary>False if a part came before this node had the view.</summary>
+    public bool HasListFor(NodeId from, NodeReport report) =>
+        report.Orphans == 0 || report.Orphans == _listed.GetValueOrDefault(from.Index)?.Count;
+
+    public void ApplyListFor(NodeId from, NodeReport report)
+    {
+        if (_all.Count > 0)
+            foreach (var key in _all.Keys.ToArray())
+                if (key.Node == from)
+                    _all.Remove(key);
+        if (_listed.Remove(from.Index, out var list) && report.Orphans > 0) Set(from, list);
+    }
+
+    public void MarkOrdered(Orphan orphan) => _all[(orphan.Id, orphan.Node)] = orphan with { IsOrdered = true };
+
+    /// <summary>The next plan repeats the orders that have not been answered.</summary>
+    public void ForgetOrders()
+    {
+        foreach (var orphan in All.Where(each => each.IsOrdered).ToArray()) Set(orphan.Node, [orphan.Status]);
+    }
+
+    private void Set(NodeId node, IEnumerable<OrphanStatus> statuses)
+    {
+        foreach (var status in statuses)
+            if (status.State == ResourceState.Stopped) _all.Remove((status.Resource, node));
+            else _all[(status.Resource, node)] = new Orphan(node, status);
+    }
+}
