@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources;
@@ -16,6 +18,7 @@ internal sealed class LabAgents
     private const string Provider = "ocf:heartbeat:";
     private const string WithoutRoles = "Dummy";
     private const string WithRoles = "Stateful";
+    private const string StateFolder = "/run/resource-agents";
 
     private readonly LabCluster _lab;
     private readonly string _folder;
@@ -68,8 +71,34 @@ internal sealed class LabAgents
         }
     }
 
-    /// <summary>Where the agent of a resource keeps its state file, inside the machine.</summary>
-    public static string StateFile(Resource resource) => $"/run/resource-agents/lab-{resource.Id}.state";
+    /// <summary>
+    /// Where the agent of a resource keeps its state file, inside the machine. The name stands for the parameters of
+    /// the scenario, so an agent that is called with other ones does not find the instance.
+    /// </summary>
+    public static string StateFile(Resource resource)
+    {
+        if (resource is not { Instance: null, Parameters.Count: > 0 }) return $"{StateFolder}/lab-{resource.Id}.state";
+        var text = string.Concat(resource.Parameters.OrderBy(each => each.Key, StringComparer.Ordinal));
+        var digest = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 4);
+        return $"{StateFolder}/lab-{resource.Id}.state@{digest}";
+    }
+
+    /// <summary>The state files of a resource that a node has, with whatever parameters.</summary>
+    public static string[] StateFilesOn(LabNode node, Resource resource)
+    {
+        try
+        {
+            var folder = node.Inside(StateFolder);
+            return node.HasPower && Directory.Exists(folder)
+                ? Directory.GetFiles(folder, $"lab-{resource.Id}.state*")
+                : [];
+        }
+        catch (Exception lost) when (lost is IOException or UnauthorizedAccessException)
+        {
+            // The machine has lost its power since.
+            return [];
+        }
+    }
 
     /// <summary>Lets the next actions on these nodes go wrong; gives back how to undo it.</summary>
     public Action Break(NodeSet nodes, AgentFault fault)

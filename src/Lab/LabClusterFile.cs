@@ -42,12 +42,16 @@ internal static class LabClusterFile
     }
 
     private static ResourceGroup Real(ResourceGroup group, string suffix) =>
-        group with { Members = [.. group.Members.Select(member => Real(member, member.Id + suffix))] };
+        group with { Members = [.. group.Members.Select(member => Real(member, suffix))] };
 
-    private static Resource Real(Resource resource, string id) => resource with
+    private static Resource Real(Resource resource, string suffix) => resource with
     {
         Agent = LabAgents.RealOf(resource),
         Process = ProcessOptions.None,
-        Parameters = [KeyValuePair.Create("state", LabAgents.StateFile(resource with { Id = id }))],
+        Parameters =
+        [
+            KeyValuePair.Create("state", LabAgents.StateFile(
+                suffix == "" ? resource : resource with { Id = resource.Id + suffix, Parameters = [] })),
+        ],
     };
 }

@@ -142,6 +142,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
 
     public NodeSet ActiveOn(int resource) => _resources[resource].ActiveOn;
 
+    public NodeSet OutdatedOn(int resource) => ActiveOn(resource).Those(node =>
+        LabAgents.StateFilesOn(lab[node], Cluster.Resources[resource])
+            .Any(file => !file.EndsWith(LabAgents.StateFile(Cluster.Resources[resource]), StringComparison.Ordinal)));
+
     public NodeId? PreviousOwner(int resource) => _resources[resource].PreviousOwner;
 
     public bool TakeoverNow(int resource) => _resources[resource].TakeoverNow;
@@ -218,11 +222,10 @@ internal sealed class LabTruth(LabCluster lab, string log, Func<int, bool> stepD
         foreach (var resource in lab.Cluster.Resources)
         foreach (var node in lab.Nodes)
         {
-            var state = node.Inside(LabAgents.StateFile(resource));
-            var active = node.HasPower && File.Exists(state);
-            changed |= See(_resources[resource.Index], node.Id, active);
+            var files = LabAgents.StateFilesOn(node, resource);
+            changed |= See(_resources[resource.Index], node.Id, files.Length > 0);
             if (resource.IsPromotable)
-                changed |= See(_promotions[resource.Index], node.Id, active && LabAgents.IsPromoted(state));
+                changed |= See(_promotions[resource.Index], node.Id, files.Any(LabAgents.IsPromoted));
         }
 
         var up = NodeSet.Empty;

@@ -58,14 +58,14 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
         if (now.Properties.FencingEnabled != next.Properties.FencingEnabled)
             return "'fencing-enabled' cannot change within a scenario; set it under 'cluster'";
         if (!now.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
-            return "parameters and clone options cannot change within a scenario; 'config: {reload}' models the former";
+            return "clone options, and the parameters of a globally unique clone, cannot change within a scenario";
         return now.Groups.Select(CareOf).SequenceEqual(next.Groups.Select(CareOf))
             ? null
             : "use 'config: {disable}' or 'unmanage' instead of 'target-role', 'is-managed' and 'maintenance'";
     }
 
     private static (string, CloneOptions?, string) IdentityOf(Resource resource) =>
-        (resource.Id, resource.CloneOptions, string.Join(' ', resource.Parameters));
+        (resource.Id, resource.CloneOptions, resource.Instance is null ? "" : string.Join(' ', resource.Parameters));
 
     private static (bool, bool) CareOf(ResourceGroup group) => (group.Started, group.IsLookedAfter);
 }

@@ -88,25 +88,37 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
     {
         var found = new List<string>();
         foreach (var now in configuration.Resources)
-        {
-            var index = next.FindResource(now.Id);
-            if (index < 0 || next.Resources[index].Agent != now.Agent) continue;
-            string[] changed = [.. NamesOf(now, next.Resources[index]).Union(NamesOf(next.Resources[index], now))];
-            if (changed.Length == 0 || AgentName.TryParse(now.Agent) is not { } name) continue;
-            if (host.WhyNotRunnable(name) is not null) continue;
-            var agent = (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description;
-            if (agent is null || !(agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload))) continue;
-            if (changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable)))
+            if (next.FindResource(now.Id) is >= 0 and var index && await CanReloadAsync(now, next.Resources[index]))
                 found.Add(now.Id);
-        }
-
         return found;
+    }
+
+    public void Ask(int component, AgentCall call)
+    {
+        if (call.Former is { } former) _ = ReloadAsync(component, call, former);
+        else Run(component, call);
+    }
+
+    private async Task ReloadAsync(int component, AgentCall call, Resource former)
+    {
+        if (await CanReloadAsync(former, call.Definition)) Run(component, call);
+        else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, ""));
+    }
+
+    private async Task<bool> CanReloadAsync(Resource now, Resource next)
+    {
+        string[] changed = [.. NamesOf(now, next).Union(NamesOf(next, now))];
+        if (changed.Length == 0 || next.Agent != now.Agent || AgentName.TryParse(now.Agent) is not { } name
+            || host.WhyNotRunnable(name) is not null) return false;
+        return (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is { } agent
+            && (agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload))
+            && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
         static IEnumerable<string> NamesOf(Resource one, Resource other) =>
             one.Parameters.Except(other.Parameters).Select(each => each.Key);
     }
 
-    public void Ask(int component, AgentCall call)
+    private void Run(int component, AgentCall call)
     {
         var resource = call.Definition;
         if (AgentName.TryParse(resource.Agent) is not { } name)

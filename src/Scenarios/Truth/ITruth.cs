@@ -92,6 +92,12 @@ public interface ITruth : IFacts
     /// </summary>
     bool? MayRun(int resource, NodeId node);
 
+    /// <summary>The nodes on which a resource runs with other parameters than are configured.</summary>
+    NodeSet OutdatedOn(int resource) => NodeSet.Empty;
+
+    /// <summary>The nodes on which a managed resource runs although they have applied its deletion.</summary>
+    NodeSet OrphanedOn(int resource) => NodeSet.Empty;
+
     /// <summary>Whether a node, in its present life, may have failed to stop that resource.</summary>
     bool MayBeStuck(int resource, NodeId node);
 }

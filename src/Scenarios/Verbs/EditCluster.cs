@@ -8,10 +8,12 @@ internal sealed record EditCluster(string Command) : DirectVerb
         """
         description: >-
           An operator edits the configuration with these arguments of ocf: property set, constraint add, constraint
-          remove or resource update. Edits add up, and the end of for takes one back.
+          remove or resource update. Edits add up, and the end of for takes one back. A changed parameter restarts its
+          resource; simulated agents reload those whose name begins with "reloadable".
         type: string
         examples:
           - constraint add location vip avoids n1
+          - resource update vip ip=192.0.2.7
         """,
         Read)
     {
@@ -20,7 +22,10 @@ internal sealed record EditCluster(string Command) : DirectVerb
         [
             ChaosKind.OfCommand(
                 "edit", "An operator changes a property, a constraint or a resource.", ChaosNeeds.Resources,
-                verb => verb is EditCluster, Draw),
+                verb => verb is EditCluster { SetsParameter: false }, Draw),
+            ChaosKind.OfCommand(
+                "set-parameter", "An operator changes a parameter of a resource.", ChaosNeeds.Resources,
+                verb => verb is EditCluster { SetsParameter: true }, DrawParameter),
         ],
     };
 
@@ -29,6 +34,8 @@ internal sealed record EditCluster(string Command) : DirectVerb
     public override Lasting Lasts => Lasting.UntilEnded;
 
     internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+
+    private bool SetsParameter => Command.Split(' ') is ["resource", "update", _, var first, ..] && first.Contains('=');
 
     internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Command);
 
@@ -53,6 +60,11 @@ internal sealed record EditCluster(string Command) : DirectVerb
             $"constraint add location {group.Id} on {node} score={draw.OneOf("-INFINITY", "200")}",
             $"resource update {group.Members[0].Id} op monitor timeout=30s"));
     }
+
+    private static EditCluster DrawParameter(ChaosDraw draw) =>
+        draw.Cluster.Resources[draw.Resource] is { Instance: null } resource
+            ? new($"resource update {resource.Id} {draw.OneOf("port", "port", "reloadable")}={draw.Between(1, 3)}")
+            : Draw(draw);
 
     private static EditCluster? Read(VerbReading reading, YamlNode value)
     {

@@ -14,14 +14,18 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
     /// <summary>The incarnations that operators wanted fenced.</summary>
     public HashSet<(NodeId Node, int Life)> Fenced { get; } = [];
 
+    /// <summary>The groups that an operator has ever unmanaged.</summary>
+    public HashSet<int> Unmanaged { get; } = [];
+
     public NodeSet Off(int group) => _off[group] | _emptied;
 
-    /// <summary>An edit of the configuration may move the groups whose place it bears on.</summary>
+    /// <summary>An edit of the configuration may restart a group, or move those whose place it bears on.</summary>
     public void Add(ClusterConfiguration now, ClusterConfiguration next)
     {
         foreach (var (one, other) in now.Groups.Zip(next.Groups))
             if (next.Properties.StopAllResources || Placers.Of(now, one) != Placers.Of(next, other)
                 || one.Stickiness != other.Stickiness || !one.Scores.SequenceEqual(other.Scores)
+                || !one.Members.Zip(other.Members, RunningCopies.AreEqual).All(isEqual => isEqual)
                 || !ConstraintsOn(one, now).SequenceEqual(ConstraintsOn(other, next)))
                 _off[one.Index] = cluster.AllNodes;
     }
@@ -35,6 +39,9 @@ internal sealed class OrdersGiven(ClusterConfiguration cluster)
         {
             case OperatorAction.Standby or OperatorAction.Leave or OperatorAction.Lock:
                 _emptied += node;
+                break;
+            case OperatorAction.Unmanage:
+                Unmanaged.Add(subject);
                 break;
             case OperatorAction.Ban:
                 _off[subject] += node;

@@ -31,6 +31,7 @@ internal sealed class PhysicalTruth
             each => each.CloneOptions is { Notifies: true } ? new PeerWord(world, each.Index) : null)];
         _databases = [.. world.Configuration.Resources.Select(each => SimDatabase.Of(world, each))];
         Prohibitions = new Prohibitions(world);
+        Copies = new RunningCopies(this);
         Beliefs = new Beliefs(world);
         Fencing = new FencingHistory(count);
         Orders = new OrdersGiven(world.Configuration);
@@ -41,6 +42,8 @@ internal sealed class PhysicalTruth
 
     /// <summary>By node index.</summary>
     public MachineTruth[] Machines { get; }
+
+    public RunningCopies Copies { get; }
 
     public Beliefs Beliefs { get; }
 
@@ -71,12 +74,13 @@ internal sealed class PhysicalTruth
 
     public void FaultChanged() => LastFaultAt = _world.Simulation.Now;
 
-    public int Outdated(int resource) => (_outdated[resource] & _resources[resource].ActiveOn).Count;
+    public int Outdated(int resource) => ((_outdated[resource] & _resources[resource].ActiveOn)
+        | Copies.OutdatedOn(_world.Configuration.Resources[resource])).Count;
 
-    /// <summary>A parameter has changed, and nothing that runs has it yet.</summary>
+    /// <summary>A setting outside the cluster file has changed, and nothing that runs has it yet.</summary>
     public void ParameterChanged(int resource) => _outdated[resource] = _resources[resource].ActiveOn;
 
-    public void Reloaded(int resource, NodeId node) => _outdated[resource] -= node;
+    public void Reloaded(int resource, NodeId node) => _outdated[Touch(resource)] -= node;
 
     public int MissedNews(int resource) => _words[resource]?.Missed ?? 0;
 
@@ -178,7 +182,6 @@ internal sealed class PhysicalTruth
     {
         if (IsActive(resource, node)) return;
         Reloaded(resource, node);
-        Touch(resource);
         var owner = _resources[resource].Owner;
         _resources[resource].Started(node, _world.Simulation.Now);
         _databases[resource]?.Refresh();
@@ -200,6 +203,7 @@ internal sealed class PhysicalTruth
     {
         Touch(resource);
         var now = _world.Simulation.Now;
+        Copies.Move(_world.Configuration.Resources[resource], source, target);
         _resources[resource].Stopped(source, now);
         _resources[resource].Started(target, now);
         _world.Watcher.Coverage.Count(ManagerProbes.MovedAlive);

@@ -25,6 +25,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
 
     private const int Success = 0;
     private const int GeneralError = 1;
+    private const int Unimplemented = 3;
     private const int NotRunning = 7;
     private const int RunningPromoted = 8;
 
@@ -68,7 +69,14 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
     public void Ask(int component, AgentCall call)
     {
         if (_world.IndexOf(call.Definition) is var index && index != call.Resource)
-            call = call with { Definition = _world.Configuration.Resources[index] };
+            call = call with { Definition = call.Definition with { Index = index } };
+        if (call.Former is { } former && !RunningCopies.AreSameCopy(former, call.Definition))
+        {
+            var reply = new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, "");
+            _world.Simulation.Schedule(0, new Occurrence(_node, NodeInput.Reply, _node.Life, component, reply));
+            return;
+        }
+
         var run = new AgentRun(component, call, TakeFault(call))
         {
             Journey = call is { Action: AgentAction.MigrateTo, Peer: { } peer }
@@ -170,12 +178,13 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
             return;
         }
 
-        var active = _world.Truth.IsActive(run.Call.Resource, _node.Id);
+        var active = _world.Truth.Copies.Has(run.Call.Definition, _node.Id);
         if (run.Call.Action == AgentAction.Monitor)
         {
             var isPromoted = active && _world.Truth.Promotion(run.Call.Resource).ActiveOn.Contains(_node.Id);
-            if (!active) _world.Truth.SeenStopped(run.Call.Resource, _node.Id);
-            else if (!isPromoted) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
+            if (!_world.Truth.IsActive(run.Call.Resource, _node.Id))
+                _world.Truth.SeenStopped(run.Call.Resource, _node.Id);
+            else if (active && !isPromoted) _world.Truth.SeenUnpromoted(run.Call.Resource, _node.Id);
             var code = isPromoted ? RunningPromoted : active ? Success : NotRunning;
             Reply(run, AgentOutcome.Exited, code, active ? "" : "not running");
             return;
@@ -210,13 +219,13 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
         switch (run.Call.Action)
         {
             case AgentAction.Start:
-                _world.Truth.Started(run.Call.Resource, _node.Id);
+                _world.Truth.Copies.Start(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.Promote:
                 _world.Truth.Promoted(run.Call.Resource, _node.Id);
                 break;
             case AgentAction.Reload:
-                _world.Truth.Reloaded(run.Call.Resource, _node.Id);
+                _world.Truth.Copies.Reload(run.Call.Definition, _node.Id);
                 break;
             case AgentAction.MigrateTo or AgentAction.MigrateFrom or AgentAction.Notify:
                 run.Journey?.End();
@@ -225,7 +234,7 @@ internal sealed class SimAgents : IAgentRunner, IWorldPart
                 _world.Truth.Demoted(run.Call.Resource, _node.Id);
                 break;
             default:
-                _world.Truth.Stopped(run.Call.Resource, _node.Id);
+                _world.Truth.Copies.Stop(run.Call.Definition, _node.Id);
                 break;
         }
     }

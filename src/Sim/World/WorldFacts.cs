@@ -199,6 +199,17 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public int Outdated(int resource) => world.Truth.Outdated(resource);
 
+    public NodeSet OutdatedOn(int resource) => world.Truth.Copies.OutdatedOn(Cluster.Resources[resource]);
+
+    public NodeSet OrphanedOn(int resource)
+    {
+        var id = Cluster.Resources[resource].Id;
+        var group = Cluster.Groups[Cluster.FindGroupWith(id)];
+        var mayBeLeftRunning = !group.IsLookedAfter || world.Truth.Orders.Unmanaged.Contains(group.Index)
+            || world.Files.Exists(file => file.Properties.MaintenanceMode);
+        return mayBeLeftRunning ? NodeSet.Empty : ActiveOn(resource).Those(node => FileOn(node).FindResource(id) < 0);
+    }
+
     public bool IsChanging(int group, NodeId coordinator) =>
         world.Nodes[coordinator.Index].Stack is { } stack
         && stack.Context.Configuration.FindGroup(Cluster.Groups[group].Id) is >= 0 and var known

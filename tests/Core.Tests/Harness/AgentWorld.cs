@@ -45,6 +45,7 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
 
     public void Begin(NodeId node, AgentCall call)
     {
+        call = ById(call);
         Calls.Add((node, call));
         _withoutPower -= node;
         if (call.Action == AgentAction.MigrateTo && !MovesLate) Move(node, call);
@@ -60,7 +61,10 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
 
     public AgentReply End(NodeId node, AgentCall call)
     {
+        call = ById(call);
         if (Fault(node, call) is { } fault) return fault with { Id = call.Id };
+        if (call.Former?.Parameters.Concat(call.Definition.Parameters).Any(each => each.Key != "reloadable") == true)
+            return new AgentReply(call.Id, AgentOutcome.Exited, Ocf.Resources.AgentVerdict.Unimplemented, "");
         if (call.Action == AgentAction.Stop) Kill(node, call.Resource);
         if (call.Action == AgentAction.Demote) _promotedOn[call.Resource] -= node;
         if (call.Action == AgentAction.Monitor && _promotedOn[call.Resource].Contains(node))
@@ -70,6 +74,12 @@ public sealed class AgentWorld(ClusterConfiguration configuration)
         var isActive = _activeOn[call.Resource].Contains(home);
         return new AgentReply(call.Id, AgentOutcome.Exited, isActive || call.Action == AgentAction.Stop ? 0 : 7, "");
     }
+
+    /// <summary>A node may know the resource by another configuration.</summary>
+    private AgentCall ById(AgentCall call) =>
+        configuration.FindResource(call.Definition.Id) is >= 0 and var index && index != call.Resource
+            ? call with { Definition = call.Definition with { Index = index } }
+            : call;
 
     private void Move(NodeId source, AgentCall call)
     {

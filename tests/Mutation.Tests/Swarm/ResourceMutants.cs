@@ -18,9 +18,9 @@ internal static class ResourceMutants
             "attempt && (ON || attempt.Id == id) ? attempt : null;",
             "The alarm of an attempt that is over is taken for that of the present one."),
         new("a-failed-start-leaves-nothing-behind", "instantiation", "Resources/Instantiation/AgentCalls.cs",
-            "CountFailure(resource, AgentAction.Start, reply, ban, effects);\n"
+            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.Fail(reply, ban, effects);\n"
             + "        resources.Enter(resource, ResourceState.Failed, effects);",
-            "CountFailure(resource, AgentAction.Start, reply, ban, effects);\n"
+            "StartFailureIsFatal) ban = ResourceBan.Here;\n        resource.Fail(reply, ban, effects);\n"
             + "        resources.Enter(resource, ON ? ResourceState.Stopped : ResourceState.Failed, effects);",
             "A resource that failed to start is not stopped before another node starts it."),
         new("orders-of-an-earlier-view-are-obeyed", "instantiation", "Resources/Instantiation/LocalResources.cs",

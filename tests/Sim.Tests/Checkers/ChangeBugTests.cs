@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Sim.Tests;
@@ -47,6 +48,25 @@ public sealed class ChangeBugTests
             Planting.In("quorum", site => site.Self.Index == 3 ? site.Sound : Planting.Deaf<VotesChanged>(
                 site.Sound, changed => new VotesChanged(WithoutOneVote(changed.Configuration, site.Self.Index)))),
             "S3");
+
+    [Fact]
+    public void A_stop_with_the_new_parameters_is_caught() => PlantedBugTests.AssertCaught(
+        With("{at: 5s, edit: resource update db port=2}"),
+        Planting.Does<AgentCall>("instantiation", call => call.Action == AgentAction.Stop
+            ? call with { Definition = call.Definition with { Parameters = [new("port", "2")] } }
+            : call),
+        "L1");
+
+    [Fact]
+    public void An_executor_that_forgets_the_parameters_in_a_crash_is_caught() => PlantedBugTests.AssertCaught(
+        With(
+            "{at: 5s, for: 20s, unmanage: db}", "{at: 7s, edit: resource update db port=2}",
+            "{at: 15s, restart: {node: n3}}"),
+        Planting.Hears<Started>("instantiation", started => started with { Records = [] }), "L1");
+
+    private static string With(params string[] steps) =>
+        $"{Changing[..Changing.IndexOf("steps:", StringComparison.Ordinal)]}steps: [{string.Join(", ", steps)}]\n"
+        + Changing[Changing.IndexOf("expect:", StringComparison.Ordinal)..];
 
     private static ClusterConfiguration WithoutOneVote(ClusterConfiguration cluster, int self) => cluster with
     {

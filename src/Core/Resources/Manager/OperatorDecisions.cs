@@ -139,9 +139,12 @@ internal sealed class OperatorDecisions
         return true;
     }
 
-    public void Change(OperatorRequest request, Effects effects) => Decide(
-        State.After(_view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until),
-        effects);
+    public void Change(OperatorRequest request, Effects effects)
+    {
+        var next = State.After(
+            _view.Id.Packed, request.Action, request.Node, request.Subject, request.Once, request.Until);
+        Decide(next.Pruned(_view.Configuration) ?? next, effects);
+    }
 
     /// <summary>As <see cref="IsKept"/>, for decisions of earlier views too. The log is asked if need be.</summary>
     public bool TryConfirm(Effects effects)
@@ -205,7 +208,7 @@ internal sealed class OperatorDecisions
     public bool Spread(Effects effects)
     {
         Invariant.That(_view.IsHead);
-        if (_view.IsCoordinator && State.Epoch > 0 && State.WithoutDeleted(_view.Configuration) is { } pruned)
+        if (_view.IsCoordinator && State.Epoch > 0 && State.Pruned(_view.Configuration) is { } pruned)
             Decide(pruned.Numbered(_view.Id.Packed, ""), effects);
         if (_holders.IsLevelOne) effects.Send(Behind, new OperatorStateChosen(_view.Id, State));
         else if (_view.IsCoordinator && State.IsNewerThan(_log.State ?? OperatorState.Initial)) Log(effects);

@@ -139,8 +139,11 @@ public sealed partial record OperatorState(
         return next;
     }
 
-    /// <summary>Without the orders about deleted groups and nodes; null if there are none.</summary>
-    internal OperatorState? WithoutDeleted(ClusterConfiguration configuration)
+    /// <summary>
+    /// Without the commands about what is deleted, and those that only repeat the configuration: these would override
+    /// its next change. Null if there are none.
+    /// </summary>
+    internal OperatorState? Pruned(ClusterConfiguration configuration)
     {
         var nodes = configuration.AllNodes;
         var next = this with
@@ -151,9 +154,15 @@ public sealed partial record OperatorState(
             Overrides =
             [
                 .. from word in Overrides
-                   where configuration.FindGroup(word.Group) >= 0
-                   let moved = word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null
-                   select word with { Preferred = moved, Banned = word.Banned & nodes },
+                   let index = configuration.FindGroup(word.Group)
+                   where index >= 0
+                   let configured = configuration.Groups[index]
+                   let left = new GroupOverride(
+                       word.Group, word.IsWanted == configured.Started ? null : word.IsWanted,
+                       word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
+                       word.IsManaged == configured.IsManaged ? null : word.IsManaged, word.Banned & nodes)
+                   where left != new GroupOverride(word.Group, null)
+                   select left,
             ],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
         };

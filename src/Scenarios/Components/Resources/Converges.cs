@@ -8,6 +8,7 @@ namespace Ocf.Scenarios;
 /// L1: after the last fault a core that should have quorum forms one view and runs every resource that can run. The
 /// core is the largest group of healthy nodes in contact with each other that has a majority; of two nodes, one that is
 /// quorate will do. One degraded node may or may not be kept, and the others must go on in either case.
+/// What runs has the configured parameters, and what was deleted has stopped.
 /// <see cref="RunnableNodes"/> says what can run, and <see cref="RecoveryDoubts"/> what is exempt.
 /// </summary>
 internal sealed class Converges(ITruth truth) : IChecker
@@ -72,6 +73,7 @@ internal sealed class Converges(ITruth truth) : IChecker
         var runnable = new RunnableNodes(truth, core, rules);
         var doubts = new RecoveryDoubts(truth, core, rules, runnable, _mayHoldLock);
         return groups.Select(group => FindIdle(group, runnable, doubts))
+            .Concat(groups.Select(group => FindOutdated(group, core, doubts)))
             .Concat(groups.Select(group => FindChanging(group, members, doubts)))
             .FirstOrDefault(missing => missing is not null);
     }
@@ -87,6 +89,20 @@ internal sealed class Converges(ITruth truth) : IChecker
             if (exact.IsChanging(group.Index, node) && !doubts.HoldingUp(group).Any(truth.Exemptions.Grant))
                 return $"{truth.Cluster.NameOf(node)} does not come to the end of its plan for {group.Id}";
         return null;
+    }
+
+    private string? FindOutdated(ResourceGroup group, NodeSet core, RecoveryDoubts doubts)
+    {
+        var nodes = core.Those(node => (truth as IExactTruth)?.IsInMaintenance(node) != true);
+        return Demand(nodes, doubts.AboutStops(group, nodes), left =>
+            group.Members.Select(member => Find(member, left)).FirstOrDefault(found => found is not null));
+
+        string? Find(Resource member, NodeSet left) =>
+            (truth.OrphanedOn(member.Index) & left) is { IsEmpty: false } orphaned
+                ? $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}"
+            : truth.IsWanted(group.Index) && (truth.OutdatedOn(member.Index) & left) is { IsEmpty: false } outdated
+                ? $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}"
+            : null;
     }
 
     private string? FindIdle(ResourceGroup group, RunnableNodes runnable, RecoveryDoubts doubts)

@@ -36,6 +36,14 @@ internal sealed class RecoveryDoubts(
         yield return (BanInDoubt, nodes.Those(node => truth.MayBeBanned(group.Members[0].Index, node)));
     }
 
+    /// <summary>The same for the stop of an instance that has been changed or deleted.</summary>
+    public IEnumerable<(Exemption Why, NodeSet Nodes)> AboutStops(ResourceGroup group, NodeSet nodes)
+    {
+        foreach (var why in HoldingUp(group)) yield return (why, nodes);
+        if (group.Members.Any(IsAgentBroken)) yield return (BrokenAgent, nodes);
+        yield return (CommandInDoubt, nodes.Those(truth.MayBeStandby));
+    }
+
     /// <summary>Why the cluster may be unable to touch the group, or a group that is tied to it.</summary>
     public IEnumerable<Exemption> HoldingUp(ResourceGroup group)
     {

@@ -43,5 +43,7 @@ internal static class ResourceFacts
         facts is IExactTruth exact ? resources.Sum(exact.MissedNews) : null;
 
     private static int? Outdated(IFacts facts, int[] resources) =>
-        facts is IExactTruth exact ? resources.Sum(exact.Outdated) : null;
+        facts is IExactTruth exact ? resources.Sum(exact.Outdated)
+        : facts is ITruth truth ? resources.Sum(each => truth.OutdatedOn(each).Count)
+        : null;
 }

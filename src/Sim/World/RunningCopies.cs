@@ -1,0 +1,64 @@
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The parameters with which each resource really runs. MODEL: an agent sees only the copy that has the parameters of
+/// its call, as with an IP address. So a stop with other ones succeeds and leaves the copy running, and a start adds a
+/// second copy. Parameters whose name begins with "reloadable" do not tell copies apart, and a reload changes them.
+/// </summary>
+internal sealed class RunningCopies(PhysicalTruth truth)
+{
+    private readonly Dictionary<(int Resource, NodeId Node), List<Resource>> _copies = [];
+
+    public static bool AreSameCopy(Resource one, Resource other) => one.Agent == other.Agent
+        && Differences(one, other).All(name => name.StartsWith("reloadable", StringComparison.Ordinal));
+
+    public static bool AreEqual(Resource one, Resource other) =>
+        one.Agent == other.Agent && !Differences(one, other).Any();
+
+    public bool Has(Resource resource, NodeId node) => On(resource, node).Exists(each => AreSameCopy(each, resource));
+
+    public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
+        .Those(node => !On(configured, node).TrueForAll(each => AreEqual(each, configured)));
+
+    public void Start(Resource resource, NodeId node)
+    {
+        if (!Has(resource, node)) On(resource, node).Add(resource);
+        truth.Started(resource.Index, node);
+    }
+
+    public void Reload(Resource resource, NodeId node)
+    {
+        if (Remove(resource, node)) On(resource, node).Add(resource);
+        truth.Reloaded(resource.Index, node);
+    }
+
+    public void Stop(Resource resource, NodeId node)
+    {
+        Remove(resource, node);
+        if (On(resource, node).Count == 0) truth.Stopped(resource.Index, node);
+    }
+
+    public void Move(Resource resource, NodeId source, NodeId target) =>
+        On(resource, target).AddRange(On(resource, source));
+
+    private static IEnumerable<string> Differences(Resource one, Resource other) =>
+        ReferenceEquals(one.Parameters, other.Parameters)
+            ? []
+            : one.Parameters.Except(other.Parameters).Concat(other.Parameters.Except(one.Parameters))
+                .Select(each => each.Key);
+
+    private bool Remove(Resource resource, NodeId node) =>
+        On(resource, node).RemoveAll(each => AreSameCopy(each, resource)) > 0;
+
+    /// <summary>A death or a loss of power ends all copies.</summary>
+    private List<Resource> On(Resource resource, NodeId node)
+    {
+        if (!_copies.TryGetValue((resource.Index, node), out var copies)) _copies[(resource.Index, node)] = copies = [];
+        if (!truth.IsActive(resource.Index, node)) copies.Clear();
+        return copies;
+    }
+}
