@@ -30,6 +30,7 @@ public sealed class ExecutorChangeTests
     {
         var bench = ExecutorBench.Running(Two);
         Change(bench, Only(1));
+        Assert.Equal(AgentAction.Stop, bench.Call().Action); // At this protocol level no coordinator orders it.
         bench.Tell(bench.Alarms[0]);
         Assert.Empty(bench.Calls());
         bench.Tell(bench.Alarms[^1]);
@@ -94,13 +95,13 @@ public sealed class ExecutorChangeTests
     }
 
     [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 0)]
-    public void Other_parameters_are_probed_unless_the_resource_runs(bool runs, int probes)
+    [InlineData(false, AgentAction.Monitor)]
+    [InlineData(true, AgentAction.Reload)]
+    public void Other_parameters_are_probed_unless_the_resource_runs(bool runs, AgentAction action)
     {
         var bench = runs ? ExecutorBench.Running(Only(0)) : ExecutorBench.Ready(Only(0));
         Change(bench, Only(0, resource => resource with { Parameters = [new("state", "other")] }));
-        Assert.Equal(probes, bench.Calls().Length);
+        Assert.Equal(action, bench.Call().Action);
     }
 
     [Fact]
@@ -133,7 +134,7 @@ public sealed class ExecutorChangeTests
         bench.Tell(new CareChanged([true, false], false));
         Change(bench, Only(1));
         bench.Tell(new QuorumDecided(View(2, 1), false));
-        Assert.Empty(bench.Calls());
+        Assert.Equal("r0", bench.Call().Definition.Id);
     }
 
     /// <summary>The machine begins to watch a process when an agent has said that the resource runs.</summary>
@@ -152,24 +153,13 @@ public sealed class ExecutorChangeTests
         Assert.Equal(ResourceState.Failed, bench.State());
     }
 
-    [Theory]
-    [InlineData(AgentAction.Start)]
-    [InlineData(AgentAction.Monitor)]
-    public void What_began_with_the_old_parameters_is_reloaded(AgentAction underWay)
+    [Fact]
+    public void What_began_with_the_old_parameters_is_reloaded()
     {
         var bench = ExecutorBench.Ready(Only(0));
         bench.Order(0, AgentAction.Start);
         var call = bench.Call();
         Change(bench, Only(0, resource => resource with { Parameters = [new("state", "other")] }));
-        var view = ReportInNextView(bench).View;
-        if (underWay == AgentAction.Monitor)
-        {
-            bench.Exit(call, 0);
-            call = bench.Call();
-        }
-
-        Assert.Equal(underWay, call.Action);
-        bench.Tell(ExecutorBench.Coordinator, new ReloadWanted(view, "r0", 1));
         bench.Exit(call, 0);
         Assert.Equal(AgentAction.Reload, bench.Call().Action);
     }
