@@ -31,8 +31,11 @@ public sealed class Codec : IMessageReader
 
     public static void Encode(Message message, WireWriter writer)
     {
+        var level = writer.Level;
+        writer.Level = Math.Max(level, message.PeerLevel);
         writer.UInt((ulong)message.Tag);
         message.Encode(writer);
+        writer.Level = level;
     }
 
     public static void Encode(Record record, WireWriter writer)

@@ -4,12 +4,15 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// The whole boundary between a node and the world, on one page. The simulator and the real world implement these
-/// seven and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
+/// eight and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
 /// </summary>
 public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
     IPinger Pinger)
 {
+    /// <summary>Without it the node applies no revision by itself, and answers no request about them.</summary>
+    internal IClusterFile? ClusterFile { get; init; }
+
     internal Alarm Dated(Alarm alarm) => alarm is DatedAlarm dated ? dated with { Date = Clock.Date } : alarm;
 
     /// <summary>Hands what leaves the node, and is no message to others, to the port that takes it.</summary>
@@ -25,6 +28,9 @@ public sealed record Ports(
                 break;
             case PingCall call:
                 Pinger.Ask(component, call);
+                break;
+            case ConfigurationCall call:
+                ClusterFile?.Ask(component, call);
                 break;
             case Answered answered:
                 Clients.Tell(answered, standing);
@@ -89,6 +95,12 @@ public interface IAgentRunner
 public interface IPinger
 {
     void Ask(int component, PingCall call);
+}
+
+/// <summary>The cluster file and what it names; answered through <see cref="NodeHost.OnReply"/>.</summary>
+internal interface IClusterFile
+{
+    void Ask(int component, ConfigurationCall call);
 }
 
 /// <summary>Programs on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>

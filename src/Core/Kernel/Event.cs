@@ -17,6 +17,11 @@ public abstract record Message : Event
     /// <summary>How it travels.</summary>
     public virtual Channel Channel => Channel.Datagram;
 
+    /// <summary>
+    /// It is sent only to peers that are known to speak this protocol level, so a lower level may be in force.
+    /// </summary>
+    internal virtual int PeerLevel => 0;
+
     public abstract void Encode(WireWriter writer);
 }
 

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Ocf.Changes;
 using Ocf.Configuration;
 using Ocf.Events;
 using Ocf.Groups;
@@ -53,6 +54,7 @@ public static class Composition
         ResourceManager.Kind,
         LockManager.Kind,
         TransactionalStore.Kind,
+        Reconfiguration.With(LifeSettings.Between),
     ];
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> KnownRoutes = [];

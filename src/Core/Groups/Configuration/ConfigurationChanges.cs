@@ -7,15 +7,15 @@ using Ocf.Nodes;
 namespace Ocf.Groups;
 
 /// <summary>
-/// Changes of the configuration of a running cluster (paper 4.7). A change is an entry of the replicated state, so that
-/// a quorum by the old configuration has it before any node acts by the new one.
+/// Brings each committed revision of the configuration to every node (paper 4.7). Members read it in the replicated
+/// state, so a quorum by the old configuration has it before any node acts by the new one.
 /// </summary>
 /// <remarks>
 /// A node that was away cannot read the state: members with other votes keep it out, and with another token it may find
-/// no contact. Such a node asks each node that differs for the change. A node on an empty disk cannot ask, for it has
-/// yet to learn what its cluster understands, so the members offer it the change. A remote node has no state, so it
-/// asks at every difference and in every view, and the members tell it each change: new keys make no difference that it
-/// could see.
+/// no contact. So nodes that differ ask each other. A node on an empty disk has yet to learn what its cluster
+/// understands, so the members offer it the revision. It may also be the only node that has one, in its cluster file
+/// (a-pair-meets-again-after-a-change-and-a-new-disk). A remote node has no state, so it also asks in every view, and
+/// the members send it each revision: new keys make no difference that it could see.
 /// </remarks>
 public sealed class ConfigurationChanges(ClusterConfiguration configuration, bool isRemote = false)
     : IComponent, IDescribed
@@ -29,22 +29,30 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>A change is long, and a new node may wait for minutes with the file that is to add it.</summary>
     private static readonly TimeSpan BetweenOffers = TimeSpan.FromSeconds(5);
 
+    private readonly RevisionEntries _entries = new();
+    private readonly RevisionIntake _intake = new();
     private AgreedText _newest = configuration.Agreed;
-    private NodeSet _members;
+    private (string Text, ulong Digest) _digested = ("", 0);
+    private RevisionWriter? _restoring;
     private NodeSet _remotes;
     private NodeSet _cannotAsk;
     private Instant _nextOffer;
     private ulong _written;
-    private bool _mayTalk;
+    private int _level;
+    private bool _isCurrent;
 
     public static ComponentKind Kind { get; } = new("configuration-changes", "replicated", 12)
     {
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
-        Messages = [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire],
+        Messages = [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire, RevisionPart.Wire, RevisionPartWanted.Wire],
         Records = [SettledRecord.Wire],
-        Hears = [typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured)],
-        Tells = [typeof(ConfigurationAgreed)],
+        Hears =
+        [
+            typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured),
+            typeof(ComponentCommandDone),
+        ],
+        Raises = [typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(ComponentCommand)],
     };
 
     /// <summary>The newest change that this node has seen settled, or has been told of.</summary>
@@ -65,38 +73,46 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         switch (input.Event)
         {
             case Started started:
-                _mayTalk = started.Level >= Level;
+                _level = started.Level;
                 if (started.Records is [SettledRecord kept]) Settled = new(_written = kept.Number, kept.Nodes);
                 break;
             case ViewInstalled installed:
-                _mayTalk = installed.View.Level >= Level;
-                if (isRemote) effects.Send(installed.View.Coordinator, new ChangeWanted(_newest.Number));
-                else (_members, _remotes) = (installed.View.Nodes, installed.View.Remotes);
+                _level = installed.View.Level;
+                if (isRemote) Ask(installed.View.Coordinator, effects);
+                else _remotes = installed.View.Remotes;
                 Settle(installed.View, effects);
                 break;
             case ChangeSettled settled when settled.Number > Settled.Number:
-                Settled = settled;
+                effects.Raise(new RevisionSettled(Settled = settled));
                 break;
             case ClusterEntriesChanged changed:
-                for (var i = 0; i < changed.Entries.Count; i++)
-                    if (changed.Entries[i] is (var key, { } value, _))
-                        Learn(NumberOf(key), value, effects);
+                OnEntriesChanged(changed, effects);
                 break;
-            case PeerDiffers { LowLevel: > 0 and < Level } differs when _mayTalk:
-                Offer(input.Now, differs.Node, effects);
+            case ComponentCommandDone done when done.Purpose == _restoring:
+                if (_restoring.TryAdvance(done) && !_restoring.IsCommitted) effects.Raise(_restoring.Next(_restoring));
+                else _restoring = null;
                 break;
-            case PeerDiffers { Release: "" } differs
-                when _mayTalk && (differs.IsKeptOut || differs.IsPassing || !_members.Contains(differs.Node)):
-                effects.Send(differs.Node, new ChangeWanted(_newest.Number));
+            case PeerDiffers { Release: "" } differs when _level >= Level || differs.LowLevel > 0:
+                Ask(differs.Node, effects);
+                if (differs.LowLevel is > 0 and < Level) Offer(input.Now, differs.Node, effects);
                 break;
             case Reconfigured reconfigured:
                 configuration = reconfigured.Next;
                 break;
-            case ChangeWanted wanted when _mayTalk:
-                GiveBoth(input.From, wanted.After, effects);
+            case ChangeWanted wanted:
+                var isFork = wanted is { After: > 0, Digest: not 0 } && wanted.After == _newest.Number
+                    && wanted.Digest != DigestOf(_newest);
+                GiveNewer(input.From, isFork ? wanted.After - 1 : wanted.After, effects);
                 break;
-            case ChangeGiven given:
-                Learn(given.Number, given.Text, effects);
+            case ChangeGiven given when IsNews(input.From, given.Number, given.Text, effects):
+                Learn(new AgreedText(given.Number, given.Text), effects);
+                break;
+            case RevisionPart part when part.Index > 0 || IsNews(input.From, part.Number, part.Text, effects):
+                if (_intake.Take(input, part, configuration.Timing, effects) is { } whole
+                    && IsNews(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
+                break;
+            case RevisionPartWanted(var number, var index):
+                Give(input.From, number == configuration.Agreed.Number ? configuration.Agreed : _newest, index, effects);
                 break;
         }
     }
@@ -104,45 +120,91 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     public void Describe(StateText state) =>
         state.Add("newest change", _newest.Number.ToString(CultureInfo.InvariantCulture));
 
-    private static void Give(NodeId to, AgreedText change, ulong after, Effects effects)
+    private void OnEntriesChanged(ClusterEntriesChanged changed, Effects effects)
     {
-        if (change.Text != "" && change.Number > after) effects.Send(to, new ChangeGiven(change.Number, change.Text));
+        if (changed.IsWhole) _entries.Clear();
+        var isAffected = false;
+        for (var i = 0; i < changed.Entries.Count; i++) isAffected |= _entries.Take(changed.Entries[i]);
+        // A node that replays the log must not go back through the revisions before its own file.
+        _isCurrent |= changed.IsCurrent;
+        if (_isCurrent && isAffected)
+            foreach (var number in _entries.Numbers)
+                if (number > _newest.Number)
+                    Learn(_entries.Read(number), effects);
+
+        // The disks that had the revision are lost. Without it a member could commit a lower number next.
+        if (!changed.IsCurrent || _newest.Number <= _entries.Newest) return;
+        if (_newest.Text == "" || _newest.Text.Length > RevisionEntries.MaxTextAt(_level)) return;
+        _restoring = new RevisionWriter(_newest, _entries);
+        effects.Raise(_restoring.Next(_restoring));
     }
 
-    /// <summary>The change that this node runs, too: a later one may be one that no node can run.</summary>
-    private void GiveBoth(NodeId to, ulong after, Effects effects)
+    /// <summary>
+    /// Lost disks can leave two revisions with one number. The greater text wins on all nodes, which is the later one,
+    /// because a text begins with its date. A file that was edited by hand stays.
+    /// </summary>
+    /// <param name="text">It may be the first part only.</param>
+    private bool IsNews(NodeId from, ulong number, string text, Effects effects)
     {
-        Invariant.That(_mayTalk);
-        Give(to, configuration.Agreed, after, effects);
-        Give(to, _newest, Math.Max(after, configuration.Agreed.Number), effects);
-        if (Settled.Number > 0) effects.Send(to, Settled);
+        if (number != _newest.Number || _newest.Text == "") return number > _newest.Number;
+        var order = string.CompareOrdinal(text, 0, _newest.Text, 0, StateLimits.Value);
+        if (order < 0) Give(from, _newest, 0, effects);
+        return order > 0;
     }
 
-    /// <summary>All members of a view know its votes, so they have taken up each removal that these show.</summary>
+    private void Ask(NodeId peer, Effects effects) =>
+        effects.Send(peer, new ChangeWanted(_newest.Number, DigestOf(_newest)));
+
+    private ulong DigestOf(AgreedText revision)
+    {
+        if (revision.Text == "") return 0;
+        if (revision.Text != _digested.Text) _digested = (revision.Text, StateDigest.Of(revision.Text));
+        return _digested.Digest;
+    }
+
+    private void Give(NodeId to, AgreedText revision, int part, Effects effects)
+    {
+        var (number, text, parts) = (revision.Number, revision.Text, RevisionEntries.CountParts(revision.Text));
+        if (part >= parts) return;
+        effects.Send(to, parts == 1
+            ? new ChangeGiven(number, text)
+            : new RevisionPart(number, DigestOf(revision), part, parts, RevisionEntries.PartOf(text, part)));
+    }
+
+    /// <summary>The revision that this node runs comes first: a later one may be one that no node can run.</summary>
+    private void GiveNewer(NodeId to, ulong after, Effects effects)
+    {
+        var runs = configuration.Agreed;
+        if (runs.Number > after) Give(to, runs, 0, effects);
+        var isFetching = runs.Number > after && RevisionEntries.CountParts(runs.Text) > 1;
+        if (!isFetching && _newest.Number > Math.Max(after, runs.Number)) Give(to, _newest, 0, effects);
+        if (Settled.Number > 0 && _level >= Level) effects.Send(to, Settled);
+    }
+
+    /// <summary>All members of a view know its votes, so they have applied each removal that these show.</summary>
     private void Settle(View view, Effects effects)
     {
         var number = configuration.Agreed.Number;
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
         if (!new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
-        Invariant.That(_mayTalk); // Level 1 names no votes.
+        Invariant.That(_level >= Level); // Level 1 names no votes.
         effects.Write(new SettledRecord(_written = number, configuration.AllNodes));
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);
     }
 
     private void Offer(Instant now, NodeId to, Effects effects)
     {
-        Invariant.That(_mayTalk);
         _cannotAsk += to;
         if (now < _nextOffer) return;
-        foreach (var node in _cannotAsk) GiveBoth(node, 0, effects);
+        foreach (var node in _cannotAsk) GiveNewer(node, 0, effects);
         (_cannotAsk, _nextOffer) = (NodeSet.Empty, now + BetweenOffers);
     }
 
-    private void Learn(ulong number, string text, Effects effects)
+    private void Learn(AgreedText revision, Effects effects)
     {
-        if (number <= _newest.Number) return;
-        _newest = new AgreedText(number, text);
-        foreach (var remote in _remotes) Give(remote, _newest, 0, effects);
-        effects.Raise(new ConfigurationAgreed(number, text));
+        Invariant.That(revision.Number >= _newest.Number);
+        _newest = revision;
+        foreach (var remote in _remotes) Give(remote, revision, 0, effects);
+        effects.Raise(new ConfigurationAgreed(revision.Number, revision.Text));
     }
 }

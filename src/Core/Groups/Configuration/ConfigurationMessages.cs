@@ -4,13 +4,48 @@ namespace Ocf.Groups;
 
 /// <summary>Asks a node with another configuration for a change that the sender does not know.</summary>
 /// <param name="After">The last change that the sender knows.</param>
+/// <param name="Digest">Of the text of that change; zero if the sender does not have the text.</param>
 [Wire(12, 0), Since(2)]
-public sealed partial record ChangeWanted(ulong After) : Message;
+public sealed partial record ChangeWanted(ulong After, [Since(3), Fixed64] ulong Digest) : Message
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public ChangeWanted(ulong After)
+        : this(After, 0)
+    {
+    }
+
+    internal override int PeerLevel => 2;
+
+    public void Deconstruct(out ulong After) => After = this.After;
+}
 
 /// <summary>A configuration that members have agreed on.</summary>
 /// <param name="Number">Of the change that led to it.</param>
 [Wire(12, 1), Since(2)]
-public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message;
+public sealed partial record ChangeGiven(ulong Number, [Max(StateLimits.Value)] string Text) : Message
+{
+    internal override int PeerLevel => 2;
+}
+
+/// <summary>A part of a revision that is too long for a <see cref="ChangeGiven"/>.</summary>
+/// <param name="Digest">Of the whole text.</param>
+[Wire(12, 3), Since(3)]
+public sealed partial record RevisionPart(
+    ulong Number,
+    [Fixed64] ulong Digest,
+    [Max(RevisionEntries.MaxParts)] int Index,
+    [Max(RevisionEntries.MaxParts)] int Count,
+    [Max(StateLimits.Value)] string Text) : Message
+{
+    internal override int PeerLevel => RevisionEntries.PartsLevel;
+}
+
+/// <summary>Asks the sender of a <see cref="RevisionPart"/> for another one.</summary>
+[Wire(12, 4), Since(3)]
+public sealed partial record RevisionPartWanted(ulong Number, [Max(RevisionEntries.MaxParts)] int Index) : Message
+{
+    internal override int PeerLevel => RevisionEntries.PartsLevel;
+}
 
 /// <summary>A majority of these nodes has formed a view by that change, so it has known the others to be off.</summary>
 /// <param name="Nodes">All nodes of the configuration after the change.</param>
@@ -20,3 +55,6 @@ public sealed partial record ChangeSettled(ulong Number, NodeSet Nodes) : Messag
 /// <summary>The newest <see cref="ChangeSettled"/> that this node has been part of.</summary>
 [Wire(12, 32), Since(2)]
 public sealed partial record SettledRecord(ulong Number, NodeSet Nodes) : Record;
+
+/// <summary>A peer has reported a newer <see cref="ChangeSettled"/>.</summary>
+internal sealed record RevisionSettled(ChangeSettled Change) : Event;

@@ -15,6 +15,8 @@ internal static class StateDigest
         return entry.Type == StateType.Text ? hash : Add(hash, (ulong)entry.Type);
     }
 
+    public static ulong Of(string text) => Add(14695981039346656037UL, text);
+
     public static ulong Of(SessionResult session)
     {
         var ((id, opened, sequence), revision, result) = session;

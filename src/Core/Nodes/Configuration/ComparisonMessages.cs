@@ -31,10 +31,7 @@ public sealed partial record SettingsTold(
 public sealed record ConfigurationDiffers(NodeId Node, bool IsKeptOut, string Difference, bool IsRelease = false)
     : Event;
 
-/// <summary>
-/// The members have agreed on another configuration. The world of the node reads it, and answers with
-/// <see cref="Hosting.Reconfigured"/> or <see cref="RestartAnnounced"/>.
-/// </summary>
+/// <summary>This node has learnt of a committed revision, and has yet to apply it.</summary>
 public sealed record ConfigurationAgreed(ulong Number, string Text) : Event;
 
 /// <summary>All nodes start again in a token, for a change that they cannot take up within their lives.</summary>

@@ -1,0 +1,196 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// One attempt to commit the file of a client: parse it, read the history, validate, write. An attempt is valid for
+/// one view and one newest revision. If either changes, the request gets another attempt, so no commit rests on
+/// outdated reasons.
+/// </summary>
+internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower follower, ChangeConfiguration request)
+{
+    private const int StateLevel = 2;
+
+    private readonly ViewId _view = context.View?.Id ?? ViewId.None;
+    private readonly bool _canCommit = context is { IsQuorate: true, Level: >= StateLevel };
+
+    // Committed revisions that this node does not run, oldest first. Other nodes may.
+    private readonly List<(ulong Number, ParsedFile? File)> _unapplied = [];
+    private ParsedFile? _file;
+    private RevisionEntries? _history;
+    private ChangeInspected? _inspected;
+    private RevisionWriter? _writer;
+    private List<Objection> _objections = [];
+    private IReadOnlyList<string> _restartsFor = [];
+    private ClusterConfiguration? _base;
+    private long? _awaited;
+
+    /// <summary>Null until the request is decided.</summary>
+    public ChangeDecided? Answer { get; private set; }
+
+    /// <summary>The attempt has ended without a decision.</summary>
+    public bool IsVoid { get; private set; }
+
+    /// <summary>The command that commits the file has been given.</summary>
+    public bool MayHaveCommitted => _writer is { IsAtLast: true, Revision.Number: > 0 };
+
+    /// <summary>What the attempt waits for, as a clause.</summary>
+    public string Delay =>
+        _history is null || _writer is not null ? "a quorum has not answered"
+        : _awaited is not null ? "the file or its agents are still being checked"
+        : "not all members run the last change yet";
+
+    public void Begin(Effects effects)
+    {
+        Ask(new ParseFile(context.NextId(), request.File, request.By), effects);
+        if (_canCommit) ReadHistory(effects);
+        else _history = new RevisionEntries();
+    }
+
+    public void OnReply(Reply reply)
+    {
+        if (reply.Id != _awaited) return;
+        _awaited = null;
+        switch (reply)
+        {
+            case ChangeInspected inspected:
+                _inspected = inspected;
+                break;
+            case FileParsed parsed when _file is not null:
+                _unapplied[^1] = (_unapplied[^1].Number, parsed.File);
+                break;
+            case FileParsed parsed:
+                (_file, _objections) = (parsed.File, [.. parsed.Errors.Select(error => new Objection(error))]);
+                if (_file is null) Decide(ChangeOutcome.Invalid);
+                break;
+        }
+    }
+
+    public void OnCommandDone(ComponentCommandDone done, Effects effects)
+    {
+        if (_writer is not { } writer)
+            _history = RevisionEntries.Of(done.Seen.Select(one => new ClusterEntry(one.Key, one.Value, one.Changed)));
+        else if (done.Result.Outcome is StateOutcome.Full or StateOutcome.Held)
+            Refuse(ChangeOutcome.Refused, "the replicated state has no room for it; see 'ocf state list'");
+        else if (!writer.TryAdvance(done)) IsVoid = true;
+        else if (!writer.IsCommitted) Write(writer, effects);
+        else if (writer.Revision.Number > 0) Decide(ChangeOutcome.Committed, writer.Revision.Number);
+        else ReadHistory(effects);
+    }
+
+    public void Advance(Effects effects)
+    {
+        if (Answer is not null || IsVoid || MayHaveCommitted) return;
+        IsVoid = (_canCommit && context.View?.Id != _view)
+            || (_base is not null && !ReferenceEquals(_base, context.Configuration));
+        if (IsVoid || _awaited is not null || _writer is not null || !follower.IsAtRest) return;
+        if (_file is not { } file || _history is not { } history || follower.Running is not { } running) return;
+        _base = context.Configuration;
+        var parsed = _unapplied.Count > 0 ? _unapplied[^1].Number : context.Revision;
+        if (history.Numbers.FirstOrDefault(number => number > parsed) is > 0 and var next)
+        {
+            _unapplied.Add((next, null));
+            Ask(new ParseRevision(context.NextId(), history.Read(next)), effects);
+        }
+        else if (_canCommit && Newest(running) is var (number, newest) && newest?.Content == file.Content)
+        {
+            Decide(ChangeOutcome.Unchanged, number);
+        }
+        else if (_canCommit && request.Expected is { } expected && expected != context.Revision)
+        {
+            Refuse(
+                ChangeOutcome.Outdated,
+                $"the file was made from revision {expected}, and this node runs revision {context.Revision}");
+        }
+        else if (!AwaitsVotes(file) && TryInspect(running, file, effects) is { } inspected)
+        {
+            Validate(running, file, inspected);
+            if (Answer is null) Commit(running, file, history, effects);
+        }
+    }
+
+    /// <summary>The newest revision that is a cluster file; without the file if this node's was edited.</summary>
+    private (ulong Number, ParsedFile? File) Newest(ParsedFile running) =>
+        _unapplied.FindLast(each => each.File is not null) is { File: not null } last
+            ? last
+            : (context.Revision, context.Configuration.Agreed is { Number: > 0, Text: "" } ? null : running);
+
+    /// <summary>The rules compare two sets of votes. A view that still counts by a third would escape them.</summary>
+    private bool AwaitsVotes(ParsedFile file) => _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
+        && context.View?.Votes != VoteChange.HashOf(context.Configuration);
+
+    private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
+    {
+        if (_inspected is not null) return _inspected;
+        var asksAgents = request is { SkipsAgents: false, IsForced: false };
+        var resources = asksAgents ? ChangeRules.Redefined(context.Configuration, file.Cluster) : [];
+        var key = ChangeRules.KeyToProve(running, file);
+        if (resources.Count == 0 && key is null) return new ChangeInspected(0, [], NodeSet.Empty);
+        Ask(new InspectChange(context.NextId(), resources, key), effects);
+        return null;
+    }
+
+    private void Validate(ParsedFile running, ParsedFile file, ChangeInspected inspected)
+    {
+        var rules = new ChangeRules(context, file.Cluster);
+        _restartsFor = context.RestartsFor(file.Cluster);
+        _objections =
+        [
+            .. rules.Judge(), .. rules.JudgeSize(file.Text), .. rules.JudgeKeys(running, file, inspected.WithoutKey),
+            .. _unapplied.SelectMany(each => rules.JudgeUnapplied(each.Number, each.File?.Cluster)),
+            .. inspected.ParameterErrors.Select(error => new Objection(error, CanBeForced: true)),
+        ];
+        if (Newest(running) is var (number, newest) && newest?.Content != running.Content)
+            _objections.Add(new Objection(
+                $"this node does not run change {number}, which this file would replace: "
+                + (follower.Obstacle ?? "its cluster file was edited, or it could not start with that change"), true));
+        if (!_canCommit)
+            Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < StateLevel }
+                ? "changes need protocol level 2; upgrade all nodes"
+                : "this node has no quorum, so nothing can be agreed on");
+        else if (inspected.ParameterErrors.Count > 0) Decide(ChangeOutcome.Invalid);
+        else if (_objections.Exists(each => !request.IsForced || !each.CanBeForced)) Decide(ChangeOutcome.Refused);
+        else if (request.IsDryRun) Decide(ChangeOutcome.Acceptable);
+    }
+
+    private void Commit(ParsedFile running, ParsedFile file, RevisionEntries history, Effects effects)
+    {
+        // Revision 0 is the file before the first change, for a rollback. No node applies it.
+        var isFirst = !history.Numbers.Any() && running.Text.Length <= RevisionEntries.MaxTextAt(context.Level);
+        var revision = isFirst
+            ? new AgreedText(0, running.Text)
+            : new AgreedText(Math.Max(context.Revision, history.Newest) + 1, file.Text);
+        Write(_writer = new RevisionWriter(revision, history, request.Author), effects);
+    }
+
+    /// <summary>Through the log, so that it includes every revision that was committed before the request.</summary>
+    private void ReadHistory(Effects effects)
+    {
+        (_history, _writer) = (null, null);
+        effects.Raise(new ComponentCommand(StateCommand.Nothing, this, ConfigurationChanges.Prefix));
+    }
+
+    private void Write(RevisionWriter writer, Effects effects) =>
+        effects.Raise(writer.Next(this) with { OnlyIn = _view });
+
+    private void Ask(ConfigurationCall call, Effects effects)
+    {
+        _awaited = call.Id;
+        effects.Ask(call);
+    }
+
+    private void Refuse(ChangeOutcome outcome, string why)
+    {
+        _objections.Insert(0, new Objection(why));
+        Decide(outcome);
+    }
+
+    private void Decide(ChangeOutcome outcome, ulong? revision = null) => Answer = new ChangeDecided(
+        outcome, revision ?? context.Revision,
+        [.. _objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],
+        [.. _restartsFor.Take(ChangeDecided.MaxListed)]);
+}

@@ -1,0 +1,49 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>The settings in which two configurations differ, and that a node applies only by a restart.</summary>
+internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, ClusterConfiguration next);
+
+/// <summary>What this node knows of its cluster, as far as changes depend on it.</summary>
+internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
+{
+    private FencingChanged? _fencing;
+    private long _lastId;
+
+    public NodeId Self => node.Self;
+
+    public bool IsRemote => node.IsRemote;
+
+    public ClusterConfiguration Configuration => node.Configuration;
+
+    /// <summary>The revision that the node runs.</summary>
+    public ulong Revision => Configuration.Agreed.Number;
+
+    public View? View { get; private set; }
+
+    public bool IsQuorate { get; private set; }
+
+    public int Level => View?.Level ?? ProtocolLevel.Oldest;
+
+    /// <summary>Members and attached remote nodes. A detached remote node is with no other node.</summary>
+    public NodeSet Present => View is { } view && (IsQuorate || !IsRemote) ? view.Nodes | view.Remotes : NodeSet.Empty;
+
+    /// <summary>False between a new view and the report of fencing on it, which comes in the same instant.</summary>
+    public bool IsConsistent => _fencing is null || _fencing.View == View?.Id;
+
+    public NodeSet KnownOff => _fencing is { } known && IsConsistent ? known.KnownOff : NodeSet.Empty;
+
+    public void Take(QuorumDecided decided) => (View, IsQuorate) = decided;
+
+    public void Take(FencingChanged changed) => _fencing = changed;
+
+    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next) => restarts(Configuration, next);
+
+    /// <summary>A number for a call or a timer.</summary>
+    public long NextId() => ++_lastId;
+}

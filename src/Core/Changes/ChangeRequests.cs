@@ -1,0 +1,107 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// An administrator replaces the cluster file (paper 4.7). The answer comes when the change is committed or refused.
+/// Nothing depends on the client after the node has the request, and a repetition changes nothing.
+/// </summary>
+/// <param name="File">The whole cluster file. The frame of this request may be that much longer than others.</param>
+/// <param name="Expected">The revision that the file was made from. Absent: it replaces any revision.</param>
+/// <param name="Timeout">The time within which it is answered, at most an hour.</param>
+/// <param name="IsForced">Overrides the objections that can be forced, but never the expected revision.</param>
+/// <param name="IsDryRun">The change is only validated.</param>
+/// <param name="SkipsAgents">No agent is asked whether the parameters are valid.</param>
+/// <param name="By">For the history, such as <c>root@alice</c>. The audit trail names the real user.</param>
+[Wire(40, 0), Since(3)]
+public sealed partial record ChangeConfiguration(
+    [Max(ChangeConfiguration.MaxFile)] Payload File,
+    ulong? Expected,
+    TimeSpan Timeout,
+    bool IsForced = false,
+    bool IsDryRun = false,
+    bool SkipsAgents = false,
+    [Max(255)] string By = "") : ClientRequest
+{
+    /// <summary>In bytes.</summary>
+    public const int MaxFile = 4 << 20;
+
+    public const int MaxResources = 10_000;
+
+    public override ClientAccess Needs => ClientAccess.Administer;
+
+    /// <inheritdoc cref="ChangeState.Author"/>
+    internal StateAuthor? Author { get; init; }
+}
+
+/// <summary>What became of a change of the configuration.</summary>
+public enum ChangeOutcome
+{
+    /// <summary>It may have been committed, or may yet be.</summary>
+    Unknown,
+
+    /// <summary>It is durable on a quorum, and every node will apply it.</summary>
+    Committed,
+
+    /// <summary>The newest revision is this file already.</summary>
+    Unchanged,
+
+    /// <summary>Of a dry run: it would be committed.</summary>
+    Acceptable,
+
+    /// <summary>It is unsafe, or exceeds a limit.</summary>
+    Refused,
+
+    /// <summary>The request or the file has errors, or an agent rejects parameters.</summary>
+    Invalid,
+
+    /// <summary>The cluster has another revision than the expected one.</summary>
+    Outdated,
+
+    /// <summary>Nothing was done, for lack of quorum or time. A later attempt may succeed.</summary>
+    Unavailable,
+}
+
+/// <summary>A reason against a change, with its remedy.</summary>
+[Wire]
+public sealed partial record Objection([Max(2000)] string Why, bool CanBeForced = false);
+
+/// <summary>The answer to a <see cref="ChangeConfiguration"/>.</summary>
+/// <param name="Revision">The revision that has the file; else the one that the node runs.</param>
+/// <param name="Objections">Also those that were overridden.</param>
+/// <param name="RestartsFor">The settings for which all nodes restart; none if they apply the change live.</param>
+[Wire(40, 1), Since(3)]
+public sealed partial record ChangeDecided(
+    ChangeOutcome Outcome,
+    ulong Revision,
+    [Max(ChangeDecided.MaxListed)] IReadOnlyList<Objection> Objections,
+    [Max(ChangeDecided.MaxListed, 800)] IReadOnlyList<string> RestartsFor) : ClientAnswer
+{
+    /// <summary>Longer lists are cut.</summary>
+    public const int MaxListed = 20;
+}
+
+/// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>
+/// <param name="AtLeast">The answer waits until the node has applied this revision or a later one, or cannot.</param>
+/// <param name="Timeout">After this time, at most an hour, the node answers with what it runs.</param>
+[Wire(40, 2), Since(3)]
+public sealed partial record GetConfiguration(ulong AtLeast, TimeSpan Timeout) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>A part of the cluster file. The parts of all answers to the call are the file.</summary>
+/// <param name="Revision">Zero before the first change.</param>
+/// <param name="Obstacle">Why the node does not run the revision that was asked for; else empty.</param>
+/// <param name="HasFailed">The machine cannot run that revision. Otherwise the node only waits.</param>
+[Wire(40, 3), Since(3)]
+public sealed partial record ConfigurationTold(
+    ulong Revision,
+    [Max(ConfigurationTold.MaxPart)] Payload Part,
+    [Max(2000)] string Obstacle,
+    bool HasFailed) : ClientAnswer
+{
+    /// <summary>In bytes.</summary>
+    public const int MaxPart = 48 << 10;
+}

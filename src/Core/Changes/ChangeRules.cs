@@ -1,0 +1,190 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Which changes of a running cluster could lose its data or its quorum. What cannot be forced could give quorum to two
+/// halves at once, or exceeds a limit.
+/// </summary>
+internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration next)
+{
+    /// <summary>The protocol level since which all nodes stop an instance by the definition that started it.</summary>
+    private const int ReconcileLevel = 3;
+
+    private readonly ClusterConfiguration _now = context.Configuration;
+
+    /// <summary>The resources that are new, or get another agent or other parameters.</summary>
+    public static IReadOnlyList<(Resource? Now, Resource Next)> Redefined(
+        ClusterConfiguration now, ClusterConfiguration next) =>
+    [
+        .. from resource in next.Resources
+           let known = Find(resource, now)
+           where known is null || !known.HasSameDefinition(resource)
+           select (known, resource),
+    ];
+
+    /// <summary>The index of the running key that stays while the other one goes; else null.</summary>
+    public static int? KeyToProve(ParsedFile now, ParsedFile next) =>
+        now.KeyFiles is [var key, var former] && next.KeyFiles.Contains(key) != next.KeyFiles.Contains(former)
+            ? next.KeyFiles.Contains(key) ? 0 : 1
+            : null;
+
+    public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
+        ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
+        : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(), .. JudgeLevel()];
+
+    /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
+    public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
+    {
+        if (other is { Quorum.TwoNode: false } && !next.Quorum.TwoNode && VoteChange.CanSplit(other, next))
+            yield return new Objection(
+                $"some nodes could have quorum by change {number} while others have it by this file; " +
+                "wait until that change is in force, or roll it back first");
+    }
+
+    public IEnumerable<Objection> JudgeSize(string packed)
+    {
+        if (next.Resources.Count > Math.Max(ChangeConfiguration.MaxResources, _now.Resources.Count))
+            yield return new Objection(
+                $"the file has {next.Resources.Count} resources, and {ChangeConfiguration.MaxResources} is the most");
+        if (RevisionEntries.MaxTextAt(context.Level) is var most && packed.Length > most)
+            yield return new Objection(
+                $"the cluster file is too long: {packed.Length} bytes packed, and {most} is the most"
+                + (context.Level < RevisionEntries.PartsLevel ? " until all nodes are upgraded" : ""));
+    }
+
+    /// <summary>Any two nodes must have a key in common at every moment.</summary>
+    /// <param name="lacking">The nodes that have not proved the <see cref="KeyToProve"/>.</param>
+    public IEnumerable<Objection> JudgeKeys(ParsedFile running, ParsedFile file, NodeSet lacking)
+    {
+        if (running.KeyFiles is [var old, ..] && !running.KeyFiles.Any(file.KeyFiles.Contains))
+            return [new Objection($"while the key changes the nodes need both; add 'former-key-file: {old}'")];
+        if (KeyToProve(running, file) is not { } index) return [];
+        var key = running.KeyFiles[index];
+        return (lacking & next.AllNodes).Select(node => context.Present.Contains(node)
+            ? new Objection(
+                $"'{_now.NameOf(node)}' does not have the key in {key}, and would be fenced; copy the key there, "
+                + "and start that node again")
+            : new Objection(
+                $"'{_now.NameOf(node)}' is away and may not have the key in {key}; it could come back only with that "
+                + "key and this file copied to it",
+                CanBeForced: true));
+    }
+
+    private static Resource? Find(Resource resource, ClusterConfiguration cluster) =>
+        cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
+
+    private IEnumerable<Objection> JudgeLevel() =>
+        from @group in context.Level < ReconcileLevel ? _now.Groups : []
+        let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
+        where kept is null || (next.UnprobedBy(kept) - _now.UnprobedBy(@group)).Overlaps(_now.AllNodes)
+            || @group.Members.Any(each => !kept.Has(each.Id) || Find(each, next)?.HasSameDefinition(each) != true)
+        select new Objection(
+            $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
+            + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);
+
+    private IEnumerable<Objection> JudgeNumbers()
+    {
+        foreach (var node in next.AllNodes)
+        {
+            var name = next.NameOf(node);
+            if (_now.FindNode(name) is { } known && known != node)
+                yield return new Objection(
+                    $"'{name}' would get another number; write 'number: {known.Index}' into its settings");
+            else if (_now.FindNode(name) == node && _now.RemoteNodes.Contains(node) != next.RemoteNodes.Contains(node))
+                yield return new Objection($"'remote' of '{name}' cannot change; remove the node, and add it anew");
+            else if (_now.AllNodes.Contains(node) && _now.NameOf(node) != name)
+                yield return new Objection(
+                    $"'{name}' would get the number {node.Index} of '{_now.NameOf(node)}'; give it its own 'number'");
+        }
+    }
+
+    private IEnumerable<Objection> JudgeRemoved()
+    {
+        foreach (var node in _now.AllNodes)
+        {
+            var name = _now.NameOf(node);
+            if (next.FindNode(name) is not null) continue;
+            if (context.Present.Contains(node))
+                yield return new Objection($"'{name}' is a member; first run: ocf node leave {name}");
+            else if (!context.KnownOff.Contains(node))
+                yield return new Objection(
+                    $"'{name}' is not known to be off and may still run resources, which would then run twice; " +
+                    $"switch it off, and run: ocf fence confirm {name}",
+                    CanBeForced: !_now.Properties.FencingEnabled);
+        }
+    }
+
+    private IEnumerable<Objection> JudgeQuorum()
+    {
+        if (_now.Quorum.TwoNode || next.Quorum.TwoNode)
+        {
+            // One node alone can have quorum there, so the other one must not be left with the old rule.
+            if (_now.Quorum != next.Quorum && !context.Present.Contains(_now.MemberNodes))
+                yield return new Objection("'two-node' changes only while all nodes are members");
+            // One node is no majority, so it could not show the other one later that the removed node is off.
+            else if (!next.AllNodes.Contains(_now.AllNodes) && !context.Present.Contains(_now.MemberNodes))
+                yield return new Objection("with 'two-node' a node is removed only while both members are there");
+        }
+        else if (VoteChange.CanSplit(_now, next))
+        {
+            yield return new Objection(
+                "some nodes could have quorum by the old votes while others have it by the new ones; " +
+                "change fewer nodes or votes at a time");
+        }
+        else if (context.IsQuorate && WouldLoseQuorum())
+        {
+            yield return new Objection(
+                "the members would have no quorum by the new votes; first bring back the nodes that are away", true);
+        }
+    }
+
+    /// <summary>An added node has an empty disk, so its vote counts only where no node is missing.</summary>
+    private bool WouldLoseQuorum()
+    {
+        var staying = _now.MemberNodes & next.MemberNodes;
+        return !context.Present.Contains(staying) && !new MajorityRule(next.Nodes).IsQuorate(staying & context.Present);
+    }
+
+    private IEnumerable<Objection> JudgeFencing()
+    {
+        if (!next.Properties.FencingEnabled)
+        {
+            if (_now.Properties.FencingEnabled)
+                yield return new Objection("without fencing a resource can run on two nodes at once", true);
+            yield break;
+        }
+
+        foreach (var node in next.AllNodes)
+            if (!HasDevice(next, node) && (!_now.AllNodes.Contains(node) || HasDevice(_now, node)))
+                yield return new Objection(
+                    $"no device could fence '{next.NameOf(node)}', so nothing that it runs could be recovered", true);
+    }
+
+    private IEnumerable<Objection> JudgeSplits()
+    {
+        // A cluster of one node must be able to grow.
+        if (_now.MemberNodes.Count > 1 && HasWinningSplit(_now) && !HasWinningSplit(next))
+            yield return new Objection(
+                "no side of any split would have quorum, so the loss of one node would stop the others; " +
+                "add a node, or set 'two-node: true' under 'quorum'", true);
+    }
+
+    /// <summary>Whether the others keep their quorum without some member.</summary>
+    private static bool HasWinningSplit(ClusterConfiguration configuration)
+    {
+        var (members, rule) = (configuration.MemberNodes, new MajorityRule(configuration.Nodes));
+        foreach (var node in members)
+            if (rule.IsQuorate(members - node))
+                return true;
+        return configuration.Quorum.TwoNode || members.Count == 1;
+    }
+
+    private static bool HasDevice(ClusterConfiguration configuration, NodeId node) =>
+        configuration.Fencing.Any(device => device.Targets.Contains(node));
+}

@@ -1,0 +1,196 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Changes the configuration of a running cluster (paper 4.7). It serves the requests of this node's clients one after
+/// the other (<see cref="ChangeAttempt"/>), and applies what any node has committed (<see cref="RevisionFollower"/>).
+/// It does not receive the end of a call, so the death of a client cannot affect a change.
+/// </summary>
+internal sealed class Reconfiguration : IComponent, IDescribed
+{
+    /// <summary>The most changes, and the most reads, that wait at one node.</summary>
+    private const int MaxWaiting = 64;
+
+    private readonly ChangeContext _context;
+    private readonly RemovalGuard _removal;
+    private readonly RevisionFollower _follower;
+    private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
+    private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
+
+    // Both are of the first of the changes.
+    private ChangeAttempt? _attempt;
+    private bool _isInDoubt;
+
+    private Reconfiguration(ChangeContext context)
+    {
+        _context = context;
+        _removal = new RemovalGuard(context);
+        _follower = new RevisionFollower(context, _removal);
+    }
+
+    /// <inheritdoc cref="RevisionFollower.Obstacle"/>
+    public string? Obstacle => _follower.Obstacle;
+
+    public static ComponentKind With(RestartRule restarts) => new("reconfiguration", "revisions", 40)
+    {
+        RunsOnRemoteNodes = true,
+        Create = node => new Reconfiguration(new ChangeContext(node, restarts)),
+        Messages =
+        [
+            ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
+            RemovalProofWanted.Wire, RemovalProof.Wire,
+        ],
+        Records = [RemovalRecord.Wire],
+        Hears =
+        [
+            typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
+            typeof(ComponentCommandDone),
+        ],
+        Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced)],
+        Tells = [typeof(RevisionProgress)],
+        Commands = [typeof(ChangeConfiguration), typeof(GetConfiguration)],
+    };
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ComponentCommandDone done:
+                if (done.Purpose != _attempt) return;
+                _isInDoubt |= _attempt.MayHaveCommitted && done.Result.Outcome == StateOutcome.Unknown;
+                _attempt.OnCommandDone(done, effects);
+                break;
+            case QuorumDecided decided:
+                _context.Take(decided);
+                break;
+            case FencingChanged changed:
+                _context.Take(changed);
+                break;
+            case Started started:
+                foreach (var (node, over) in started.Records.OfType<RemovalRecord>()) _removal.Learn(node, over);
+                break;
+            case ConfigurationAgreed agreed:
+                _follower.OnAgreed(agreed);
+                break;
+            case RevisionSettled settled:
+                _removal.Settled = settled.Change;
+                break;
+            case RemovalProofWanted wanted:
+                _removal.OnProofWanted(input.From, wanted, effects);
+                break;
+            case RemovalProof proof:
+                _removal.Learn(proof.Node, proof.Incarnation);
+                break;
+            case ChangeConfiguration change:
+                OnChange(change, effects);
+                break;
+            case GetConfiguration read:
+                _reads.Add((_reads.Count < MaxWaiting ? TrySetTimer(read.Timeout, effects) : null, read));
+                break;
+            case ChangeTimer timer:
+                OnTimer(timer.Id, effects);
+                break;
+            case Reply reply:
+                _follower.OnReply(reply, effects);
+                _attempt?.OnReply(reply);
+                break;
+        }
+
+        if (!_context.IsConsistent) return;
+        _follower.Advance(needsFile: _changes.Count + _reads.Count > 0, effects);
+        ServeChanges(effects);
+        ServeReads(effects);
+    }
+
+    public void Describe(StateText state)
+    {
+        state.Add("changes of clients", _changes.Count);
+        state.Add("obstacle", Obstacle ?? "none");
+    }
+
+    private long? TrySetTimer(TimeSpan timeout, Effects effects)
+    {
+        if (timeout <= TimeSpan.Zero || timeout > ChangeState.MaxPatience) return null;
+        var timer = new ChangeTimer(_context.NextId());
+        effects.After(timeout, timer);
+        return timer.Id;
+    }
+
+    private void OnChange(ChangeConfiguration change, Effects effects)
+    {
+        if (_context.IsRemote)
+            Reject(change, ChangeOutcome.Refused, "a remote node only runs resources: ask on a member", effects);
+        else if (_changes.Count >= MaxWaiting)
+            Reject(change, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again", effects);
+        else if (TrySetTimer(change.Timeout, effects) is { } timer) _changes.Add((timer, change));
+        else Reject(change, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour", effects);
+    }
+
+    private void OnTimer(long id, Effects effects)
+    {
+        _follower.OnTimer(id, effects);
+        if (_reads.FindIndex(each => each.Timer == id) is >= 0 and var read)
+            _reads[read] = (null, _reads[read].Request);
+        if (_changes.FindIndex(each => each.Timer == id) is not (>= 0 and var index)) return;
+        var attempt = index == 0 ? _attempt : null;
+        var isUnknown = attempt is not null && (_isInDoubt || attempt.MayHaveCommitted);
+        Reject(
+            _changes[index].Request, isUnknown ? ChangeOutcome.Unknown : ChangeOutcome.Unavailable,
+            $"timed out: {attempt?.Delay ?? "earlier changes are under way"}", effects);
+        Remove(index);
+    }
+
+    private void ServeChanges(Effects effects)
+    {
+        while (_changes is [var (_, request), ..])
+        {
+            _attempt?.Advance(effects);
+            if (_attempt is null or { IsVoid: true })
+            {
+                _attempt = new ChangeAttempt(_context, _follower, request);
+                _attempt.Begin(effects);
+            }
+
+            if (_attempt.Answer is not { } answer) return;
+            if (_isInDoubt && answer.Outcome is not (ChangeOutcome.Committed or ChangeOutcome.Unchanged))
+                answer = answer with { Outcome = ChangeOutcome.Unknown };
+            effects.Answer(request.Call, answer);
+            Remove(0);
+        }
+    }
+
+    private void Remove(int change)
+    {
+        _changes.RemoveAt(change);
+        if (change == 0) (_attempt, _isInDoubt) = (null, false);
+    }
+
+    private void Reject(ChangeConfiguration change, ChangeOutcome outcome, string why, Effects effects) =>
+        effects.Answer(change.Call, new ChangeDecided(outcome, _context.Revision, [new Objection(why)], []));
+
+    private void ServeReads(Effects effects)
+    {
+        if (_reads.Count == 0 || _follower.Running is not { } running) return;
+        foreach (var read in _reads.ToArray())
+        {
+            var (wanted, (runs, text)) = (read.Request.AtLeast, _follower.RunningRevision);
+            // An incarnation that could not start with a revision has its number, and the file before it.
+            var hasFailed = wanted > runs ? _follower.HasFailed(wanted) : wanted > 0 && text == "";
+            if (read.Timer is not null && !(_follower.IsAtRest && (wanted <= runs || hasFailed))) continue;
+            var obstacle = wanted > runs ? Obstacle ?? $"this node has not applied change {wanted} yet"
+                : hasFailed ? $"this node cannot run change {runs}, and goes on with the last one; its log says why"
+                : "";
+            var parts = running.Content.Bytes.ToArray().Chunk(ConfigurationTold.MaxPart).DefaultIfEmpty([]).ToArray();
+            foreach (var (i, part) in parts.Index())
+                effects.Answer(
+                    read.Request.Call, new ConfigurationTold(runs, new Payload(part), obstacle, hasFailed),
+                    isLast: i == parts.Length - 1);
+            _reads.RemoveAll(each => ReferenceEquals(each.Request, read.Request));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// When a node may apply a revision that lacks other nodes (paper 4.7). A removed node cannot be fenced any more, and
+/// no recovery waits for it. So it must be off, also if it has joined again since the commit
+/// (a-node-that-joins-again-holds-up-its-removal).
+/// </summary>
+/// <remarks>
+/// A quorum by the new nodes shares a member with the last quorum that had the removed node. That member knew the node
+/// to be off when it dismissed the node, and has agreed to no view with it since. A node that was away gets no news
+/// from fencing, because the others keep it out until it follows. It asks them for a <see cref="RemovalProof"/>.
+/// </remarks>
+internal sealed class RemovalGuard(ChangeContext context)
+{
+    private const int ProofLevel = 3;
+
+    // By node index: the last incarnation that is over.
+    private ulong?[] _over = [];
+    private NodeSet _dismissed;
+
+    public ChangeSettled? Settled { get; set; }
+
+    /// <summary>One node of a pair acts alone, so what the other one remembers proves nothing.</summary>
+    private bool UsesProofs => context is
+        { Level: >= ProofLevel, Configuration: { Properties.FencingEnabled: true, Quorum.TwoNode: false } };
+
+    /// <summary>Keeps the nodes that the configuration lacks out of all further views, if they are off.</summary>
+    public bool TryDismiss(ClusterConfiguration next, Effects effects)
+    {
+        var removed = context.Configuration.AllNodes - next.AllNodes;
+        var off = FindOff(removed);
+        Dismiss(off == removed || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
+        if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
+        if (UsesProofs && context.View is { } view)
+            foreach (var node in off)
+                effects.Write(new RemovalRecord(node, Learn(node, view.LastLifeOf(node))));
+        return true;
+    }
+
+    public void Readmit(Effects effects) => Dismiss(NodeSet.Empty, effects);
+
+    public void AskForProofs(ClusterConfiguration next, Effects effects)
+    {
+        var nodes = context.Configuration.AllNodes;
+        if (UsesProofs)
+            effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(nodes - next.AllNodes));
+    }
+
+    public void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
+    {
+        if (context.Level < ProofLevel) return;
+        foreach (var node in wanted.Nodes - context.Configuration.AllNodes)
+            if (_over.ElementAtOrDefault(node.Index) is { } incarnation)
+                effects.Send(from, new RemovalProof(node, incarnation));
+    }
+
+    /// <returns>The last incarnation that is known to be over.</returns>
+    public ulong Learn(NodeId node, ulong incarnation)
+    {
+        NodeSet.Of(node).MakeRoomIn(ref _over);
+        var last = Math.Max(incarnation, _over[node.Index] ?? 0);
+        _over[node.Index] = last;
+        return last;
+    }
+
+    private NodeSet FindOff(NodeSet nodes)
+    {
+        if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;
+        var off = nodes & context.KnownOff;
+        foreach (var node in nodes - context.Present)
+            if (UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node))
+                off += node;
+        return off;
+    }
+
+    /// <summary>A majority has formed a view without them, so no later incarnation of them can have quorum.</summary>
+    private bool AreForgotten(NodeSet nodes) =>
+        Settled is var (number, rest) && number > context.Revision && !rest.Overlaps(nodes);
+
+    private void Dismiss(NodeSet nodes, Effects effects)
+    {
+        // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
+        if (nodes != _dismissed && !context.IsRemote) effects.Raise(new NodesDismissed(nodes));
+        _dismissed = nodes;
+    }
+}

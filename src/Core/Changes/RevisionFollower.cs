@@ -1,0 +1,216 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Takes this node to the newest committed revision that it can run. A node that was away learns of many revisions at
+/// once and skips the earlier ones, which may not even have this node. One call to the world is under way at a time.
+/// </summary>
+internal sealed class RevisionFollower(ChangeContext context, RemovalGuard removal)
+{
+    private const int MaxPending = 20;
+
+    /// <summary>An administrator may supply a missing key or address, or free the disk.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
+
+    // Oldest first.
+    private readonly List<Pending> _pending = [];
+    private Pending? _current;
+    private Phase _phase;
+    private bool _isLive;
+    private long _awaited;
+    private long _retry;
+
+    private enum Phase
+    {
+        Idle,
+        Reading,
+        Parsing,
+        Preparing,
+        AwaitingRemoval,
+        AwaitingPeers,
+        Installing,
+    }
+
+    /// <summary>The file that the node runs; null until something has needed it.</summary>
+    public ParsedFile? Running { get; private set; }
+
+    /// <summary>The revision of that file.</summary>
+    public AgreedText RunningRevision { get; private set; } = context.Configuration.Agreed;
+
+    /// <summary>The node has applied all that it can apply by itself.</summary>
+    public bool IsAtRest => _phase is Phase.Idle or Phase.AwaitingRemoval;
+
+    /// <summary>Why the node does not run the newest revision that it knows; null if it does, or is about to.</summary>
+    public string? Obstacle => _phase == Phase.AwaitingRemoval && _current is { File: { } file } waiting
+        ? $"{waiting} waits until these nodes have left or are off: "
+            + string.Join(", ", context.Configuration.Names.Except(file.Cluster.Names))
+        : _pending.LastOrDefault()?.Error;
+
+    /// <summary>Whether the node can run neither that revision nor a later one.</summary>
+    public bool HasFailed(ulong number) =>
+        _phase == Phase.Idle && _pending is [.., var last] && last.Revision.Number >= number;
+
+    public void OnAgreed(ConfigurationAgreed agreed)
+    {
+        Invariant.That(agreed.Number >= context.Revision);
+        _pending.Add(new Pending(new AgreedText(agreed.Number, agreed.Text)));
+        if (_pending.Count > MaxPending) _pending.RemoveAt(0);
+    }
+
+    public void OnReply(Reply reply, Effects effects)
+    {
+        if (reply.Id != _awaited) return;
+        _phase = Phase.Idle;
+        switch (reply, _current)
+        {
+            case (FileParsed parsed, null):
+                Invariant.That(Running is null && parsed.File is not null);
+                Running = parsed.File;
+                break;
+            case (FileParsed parsed, { } current):
+                if (WhyNotOurs(parsed) is { } why) Fail(current, why, effects);
+                else current.File = parsed.File;
+                break;
+            case (RevisionPrepared prepared, { File: { } file } current):
+                if (prepared.Error != "") Fail(current, prepared.Error, effects);
+                else if (current == Target()) OnPrepared(current, file, prepared.KeepsKey, effects);
+                break;
+            case (RevisionInstalled { Error: "" }, { } current):
+                Invariant.That(context.Revision == current.Revision.Number);
+                (Running, RunningRevision) = (current.File, current.Revision);
+                _pending.RemoveRange(0, _pending.IndexOf(current) + 1);
+                break;
+            case (RevisionInstalled failed, { } current):
+                removal.Readmit(effects);
+                Fail(current, failed.Error, effects);
+                break;
+        }
+    }
+
+    public void OnTimer(long id, Effects effects)
+    {
+        if (id == _retry)
+            foreach (var each in _pending)
+                each.IsSkipped &= each.File is null;
+        if (id != _awaited || _current is not { File: { } file } current) return;
+        if (_phase == Phase.AwaitingPeers) Install(current, file, effects);
+        else AwaitRemoval(file, effects);
+    }
+
+    /// <param name="needsFile">A client waits for <see cref="Running"/>.</param>
+    public void Advance(bool needsFile, Effects effects)
+    {
+        if (_phase is not (Phase.Idle or Phase.AwaitingRemoval or Phase.AwaitingPeers)) return;
+        var target = Target();
+        if (Running is null && (needsFile || target is not null))
+        {
+            effects.Ask(new ReadStartFile(Enter(Phase.Reading)));
+        }
+        else if (_phase == Phase.Idle || target != _current)
+        {
+            (_current, _phase, _awaited) = (target, Phase.Idle, 0);
+            if (target is not null) Begin(target, effects);
+        }
+        else if (_phase == Phase.AwaitingRemoval && target is { File: { } file })
+        {
+            TryProceed(target, file, effects);
+        }
+    }
+
+    private Pending? Target() => _pending.FindLast(each => !each.IsSkipped);
+
+    private long Enter(Phase phase)
+    {
+        _phase = phase;
+        return _awaited = context.NextId();
+    }
+
+    private void Begin(Pending target, Effects effects)
+    {
+        if (target.File is not { } file)
+        {
+            effects.Ask(new ParseRevision(Enter(Phase.Parsing), target.Revision));
+            return;
+        }
+
+        _isLive = context.RestartsFor(file.Cluster).Count == 0;
+        effects.Ask(new PrepareRevision(Enter(Phase.Preparing), file, _isLive));
+    }
+
+    private string? WhyNotOurs(FileParsed parsed)
+    {
+        var name = context.Configuration.NameOf(context.Self);
+        if (parsed.File?.Cluster is not { } next) return parsed.Errors[0];
+        if (next.Name != context.Configuration.Name) return $"it is that of the cluster {next.Name}";
+        return next.FindNode(name) == context.Self ? null : $"it has no node '{name}' with number {context.Self.Index}";
+    }
+
+    private void OnPrepared(Pending current, ParsedFile file, bool keepsKey, Effects effects)
+    {
+        var settings = _isLive ? "key-file" : string.Join(", ", context.RestartsFor(file.Cluster));
+        _isLive &= keepsKey;
+        var how = _isLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
+        effects.Raise(new RevisionProgress($"{current}, by {file.By}: this node {how}"));
+        if (TryProceed(current, file, effects)) return;
+        AwaitRemoval(file, effects);
+        effects.Raise(new RevisionProgress($"{Obstacle}"));
+    }
+
+    private void AwaitRemoval(ParsedFile file, Effects effects)
+    {
+        removal.AskForProofs(file.Cluster, effects);
+        effects.After(context.Configuration.Timing.Token, new ChangeTimer(Enter(Phase.AwaitingRemoval)));
+    }
+
+    private bool TryProceed(Pending current, ParsedFile file, Effects effects)
+    {
+        Invariant.That(Running is not null);
+        if (!removal.TryDismiss(file.Cluster, effects)) return false;
+        if (_isLive && Running.KeyFiles.All(file.KeyFiles.Contains))
+        {
+            Install(current, file, effects);
+            return true;
+        }
+
+        // A restart or a dropped key breaks the contact with each peer that has not learnt of the commit yet.
+        if (!_isLive) effects.Raise(new RestartAnnounced());
+        effects.After(context.Configuration.Timing.Token, new ChangeTimer(Enter(Phase.AwaitingPeers)));
+        return true;
+    }
+
+    private void Install(Pending current, ParsedFile file, Effects effects)
+    {
+        var next = file.Cluster with
+        {
+            Agreed = current.Revision with { IsNew = true },
+            // The plug-ins that run are those that the incarnation has loaded.
+            Components = _isLive ? context.Configuration.Components : file.Cluster.Components,
+        };
+        effects.Ask(new InstallRevision(Enter(Phase.Installing), file, next, _isLive));
+    }
+
+    private void Fail(Pending failed, string why, Effects effects)
+    {
+        var error = $"this node cannot run {failed}, and goes on with the last one: {why}";
+        if (error != failed.Error) effects.Raise(new RevisionProgress(error, IsError: true));
+        (failed.Error, failed.IsSkipped) = (error, true);
+        if (failed.File is not null) effects.After(RetryInterval, new ChangeTimer(_retry = context.NextId()));
+    }
+
+    private sealed class Pending(AgreedText revision)
+    {
+        public AgreedText Revision => revision;
+
+        public ParsedFile? File { get; set; }
+
+        public string? Error { get; set; }
+
+        public bool IsSkipped { get; set; }
+
+        public override string ToString() => $"change {revision.Number} of the configuration";
+    }
+}

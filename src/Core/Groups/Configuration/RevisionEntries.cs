@@ -1,0 +1,110 @@
+using System.Globalization;
+using Ocf.Configuration;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// How the replicated state holds revisions of the configuration. A revision is one entry. If its text is longer than a
+/// value, that entry has only the number of its parts, which are written before it.
+/// </summary>
+internal sealed class RevisionEntries
+{
+    /// <summary>The protocol level since which a revision can have parts.</summary>
+    public const int PartsLevel = 3;
+
+    public const int MaxParts = 16;
+
+    private const int MaxKept = 20;
+
+    /// <summary>With the next revision the history still fits its reserve in <see cref="StateRoom"/>.</summary>
+    private const int MaxKeptBytes = 1400 << 10;
+
+    private const string InParts = "parts ";
+
+    /// <summary>Released clients take any other key for revision 0, so these sort before the real one.</summary>
+    private const string PartPrefix = ConfigurationChanges.Prefix + ".parts/";
+
+    private readonly SortedDictionary<string, (string Value, ulong Changed)> _entries = new(StringComparer.Ordinal);
+
+    /// <summary>The revisions that are kept, oldest first.</summary>
+    public IEnumerable<ulong> Numbers =>
+        from key in _entries.Keys
+        let number = ConfigurationChanges.NumberOf(key)
+        where key == ConfigurationChanges.KeyOf(number)
+        select number;
+
+    public ulong Newest => Numbers.LastOrDefault();
+
+    public static RevisionEntries Of(IEnumerable<ClusterEntry> entries)
+    {
+        var revisions = new RevisionEntries();
+        foreach (var entry in entries) revisions.Take(entry);
+        return revisions;
+    }
+
+    public static int MaxTextAt(int level) => StateLimits.Value * (level < PartsLevel ? 1 : MaxParts);
+
+    public static int CountParts(string text) => (text.Length + StateLimits.Value - 1) / StateLimits.Value;
+
+    public static string PartOf(string text, int index) =>
+        text[(index * StateLimits.Value)..Math.Min(text.Length, (index + 1) * StateLimits.Value)];
+
+    /// <summary>The entries of a revision. The last one commits it.</summary>
+    public static IEnumerable<StateAction> WritesOf(AgreedText revision)
+    {
+        var (number, text, parts) = (revision.Number, revision.Text, CountParts(revision.Text));
+        for (var i = 0; parts > 1 && i < parts; i++)
+            yield return new(StateActionKind.Set, KeyOf(number, i), PartOf(text, i));
+        var head = parts > 1 ? InParts + parts.ToString(CultureInfo.InvariantCulture) : text;
+        yield return new(StateActionKind.Set, ConfigurationChanges.KeyOf(number), head);
+    }
+
+    /// <returns>False if the entry is about something else.</returns>
+    public bool Take(ClusterEntry entry)
+    {
+        if (!entry.Key.StartsWith(ConfigurationChanges.Prefix, StringComparison.Ordinal)) return false;
+        if (entry.Value is null) _entries.Remove(entry.Key);
+        else _entries[entry.Key] = (entry.Value, entry.Revision);
+        return true;
+    }
+
+    public void Clear() => _entries.Clear();
+
+    public AgreedText Read(ulong number)
+    {
+        var head = ValueOf(ConfigurationChanges.KeyOf(number));
+        return head.StartsWith(InParts, StringComparison.Ordinal)
+            && int.TryParse(head.AsSpan(InParts.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var parts)
+            && parts <= MaxParts
+                ? new(number, string.Concat(Enumerable.Range(0, parts).Select(i => ValueOf(KeyOf(number, i)))))
+                : new(number, head);
+    }
+
+    /// <summary>Holds while the entry of that revision is as it is now, or still absent.</summary>
+    public StateCondition Unchanged(ulong number) =>
+        new(ConfigurationChanges.KeyOf(number), _entries.GetValueOrDefault(ConfigurationChanges.KeyOf(number)).Changed);
+
+    /// <summary>The keys that make room for another revision, oldest first, with parts of failed attempts.</summary>
+    public IEnumerable<string> ExpiredBy(AgreedText next)
+    {
+        var (expired, count, bytes) = (new List<string>(), 1, next.Text.Length);
+        foreach (var number in Numbers.Reverse())
+        {
+            string[] keys =
+            [
+                .. Enumerable.Range(0, MaxParts).Select(i => KeyOf(number, i)).TakeWhile(_entries.ContainsKey)
+                    .Reverse(),
+                ConfigurationChanges.KeyOf(number),
+            ];
+            bytes += keys.Sum(key => ValueOf(key).Length);
+            if (++count > MaxKept || bytes > MaxKeptBytes) expired.InsertRange(0, keys);
+        }
+
+        return expired;
+    }
+
+    private static string KeyOf(ulong number, int part) =>
+        string.Create(CultureInfo.InvariantCulture, $"{PartPrefix}{number:D10}/{part:D2}");
+
+    private string ValueOf(string key) => _entries.TryGetValue(key, out var entry) ? entry.Value : "";
+}

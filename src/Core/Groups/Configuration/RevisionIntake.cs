@@ -1,0 +1,41 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// Fetches a long revision from a peer, one part at a time. Peers repeat the first part for as long as this node
+/// differs, and that resumes the transfer after a loss.
+/// </summary>
+internal sealed class RevisionIntake
+{
+    private readonly List<string> _parts = [];
+    private (ulong Number, ulong Digest) _fetched;
+    private Instant _askedAt;
+
+    /// <returns>The revision, once it is whole.</returns>
+    public AgreedText? Take(in Input input, RevisionPart part, TimingOptions timing, Effects effects)
+    {
+        var silence = input.Now - _askedAt;
+        if ((part.Number, part.Digest) != _fetched)
+        {
+            if (part.Index > 0 || (_parts.Count > 0 && part.Number <= _fetched.Number && silence < timing.Token))
+                return null;
+            _parts.Clear();
+            _fetched = (part.Number, part.Digest);
+        }
+
+        if (part.Index == _parts.Count) _parts.Add(part.Text);
+        else if (silence < timing.Heartbeat) return null;
+        if (_parts.Count < part.Count)
+        {
+            _askedAt = input.Now;
+            effects.Send(input.From, new RevisionPartWanted(part.Number, _parts.Count));
+            return null;
+        }
+
+        var text = string.Concat(_parts);
+        _parts.Clear();
+        return StateDigest.Of(text) == part.Digest ? new AgreedText(part.Number, text) : null;
+    }
+}

@@ -1,0 +1,49 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Groups;
+
+/// <summary>
+/// The commands that add one revision to the replicated state, by compare-and-set. The last one requires that no part
+/// has been overwritten, so of two nodes that write the same number at most one succeeds, and with its own text.
+/// </summary>
+/// <param name="seen">The history that the revision follows.</param>
+internal sealed class RevisionWriter(AgreedText revision, RevisionEntries seen, StateAuthor? author = null)
+{
+    /// <summary>So many fit a command beside a full value. The next revision removes the rest.</summary>
+    private const int MaxRemovals = 48;
+
+    private readonly Queue<StateAction> _writes = new(RevisionEntries.WritesOf(revision));
+    private readonly List<StateCondition> _conditions = [seen.Unchanged(revision.Number), seen.Unchanged(seen.Newest)];
+    private readonly string[] _expired = [.. seen.ExpiredBy(revision).Take(MaxRemovals)];
+
+    public AgreedText Revision => revision;
+
+    public bool IsCommitted => _writes.Count == 0;
+
+    /// <summary>The next command commits the revision.</summary>
+    public bool IsAtLast => _writes.Count == 1;
+
+    public ComponentCommand Next(object purpose)
+    {
+        var write = _writes.Peek();
+        var removals = IsAtLast ? _expired.Select(key => new StateAction(StateActionKind.Remove, key)) : [];
+        var command = new StateCommand([.. _conditions], [write, .. removals], Author: IsAtLast ? author : null);
+        return new ComponentCommand(command, purpose, write.Key);
+    }
+
+    /// <summary>The entry decides: the result is unknown after a snapshot, and means nothing in another view.</summary>
+    /// <returns>False if the command has not been carried out.</returns>
+    public bool TryAdvance(ComponentCommandDone done)
+    {
+        Invariant.That(!IsCommitted);
+        var write = _writes.Peek();
+        if (done.Result.Outcome is not (StateOutcome.Done or StateOutcome.Unknown)) return false;
+        if (done.Seen.FirstOrDefault(each => each.Key == write.Key) is not { } entry) return false;
+        // The entry of a revision in parts does not show whose it is.
+        var isOwn = entry.Changed == done.Result.Revision || entry.Value == revision.Text;
+        if (!isOwn) return false;
+        _conditions.Add(new StateCondition(_writes.Dequeue().Key, entry.Changed));
+        return true;
+    }
+}

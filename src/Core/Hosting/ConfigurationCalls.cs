@@ -1,0 +1,56 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Hosting;
+
+/// <summary>A cluster file that the world has parsed. The world gets the same object back in later calls.</summary>
+/// <param name="Text">The file with its date and author, packed into ASCII: the form that is replicated.</param>
+internal record ParsedFile(Payload Content, string Text, ClusterConfiguration Cluster)
+{
+    /// <summary><c>key-file</c>, and then <c>former-key-file</c> if there is one.</summary>
+    public IReadOnlyList<string> KeyFiles { get; init; } = [];
+
+    /// <summary>The user and the machine that it came from.</summary>
+    public string By { get; init; } = "";
+}
+
+/// <summary>A step of a configuration change that needs the machine (paper 4.7).</summary>
+internal abstract record ConfigurationCall(long Id) : Request;
+
+/// <summary>Parses and packs the file of a client.</summary>
+internal sealed record ParseFile(long Id, Payload Content, string By) : ConfigurationCall(Id);
+
+/// <summary>Unpacks and parses a committed revision.</summary>
+internal sealed record ParseRevision(long Id, AgreedText Revision) : ConfigurationCall(Id);
+
+/// <summary>Asks for the file with which this incarnation started.</summary>
+internal sealed record ReadStartFile(long Id) : ConfigurationCall(Id);
+
+/// <param name="File">Null if there are errors.</param>
+internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<string> Errors) : Reply(Id);
+
+/// <summary>Asks agents and peers what the file alone does not show. It changes nothing.</summary>
+/// <param name="Resources">Their agents check the parameters.</param>
+/// <param name="Key">The index in <see cref="ParsedFile.KeyFiles"/> of a running key that peers must prove.</param>
+internal sealed record InspectChange(long Id, IReadOnlyList<(Resource? Now, Resource Next)> Resources, int? Key)
+    : ConfigurationCall(Id);
+
+internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterErrors, NodeSet WithoutKey) : Reply(Id);
+
+/// <summary>Loads the keys of a revision and tries its addresses.</summary>
+/// <param name="IsLive">The incarnation is to go on, so it sends with the key that stays from now on.</param>
+internal sealed record PrepareRevision(long Id, ParsedFile File, bool IsLive) : ConfigurationCall(Id);
+
+/// <param name="Error">Empty if the machine can run the revision.</param>
+/// <param name="KeepsKey">The sessions with the peers can go on.</param>
+internal sealed record RevisionPrepared(long Id, string Error = "", bool KeepsKey = true) : Reply(Id);
+
+/// <summary>
+/// Makes the revision that was prepared last durable as the cluster file. The world then delivers
+/// <see cref="Reconfigured"/> and the reply, or starts a new incarnation.
+/// </summary>
+internal sealed record InstallRevision(long Id, ParsedFile File, ClusterConfiguration Next, bool IsLive)
+    : ConfigurationCall(Id);
+
+internal sealed record RevisionInstalled(long Id, string Error = "") : Reply(Id);
