@@ -25,6 +25,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>What the nodes keep in common.</summary>
     public ClusterState State => field ??= new ClusterState(this);
 
+    /// <summary>The cluster file, and changes of it.</summary>
+    public ConfigurationClient Configuration => field ??= new ConfigurationClient(this);
+
     /// <summary>Locks, each with one holder that writes or several that read.</summary>
     public ClusterLocks Locks => field ??= new ClusterLocks(this);
 

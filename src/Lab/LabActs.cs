@@ -11,7 +11,7 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public OperatorWishes Wishes => lab.Truth.Wishes;
 
-    public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply);
+    public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply, lab.Changes.Kill);
 
     public void Kill(NodeId node, string why)
     {

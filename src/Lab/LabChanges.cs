@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Ocf.Configuration;
 using Ocf.Real;
 using Ocf.Resources;
@@ -18,7 +19,10 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
 
     private Wish? _wanted;
     private bool _isAtWork;
+    private bool _runs;
     private int? _removed;
+
+    private string PidFile => Path.Combine(folder, "apply.pid");
 
     public void Apply(ClusterConfiguration edited, ClusterChange change)
     {
@@ -26,6 +30,14 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         _wanted = new Wish(edited, change, 0);
         if (!_isAtWork) GoOn();
     }
+
+    /// <returns>False if no client runs.</returns>
+    public bool Kill() => _runs && File.Exists(PidFile) && int.TryParse(File.ReadAllText(PidFile), out var process)
+        && Libc.Signal(process, Libc.Kill) == 0;
+
+    /// <summary>Random letters, which packing does not shorten.</summary>
+    private static string Comment(ClusterChange change) =>
+        change.IsLong ? $"# {Convert.ToBase64String(RandomNumberGenerator.GetBytes(change.Length / 4 * 3))}\n" : "";
 
     private void GoOn()
     {
@@ -41,15 +53,27 @@ internal sealed class LabChanges(LabCluster lab, LabShell shell, string folder)
         if (_wanted is not { } wish || FindSpeaker() is not { } speaker) return;
         _wanted = null;
         var file = Path.Combine(folder, "next.yaml");
-        File.WriteAllText(file, LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited)));
+        File.WriteAllText(file, LabClusterFile.Write(wish.Change.AppliedTo(wish.Edited)) + Comment(wish.Change));
+        File.Delete(PidFile);
+        _runs = true;
         shell.Start(
-            $"exec {LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}",
+            $"echo $$ > {PidFile}; exec {LabProgram.Ours.ForShell} {Command} {file} --socket {speaker.ControlSocket}",
             result => lab.Loop.Post(() => OnEnded(wish, result)));
     }
 
     private void OnEnded(Wish wish, ChildResult result)
     {
-        if (result is { End: ChildEnd.Exited, Code: 0 })
+        _runs = false;
+        if (result.End == ChildEnd.Signalled)
+        {
+            // It prints the difference once the cluster has decided.
+            if (result.Output != "") JudgeBy(wish);
+            GoOn();
+            return;
+        }
+
+        if (result.Output.Contains(" is in force\n", StringComparison.Ordinal)
+            || result is { End: ChildEnd.Exited, Code: 0 })
         {
             JudgeBy(wish);
             lab.Tell(null, new Told("reconfigure", $"'{Command}' is done: {LastLine(result.Output)}"));

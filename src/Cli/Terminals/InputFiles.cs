@@ -5,8 +5,8 @@ namespace Ocf.Cli;
 /// <summary>Reads the cluster files and scenarios that a command line names.</summary>
 internal static class InputFiles
 {
-    /// <summary>No scenario is longer; a file that is, is something else.</summary>
-    private const int MaxBytes = 1 << 20;
+    /// <summary>No cluster file or scenario is longer; a file that is, is something else.</summary>
+    private const int MaxBytes = Changes.ChangeConfiguration.MaxFile;
 
     public static byte[] ReadBytes(string path)
     {
@@ -14,7 +14,7 @@ internal static class InputFiles
         try
         {
             if (new FileInfo(path).Length > MaxBytes)
-                throw new CommandFailure(ExitCode.Usage, $"'{path}' is longer than a mebibyte: that is no scenario");
+                throw new CommandFailure(ExitCode.Usage, $"'{path}' is longer than 4 MiB, the limit of such files");
             return File.ReadAllBytes(path);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)

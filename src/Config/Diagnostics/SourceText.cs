@@ -8,7 +8,7 @@ internal sealed class SourceText
     /// <summary>
     /// The largest file that is read. A scenario is some kilobytes; what is longer is something else.
     /// </summary>
-    public const int MaxBytes = 1 << 20;
+    public const int MaxBytes = Changes.ChangeConfiguration.MaxFile;
 
     private const int MaxShownLength = 200;
 

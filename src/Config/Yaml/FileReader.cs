@@ -7,7 +7,7 @@ internal static class FileReader
         where T : class
     {
         if (bytes.Length > SourceText.MaxBytes)
-            return Refuse<T>(fileName, Codes.TooLarge, "the file is larger than 1 MiB");
+            return Refuse<T>(fileName, Codes.TooLarge, "the file is larger than 4 MiB");
         var text = SourceText.TryDecode(bytes, out var badByte);
         return text is null
             ? Refuse<T>(fileName, Codes.NotText, $"the file is not UTF-8 text: see byte {badByte}")

@@ -11,7 +11,7 @@ internal sealed class YamlTree
 {
     private const int MaxDepth = 40;
 
-    private const int MaxNodes = 50_000;
+    private const int MaxNodes = 1_000_000;
 
     private readonly SourceText _source;
     private readonly Diagnostics _diagnostics;
@@ -33,7 +33,7 @@ internal sealed class YamlTree
     {
         if (source.Text.Length > SourceText.MaxBytes)
         {
-            diagnostics.Error(new Place(1, 1, 1), Codes.TooLarge, "the file is larger than 1 MiB");
+            diagnostics.Error(new Place(1, 1, 1), Codes.TooLarge, "the file is larger than 4 MiB");
             return null;
         }
 

@@ -44,7 +44,11 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         var id = (ulong)Interlocked.Increment(ref _lastSession);
         var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote);
         using var watched = new WatchedSocket(poller, program, stopping);
-        var session = new ClientSession(this, program, watched, calls, onAsked) { MayUse = access >= ClientAccess.Use };
+        var session = new ClientSession(this, program, watched, calls, onAsked)
+        {
+            MayUse = access >= ClientAccess.Use,
+            MayAdminister = access >= ClientAccess.Administer,
+        };
         _sessions[id] = session;
         try
         {

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using Ocf.Changes;
 using Ocf.Groups;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -43,11 +44,17 @@ internal sealed class ClientSession(
     /// <summary>A program that may at most read gets little of the node's thread and of memory.</summary>
     public bool MayUse { get; init; }
 
+    /// <summary>Only an administrator sends cluster files.</summary>
+    public bool MayAdminister { get; init; }
+
+    private int MaxFrame => ClientFrames.MaxAsk + (MayAdminister ? ChangeConfiguration.MaxFile : 0);
+
     public async Task ServeAsync(CancellationToken stopping)
     {
         // A socket that blocked would stop the node's thread, which reads and writes it.
         socket.Blocking = false;
-        var frames = new FrameReader(socket, watched);
+        var frames = new FrameReader(socket, watched, MaxFrame);
+        var isOverrun = false;
         try
         {
             for (var taken = 1; await frames.ReadAsync().ConfigureAwait(false) is { } frame; taken++)
@@ -55,6 +62,8 @@ internal sealed class ClientSession(
                 onAsked(calls);
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
+                isOverrun = frame.Length > ClientFrames.MaxAsk && ask?.Request is not ChangeConfiguration;
+                if (isOverrun) break;
                 if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {
                     // To read /proc takes locks that the node's thread must not wait for.
@@ -67,13 +76,15 @@ internal sealed class ClientSession(
                     await port.AdmitAsync(stopping).ConfigureAwait(false);
                 // Else a program could fill the queue by asking a little on each of ever new connections.
                 if (port.IsCrowded()) await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
-                if (ask?.Request is ChangeState change) ask = ask with { Request = Signed(change) };
+                if (ask?.Request is ChangeState change) ask = ask with { Request = change with { Author = Sign() } };
+                if (ask?.Request is ChangeConfiguration file)
+                    ask = ask with { Request = file with { Author = Sign() } };
                 if (!TryTake(ask)) break;
                 if (taken % ProgramCalls.MaxOpen == 0)
                     await port.CatchUpAsync().WaitAsync(stopping).ConfigureAwait(false);
             }
 
-            if (frames.IsOverrun) Refuse($"a request has at most {ClientFrames.MaxAsk} bytes");
+            if (isOverrun || frames.IsOverrun) Refuse($"a request has at most {ClientFrames.MaxAsk} bytes");
         }
         finally
         {
@@ -123,8 +134,7 @@ internal sealed class ClientSession(
         }
     }
 
-    private ChangeState Signed(ChangeState change) =>
-        change with { Author = new(_user ??= PeerAccess.Describe(socket), DateTimeOffset.UtcNow.ToUnixTimeSeconds()) };
+    private StateAuthor Sign() => new(_user ??= PeerAccess.Describe(socket), DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
     private void Gather(ClientTold told)
     {

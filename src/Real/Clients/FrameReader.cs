@@ -4,7 +4,7 @@ using Ocf.Hosting;
 namespace Ocf.Real;
 
 /// <summary>The frames that a program sends. All that has come is taken from the socket at once.</summary>
-internal sealed class FrameReader(Socket socket, WatchedSocket watched)
+internal sealed class FrameReader(Socket socket, WatchedSocket watched, int maxLength)
 {
     private const int FirstLength = 512;
 
@@ -21,7 +21,7 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched)
     public async ValueTask<ReadOnlyMemory<byte>?> ReadAsync()
     {
         if (!await TryFillAsync(ClientFrames.HeaderLength).ConfigureAwait(false)) return null;
-        var length = ClientFrames.LengthOf(_bytes.AsSpan(_begin), ClientFrames.MaxAsk);
+        var length = ClientFrames.LengthOf(_bytes.AsSpan(_begin), maxLength);
         IsOverrun = length is null;
         if (length is not { } content) return null;
         if (!await TryFillAsync(ClientFrames.HeaderLength + content).ConfigureAwait(false)) return null;
@@ -49,7 +49,7 @@ internal sealed class FrameReader(Socket socket, WatchedSocket watched)
 
     private void MakeRoom(int needed)
     {
-        var target = needed <= _bytes.Length ? _bytes : new byte[2 * needed];
+        var target = needed <= _bytes.Length ? _bytes : new byte[needed + Math.Min(needed, ClientFrames.MaxAsk)];
         _bytes.AsSpan(_begin, _end - _begin).CopyTo(target);
         (_bytes, _begin, _end) = (target, 0, _end - _begin);
     }

@@ -1,3 +1,4 @@
+using Ocf.Changes;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Hosting;
@@ -48,9 +49,6 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
 
     /// <summary>This life of the node counts as over.</summary>
     public event Action? Overruled;
-
-    /// <summary>The members have agreed on another configuration.</summary>
-    public event Action<ConfigurationAgreed>? Agreed;
 
     /// <summary>
     /// Members take up a change one after the other. That they differ meanwhile is nothing to mend, so the log is
@@ -104,9 +102,14 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case ConfigurationDiffers differs when differs.IsRelease || Environment.TickCount64 > _differUntil:
                 log.Error("config", _strangers.Of(differs));
                 break;
-            case ConfigurationAgreed agreed:
+            case RevisionProgress { IsError: true } failure:
+                log.Error("config", failure.Text);
+                break;
+            case RevisionProgress progress:
+                log.Notice("config", progress.Text);
+                break;
+            case ConfigurationAgreed:
                 ExpectDifferences();
-                Agreed?.Invoke(agreed);
                 break;
             case LifeOver over:
                 log.Error("fence", $"this node {over.Why}; it begins a new life");

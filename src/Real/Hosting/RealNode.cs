@@ -42,7 +42,7 @@ internal enum NodeEnd
 /// One node in the real world: the components that the simulator runs, on real ports. Owns its threads; several can
 /// live in one process, which is how tests run a cluster on the loopback.
 /// </summary>
-internal sealed class RealNode : IDisposable
+internal sealed class RealNode : IClusterFile, IDisposable
 {
     // A node whose store is lost counts its lives by the wall clock, which every earlier life was below. In seconds,
     // a node that lost its store and was back within the same second had the number of its dead life.
@@ -57,7 +57,6 @@ internal sealed class RealNode : IDisposable
     private readonly AgentVoice? _voice;
     private readonly FenceRunner _power;
     private readonly NodeEvents? _events;
-    private readonly NodeRemoval _removal;
     private CarrierWatch _carrier;
     private int _ended;
 
@@ -91,6 +90,7 @@ internal sealed class RealNode : IDisposable
         };
         _commands = new AgentCommands(Path.Combine(place.DataDirectory, "agents"), name, configuration.Names);
         var agents = new AgentHost(place.AgentRoot, name, _commands, _children, place.Socket);
+        Parameters = new ParameterValidator(agents);
         _agents = new AgentRunner(configuration, agents, Pump.PostReply)
         {
             Ran = events is null ? null : events.OnAgentRan,
@@ -104,8 +104,7 @@ internal sealed class RealNode : IDisposable
         };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
-        _host = new NodeHost(self, Stack, ports, _voice) { Speaks = place.Speaks };
-        _removal = new NodeRemoval(Stack, _host.OnCommand);
+        _host = new NodeHost(self, Stack, ports with { ClusterFile = this }, _voice) { Speaks = place.Speaks };
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         _voice.Failed += reason => End(NodeEnd.Store, $"agents cannot keep attributes: {reason}");
         Pump.Ended += () =>
@@ -139,6 +138,11 @@ internal sealed class RealNode : IDisposable
 
     /// <summary>The programs on this machine that talk to its components.</summary>
     public ClientPort Clients { get; }
+
+    /// <summary>Set before the start. Null for a node that has no cluster file.</summary>
+    public IClusterFile? ClusterFile { get; set; }
+
+    public ParameterValidator Parameters { get; }
 
     public int TornBytes => _disk.TornBytes;
 
@@ -196,9 +200,7 @@ internal sealed class RealNode : IDisposable
         return faults;
     }
 
-    /// <inheritdoc cref="NodeRemoval.TryPrepare"/>
-    public Task<bool> TryPrepareAsync(ClusterConfiguration next, ulong runs) =>
-        AskAsync(_ => _removal.TryPrepare(next, runs));
+    void IClusterFile.Ask(int component, ConfigurationCall call) => ClusterFile?.Ask(component, call);
 
     /// <summary>Names the nodes of that configuration to agents.</summary>
     public void NoteMembers(ClusterConfiguration next) => _commands.NoteMembers(next.Names);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Compression;
+using Ocf.Groups;
 
 namespace Ocf.Real;
 
@@ -21,7 +22,7 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
             time, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)) return null;
         var bytes = new byte[packed.Length];
         if (!Convert.TryFromBase64String(packed, bytes, out var length)) return null;
-        var file = new byte[MaxFile];
+        var file = GC.AllocateUninitializedArray<byte>(MaxFile);
         return BrotliDecoder.TryDecompress(bytes.AsSpan(0, length), file, out var written)
             ? new ConfigurationChange(at, by, file[..written])
             : null;
@@ -30,10 +31,18 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     /// <summary>The text that <see cref="Parse"/> reads.</summary>
     public override string ToString()
     {
+        const int quick = 5;
         const int best = 11;
+        // The best quality is fifty times slower, and matters only where one value is the limit (protocol level 2).
+        var text = Pack(quick);
+        return text.Length is > StateLimits.Value and < StateLimits.Value * 3 / 2 ? Pack(best) : text;
+    }
+
+    private string Pack(int quality)
+    {
         const int window = 22;
         var packed = new byte[BrotliEncoder.GetMaxCompressedLength(File.Length)];
-        if (!BrotliEncoder.TryCompress(File, packed, out var length, best, window))
+        if (!BrotliEncoder.TryCompress(File, packed, out var length, quality, window))
             throw new InvalidOperationException("the compressed file is longer than it can be");
         var time = At.UtcDateTime.ToString(TimeFormat, CultureInfo.InvariantCulture);
         return $"{time} {By.Replace(' ', '_')} {Convert.ToBase64String(packed, 0, length)}";

@@ -4,21 +4,31 @@ using Ocf.Configuration;
 namespace Ocf.Real;
 
 /// <summary>
-/// The cluster file of a node, and beside the node's records the change that was agreed on last. As long as both say
-/// the same, the node passes the change on to nodes that were away.
+/// The cluster file of a node, and in its data directory the revision that it applied last. As long as both say the
+/// same, the node passes the revision on to nodes that were away.
 /// </summary>
+/// <remarks>
+/// A copy of the revision lies beside the cluster file, and is written first. Without it a crash between the writes, or
+/// a lost data directory, would leave a file that looks edited by hand, and no peer would follow it.
+/// </remarks>
 internal sealed class ConfigurationFiles(string clusterFile, string dataDirectory)
 {
     private readonly string _agreed = Path.Combine(dataDirectory, "agreed-configuration");
     private readonly string _outdated = Path.Combine(dataDirectory, "outdated-configuration");
 
+    private string Target =>
+        Path.GetFullPath(File.ResolveLinkTarget(clusterFile, returnFinalTarget: true)?.FullName ?? clusterFile);
+
+    private string Copy => Target + ".revision";
+
     /// <summary>What this node knows of changes, given the content of its cluster file.</summary>
     public AgreedText Read(ReadOnlySpan<byte> content)
     {
-        if (!File.Exists(_agreed)) return AgreedText.None;
-        var (number, text) = ReadAgreed();
-        return new AgreedText(
-            number, ConfigurationChange.Parse(text) is { } change && content.SequenceEqual(change.File) ? text : "");
+        var kept = File.Exists(_agreed) ? ReadAgreed() : AgreedText.None;
+        if (IsOf(kept, content)) return kept;
+        return ReadCopy() is { } copy && copy.Number >= kept.Number && IsOf(copy, content)
+            ? copy
+            : kept with { Text = "" };
     }
 
     /// <summary>The change that should have replaced this content of the cluster file; null if there is none.</summary>
@@ -33,10 +43,7 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             : null;
     }
 
-    /// <summary>
-    /// Makes a change the configuration of this node. The cluster file comes first: if the machine crashes in between,
-    /// the node runs the new configuration and learns its number again, and not the other way round.
-    /// </summary>
+    /// <summary>Makes a revision the configuration of this node.</summary>
     /// <returns>
     /// Why the cluster file could not be written; null if it was. A container often has it as a mount that nobody can
     /// replace. The node then remembers which content is outdated.
@@ -44,12 +51,13 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
     public string? Write(ulong number, string text, byte[] content)
     {
         var why = default(string);
-        var target = Path.GetFullPath(
-            File.ResolveLinkTarget(clusterFile, returnFinalTarget: true)?.FullName ?? clusterFile);
+        var target = Target;
+        var revision = System.Text.Encoding.UTF8.GetBytes($"{number.ToString(CultureInfo.InvariantCulture)} {text}");
         // If only the sync of the directory fails, the file shows the new content and a crash brings this one back.
         var former = File.Exists(target) ? File.ReadAllBytes(target) : [];
         try
         {
+            DurableFile.Replace(Copy, revision);
             DurableFile.Replace(target, content);
             DurableFile.Delete(_outdated);
         }
@@ -59,16 +67,22 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             why = fault.Message;
         }
 
-        DurableFile.Replace(
-            _agreed, System.Text.Encoding.UTF8.GetBytes($"{number.ToString(CultureInfo.InvariantCulture)} {text}"));
+        DurableFile.Replace(_agreed, revision);
         return why;
     }
 
-    private (ulong Number, string Text) ReadAgreed() =>
-        File.ReadAllText(_agreed).Split(' ', 2) is [var digits, var text]
+    private static bool IsOf(AgreedText revision, ReadOnlySpan<byte> content) =>
+        ConfigurationChange.Parse(revision.Text) is { } change && content.SequenceEqual(change.File);
+
+    private static AgreedText? TryRead(string path) =>
+        File.ReadAllText(path).Split(' ', 2) is [var digits, var text]
         && ulong.TryParse(digits, CultureInfo.InvariantCulture, out var number)
         && ConfigurationChange.Parse(text) is not null
-            ? (number, text)
-            : throw new StoreFault(
-                $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");
+            ? new AgreedText(number, text)
+            : null;
+
+    private AgreedText? ReadCopy() => File.Exists(clusterFile) && File.Exists(Copy) ? TryRead(Copy) : null;
+
+    private AgreedText ReadAgreed() => TryRead(_agreed) ?? throw new StoreFault(
+        $"{_agreed}: damaged; remove it, and this node asks the others for the configuration");
 }

@@ -48,17 +48,18 @@ internal sealed class NodeLife(
         using var node = new RealNode(configuration, self, place, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
-        var follower = new ConfigurationFollower(options, read, node, files, log, file);
-        var commands = new ControlCommands(node, events, () => follower.Running, read) { WriteCib = options.WriteCib };
+        var port = new ClusterFilePort(options, read, node, files, log, (file, settings));
+        node.ClusterFile = port;
+        var commands = new ControlCommands(node, events, () => port.Shown, read) { WriteCib = options.WriteCib };
         using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
-        Listen(node, events, follower, log);
-        follower.AccessChanged += access =>
+        Listen(node, events, port, log);
+        port.Installed += access =>
         {
             if (control.Take(RulesOf(access, log)) is { } why) log.Error("config", why);
         };
         if (agreed is { Text: not "" })
         {
-            follower.Keep(new NextConfiguration(file, agreed));
+            port.Keep(new NextConfiguration(file, agreed));
             events.ExpectDifferences();
         }
 
@@ -74,8 +75,8 @@ internal sealed class NodeLife(
         TellFaults(node, log);
         var said = await _ended.Task.ConfigureAwait(false);
         signals.Follow(null);
-        follower.Stop(); // A change that is being written counts, and no later one.
-        var end = said ?? new LifeEnd(0, follower.Running);
+        await port.StopAsync().ConfigureAwait(false);
+        var end = said ?? new LifeEnd(0, port.Running);
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node, control).ConfigureAwait(false);
         return end;
     }
@@ -93,13 +94,12 @@ internal sealed class NodeLife(
             log.Notice("start", $"--max-protocol-level limits this node to level {level}; omit it for a newer level");
     }
 
-    private void Listen(RealNode node, NodeEvents events, ConfigurationFollower follower, NodeLog log)
+    private void Listen(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
     {
         events.Left += () => End(NodeExitCode.Left);
         events.Overruled += () => _ended.TrySetResult(null);
-        events.Agreed += change => _ = Task.Run(() => follower.FollowAsync(change));
-        follower.TakenUp += () => TellFaults(node, log);
-        follower.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));
+        port.Installed += _ => TellFaults(node, log);
+        port.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));
         node.Ended += (why, reason) =>
         {
             log.Error("end", reason);

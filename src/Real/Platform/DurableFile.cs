@@ -17,17 +17,19 @@ internal static class DurableFile
     /// <summary>Makes a file that only its owner can read. Replaces none, and leaves none if it fails.</summary>
     public static void Create(string path, ReadOnlySpan<byte> content)
     {
-        WriteNew(path, content, OwnerOnly);
+        WriteNew(path, content, like: null);
         OrUndo(() => SyncEntry(path), () => File.Delete(path));
     }
 
-    /// <summary>After a crash or an exception the file has the old or the new content. Permissions stay.</summary>
+    /// <summary>
+    /// After a crash or an exception the file has the old or the new content. Its mode stays, and so do owner and group
+    /// as far as this user may give them.
+    /// </summary>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
-        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         var next = path + ".new";
         File.Delete(next);
-        WriteNew(next, content, File.Exists(path) ? File.GetUnixFileMode(path) : OwnerOnly);
+        WriteNew(next, content, File.Exists(path) ? path : null);
         OrUndo(() => Check(Libc.Rename(next, path), path, "rename"), () => File.Delete(next));
         SyncEntry(path);
     }
@@ -86,7 +88,7 @@ internal static class DurableFile
         Check(Libc.Close(descriptor), directory, "close");
     }
 
-    private static void WriteNew(string path, ReadOnlySpan<byte> content, UnixFileMode mode)
+    private static void WriteNew(string path, ReadOnlySpan<byte> content, string? like)
     {
         if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
         using var file = new FileStream(path, new FileStreamOptions
@@ -98,7 +100,12 @@ internal static class DurableFile
         });
         try
         {
-            if (mode != OwnerOnly) File.SetUnixFileMode(file.SafeFileHandle, mode);
+            if (like is not null)
+            {
+                CopyOwner(like, (int)file.SafeFileHandle.DangerousGetHandle());
+                File.SetUnixFileMode(file.SafeFileHandle, File.GetUnixFileMode(like));
+            }
+
             Write(file, content);
             Close(file);
         }
@@ -107,6 +114,14 @@ internal static class DurableFile
             Undo(() => File.Delete(path));
             throw;
         }
+    }
+
+    /// <summary>Only root can give a file away. Another user can still give it to one of its own groups.</summary>
+    private static void CopyOwner(string from, int descriptor)
+    {
+        const uint unchanged = uint.MaxValue;
+        if (Libc.OwnerOf(from) is var (user, group) && Libc.SetOwner(descriptor, user, group) < 0)
+            _ = Libc.SetOwner(descriptor, unchanged, group);
     }
 
     private static void Sync(int descriptor, string path)

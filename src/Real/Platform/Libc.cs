@@ -52,6 +52,21 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Rename(string from, string to);
 
+    [LibraryImport("libc", EntryPoint = "fchown")]
+    public static partial int SetOwner(int descriptor, uint user, uint group);
+
+    [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Describe(int folder, string path, int flags, uint wanted, Span<uint> status);
+
+    /// <summary>By statx, whose structure is the same on all processors; null if that fails.</summary>
+    public static (uint User, uint Group)? OwnerOf(string path)
+    {
+        const int workingFolder = -100;
+        const uint userAndGroup = 0x18;
+        Span<uint> status = stackalloc uint[64];
+        return Describe(workingFolder, path, 0, userAndGroup, status) < 0 ? null : (status[5], status[6]);
+    }
+
     [LibraryImport("libc", EntryPoint = "pipe2", SetLastError = true)]
     public static partial int Pipe(Span<int> ends, int flags);
 

@@ -29,6 +29,12 @@ public sealed record ClusterChange
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
+    /// <summary>A comment makes the file too long for one value of the replicated state.</summary>
+    internal bool IsLong { get; init; }
+
+    /// <summary>About how many bytes that comment has when it is packed.</summary>
+    internal int Length => IsLong ? 70_000 : 0;
+
     /// <summary>The file as it is read when nothing in it names these nodes.</summary>
     internal static ClusterConfiguration Without(NodeSet absent, ClusterConfiguration cluster)
     {

@@ -10,4 +10,7 @@ internal interface IClusterEditor
     string? Add(string edit);
 
     string? Remove(string edit);
+
+    /// <returns>False if no client is at work.</returns>
+    bool KillClient();
 }

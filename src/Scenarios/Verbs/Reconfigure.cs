@@ -29,6 +29,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
               resource: {$ref: "#/definitions/id", description: "A group, or a resource that belongs to no group."}
               node: {$ref: "#/definitions/id", description: The node.}
           reversed: {type: boolean, description: Resources and fence devices stand in the opposite order.}
+          long: {type: boolean, description: A comment makes the file so long that it is replicated in parts.}
           monitor: {$ref: "#/definitions/duration", description: The interval of the monitor of each resource.}
           token: {$ref: "#/definitions/duration", description: "The token, with a consensus of 1.2 times that."}
           votes:
@@ -72,6 +73,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 new MappingBuilder().Add("resource", cluster.Groups[group].Id).Add("node", cluster.NameOf(node))
                     .Mapping);
         text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
+        text.AddFlag("long", Change.IsLong);
         if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
@@ -105,6 +107,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Votes = draw.Between(0, 2) == 0 && !cluster.Quorum.TwoNode
                 ? [.. Enumerable.Range(0, members).Select(each => each == heavy ? 2 : 1)]
                 : [],
+            IsLong = draw.Between(0, 7) == 0,
         };
     }
 
@@ -117,6 +120,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Removed = removed is null ? null : reading.Group(removed),
             Preferred = ReadPreferred(reading, given.Take("prefer")),
             IsReversed = values.Flag(given.Take("reversed"), "'reversed'", false),
+            IsLong = values.Flag(given.Take("long"), "'long'", false),
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 1, MaxVotes))],

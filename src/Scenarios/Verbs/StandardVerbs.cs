@@ -56,5 +56,6 @@ public static class StandardVerbs
         FenceConfirm.Word,
         HealthReport.Word,
         MaintenanceMode.Word,
-        EditCluster.Word);
+        EditCluster.Word,
+        KillClient.Word);
 }

@@ -7,7 +7,8 @@ namespace Ocf.Scenarios;
 /// then with the last <see cref="ClusterChange"/>.
 /// </summary>
 /// <param name="apply">Has the world apply a change to an edited cluster.</param>
-internal sealed class EditedCluster(ClusterConfiguration first, Action<ClusterConfiguration, ClusterChange> apply)
+internal sealed class EditedCluster(
+    ClusterConfiguration first, Action<ClusterConfiguration, ClusterChange> apply, Func<bool> killClient)
     : IClusterEditor
 {
     private List<string> _edits = [];
@@ -21,6 +22,8 @@ internal sealed class EditedCluster(ClusterConfiguration first, Action<ClusterCo
 
     public string? Remove(string edit) =>
         TryApply([.. _edits.Where((_, i) => i != _edits.LastIndexOf(edit))], _change);
+
+    public bool KillClient() => killClient();
 
     private string? TryApply(List<string> edits, ClusterChange change)
     {

@@ -8,14 +8,15 @@ namespace Ocf.Sim;
 internal sealed class SimActs(World world, WorldFacts facts, Script script) : IActs
 {
     private readonly OperatorOrders _orders = new(world, facts, script);
+    private readonly AppliedFiles _applied = new(world, facts.Wishes);
 
     public Cables Cables => world.Network.Cables;
 
     public OperatorWishes Wishes => facts.Wishes;
 
-    public IClusterEditor Editor => field ??= new EditedCluster(world.Edited[0], Changes.Apply);
+    public IClusterEditor Editor => field ??= new EditedCluster(world.Edited[0], Changes.Apply, Changes.Kill);
 
-    private ConfigurationOperator Changes => field ??= new ConfigurationOperator(world, _orders, script);
+    private ChangeClient Changes => field ??= new ChangeClient(world, _applied, script);
 
     public void Kill(NodeId node, string why) => Machine(node).StopDaemon(why);
 
@@ -106,7 +107,7 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         }
 
         // An enable would start what no node can stop once the file lacks it.
-        if (action is OperatorAction.Enable or OperatorAction.Disable && Changes.Removes(subject))
+        if (action is OperatorAction.Enable or OperatorAction.Disable && _applied.Removed == subject)
         {
             var command = CommandStory.TextOf(new OperatorCommand(action, node, subject), world.Configuration);
             world.Tell(null, CommandStory.NoEffect(command, "another operator removes it"));

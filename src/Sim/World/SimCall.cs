@@ -22,6 +22,13 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgr
         node.Schedule(0, NodeInput.Command, 0, request with { Call = _call });
     }
 
+    /// <summary>The client dies.</summary>
+    public void Kill()
+    {
+        if (!_isOver) node.Schedule(0, NodeInput.Command, 0, new CallEnded(_call, HasDied: true));
+        End(null);
+    }
+
     public void Told(ClientAnswer answer, bool isLast) => End(answer);
 
     public void Ended() => End(null);

@@ -19,6 +19,7 @@ internal sealed class SimNode : IWorldPart, IClock
     private int _departures;
     private bool _isRestarting;
     private NodeHost? _host;
+    private SimClusterFile? _file;
 
     public SimNode(World world, NodeId id)
     {
@@ -172,7 +173,10 @@ internal sealed class SimNode : IWorldPart, IClock
         if (store.Torn > 0) _world.Tell(Id, new PartChanged(MachinePart.Disk, "cuts off what a crash has torn"));
         IsPaused = LeftCleanly = false;
         Programs = new SimPrograms { Ousted = Programs.Ousted };
-        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this));
+        Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this))
+        {
+            ClusterFile = _file ??= new SimClusterFile(_world, this),
+        };
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");
         _host.Start(_world.Records.Decode(store), Disk.FirstLife, $"{PowerLife}.{_departures}", Date);

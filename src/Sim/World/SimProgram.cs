@@ -1,15 +1,12 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Sim;
 
 /// <summary>The program of a machine: what of the protocol it speaks, and what it makes of what others say.</summary>
 internal sealed class SimProgram(World world, NodeId node) : INetwork
 {
-    private SimFollower? _follower;
-
     /// <summary>The cluster file on the machine: the next start of the daemon reads it.</summary>
     public ClusterConfiguration File { get; set; } = world.Configuration;
 
@@ -23,9 +20,6 @@ internal sealed class SimProgram(World world, NodeId node) : INetwork
     public int Level { get; set; } = ProtocolLevel.Newest;
 
     public LevelRange Start() => Speaks = Installed;
-
-    public void Follow(ConfigurationAgreed change) =>
-        (_follower ??= new SimFollower(world, world.Nodes[node.Index])).Follow(change);
 
     public void Send(NodeSet to, Message message) => world.Network.Send(node, to, message);
 

@@ -59,6 +59,9 @@ internal sealed class World : IHostObserver
     /// <summary>For each of the <see cref="Files"/>: the cluster of the scenario with the edits in that file.</summary>
     public List<ClusterConfiguration> Edited { get; }
 
+    /// <summary>All cluster files of the run, whether committed or not.</summary>
+    public SimFiles Drafts { get; } = new();
+
     public IWireFormat Format { get; }
 
     public DecodedRecords Records { get; }
@@ -122,7 +125,6 @@ internal sealed class World : IHostObserver
 
     public void JudgeBy(ClusterConfiguration agreed)
     {
-        if (agreed.Agreed.Number <= Configuration.Agreed.Number) return;
         (Added, Removed) = (Added | (Removed & agreed.AllNodes), Configuration.AllNodes - agreed.AllNodes);
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
@@ -188,7 +190,6 @@ internal sealed class World : IHostObserver
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })
             Truth.Failed(IndexOf(context.Configuration.Resources[failure.Resource]), node, failure.LeavesNode);
-        else if (raised is ConfigurationAgreed change) Nodes[node.Index].Program.Follow(change);
         Truth.Prohibitions.OnRaised(node, raised);
         Truth.Beliefs.Raised(node, raised);
     }

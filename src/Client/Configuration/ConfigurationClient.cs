@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using Ocf.Changes;
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>Reads and changes the cluster file of the running cluster. Only administrators may.</summary>
+/// <exception cref="NodeUnavailableException">No node answers on this machine, so nothing was done.</exception>
+/// <exception cref="RequestRefusedException">The user may not, or the node is of an earlier release.</exception>
+public sealed class ConfigurationClient
+{
+    private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan ReconnectDelay = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>How much later than its timeout a node may answer.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
+
+    private readonly Cluster _cluster;
+
+    internal ConfigurationClient(Cluster cluster) => _cluster = cluster;
+
+    /// <summary>The file that the node on this machine runs. That needs no quorum.</summary>
+    public Task<ConfigurationRevision> GetAsync(CancellationToken cancellation = default) =>
+        ReadAsync(new GetConfiguration(0, ReadTimeout), cancellation);
+
+    /// <summary>
+    /// Has the cluster validate a file and commit it. All nodes then apply it, whatever becomes of this client.
+    /// </summary>
+    /// <param name="file">The whole cluster file.</param>
+    /// <param name="expected">The revision that the file was made from; null to replace any revision.</param>
+    /// <param name="options">Null for the defaults.</param>
+    /// <param name="cancellation">Ends the wait, not the change.</param>
+    /// <returns>The decision, which may be a refusal.</returns>
+    /// <exception cref="OutcomeUnknownException">The same call again finds out, and commits nothing twice.</exception>
+    public async Task<ChangeDecided> ChangeAsync(
+        ReadOnlyMemory<byte> file, ulong? expected, ChangeOptions? options = null,
+        CancellationToken cancellation = default)
+    {
+        if (file.Length > ChangeConfiguration.MaxFile)
+            throw new RequestRefusedException($"a cluster file has at most {ChangeConfiguration.MaxFile >> 20} MiB");
+        options ??= new ChangeOptions();
+        var request = new ChangeConfiguration(
+            new Payload(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
+            $"{Environment.UserName}@{Environment.MachineName}");
+        var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
+        if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
+        var why = answers is [{ Objections: [var first, ..] }] ? first.Why : "the node has not answered";
+        throw new OutcomeUnknownException($"the change may have been committed, or may yet be: {why}");
+    }
+
+    /// <summary>Waits until this machine's node runs a revision or a later one, also if it restarts for that.</summary>
+    /// <returns>What the node runs then, or after the timeout, or when it has found that it cannot.</returns>
+    public async Task<ConfigurationRevision> WaitForAsync(
+        ulong revision, TimeSpan timeout, CancellationToken cancellation = default)
+    {
+        for (var began = Stopwatch.GetTimestamp(); ;)
+        {
+            var rest = timeout - Stopwatch.GetElapsedTime(began);
+            try
+            {
+                var request = new GetConfiguration(revision, rest > ReconnectDelay ? rest : ReconnectDelay);
+                return await ReadAsync(request, cancellation).ConfigureAwait(false);
+            }
+            catch (NodeUnavailableException) when (Stopwatch.GetElapsedTime(began) < timeout)
+            {
+                await Task.Delay(ReconnectDelay, cancellation).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private async Task<ConfigurationRevision> ReadAsync(GetConfiguration request, CancellationToken cancellation)
+    {
+        var parts = await AskAsync<ConfigurationTold>(request, request.Timeout, cancellation).ConfigureAwait(false);
+        if (parts is not [var first, ..]) throw new NodeUnavailableException("the node has not answered");
+        return new ConfigurationRevision(first.Revision, [.. parts.SelectMany(each => each.Part.Bytes.ToArray())])
+        {
+            Obstacle = first.Obstacle == "" ? null : first.Obstacle,
+            HasFailed = first.HasFailed,
+        };
+    }
+
+    /// <returns>All answers; none if the node ends or hangs before the last one.</returns>
+    private async Task<List<T>> AskAsync<T>(ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, ChangeState.MaxPatience);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout + Grace);
+        try
+        {
+            using var connection = await _cluster.ConnectAsync(limit.Token).ConfigureAwait(false);
+            await connection.AskAsync(request, limit.Token).ConfigureAwait(false);
+            var answers = new List<T>();
+            while (await connection.ReadAsync(limit.Token).ConfigureAwait(false) is { Answer: T answer } told)
+            {
+                answers.Add(answer);
+                if (told.IsLast) return answers;
+            }
+
+            return [];
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            return [];
+        }
+    }
+}
+
+/// <summary>The cluster file that a node runs.</summary>
+/// <param name="Revision">It grows with each change; zero before the first.</param>
+/// <param name="File">The bytes of the file.</param>
+public sealed record ConfigurationRevision(ulong Revision, byte[] File)
+{
+    /// <summary>Why the node does not run the revision that was waited for; null if it does.</summary>
+    public string? Obstacle { get; init; }
+
+    /// <summary>The machine cannot run that revision, for example for lack of a key.</summary>
+    public bool HasFailed { get; init; }
+}
+
+/// <summary>How a cluster file is applied.</summary>
+public sealed record ChangeOptions
+{
+    /// <summary>Overrides the objections that can be forced, but never the expected revision.</summary>
+    public bool IsForced { get; init; }
+
+    /// <summary>The change is only validated.</summary>
+    public bool IsDryRun { get; init; }
+
+    /// <summary>No agent is asked whether the parameters are valid.</summary>
+    public bool SkipsAgents { get; init; }
+
+    /// <summary>The time within which the node decides: at most an hour.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
+}

@@ -1,0 +1,64 @@
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// Asks the agents of this node about the parameters of a change: <c>meta-data</c>, then <c>validate-all</c>. An agent
+/// that this node lacks raises no objection, because the resource may be meant for other nodes.
+/// </summary>
+internal sealed class ParameterValidator(AgentHost host)
+{
+    private const string Action = "validate-all";
+
+    /// <summary>Each costs a process. Further resources of a change are only compared with the meta-data.</summary>
+    private const int MaxValidated = 64;
+
+    private const int AtOnce = 8;
+    private const int InvalidArguments = 2;
+    private const int NotConfigured = 6;
+
+    public async Task<IReadOnlyList<string>> FindErrorsAsync(IReadOnlyList<(Resource? Now, Resource Next)> changes)
+    {
+        var (errors, calls) = (new List<string>(), new List<AgentInvocation>());
+        foreach (var users in changes.GroupBy(change => change.Next.Agent))
+        {
+            if (AgentName.TryParse(users.Key) is not { IsService: false } name) continue;
+            if ((await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is not { } agent) continue;
+            foreach (var (now, next) in users)
+            {
+                string[] found = [.. NewFaults(agent, now?.Agent == next.Agent ? now : null, next)];
+                errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent describe {name}"));
+                if (found.Length == 0 && agent.Offers(Action)) calls.Add(InvocationOf(name, next));
+            }
+        }
+
+        foreach (var some in calls.Take(MaxValidated).Chunk(AtOnce))
+            foreach (var (call, run) in some.Zip(await Task.WhenAll(some.Select(host.RunAsync))))
+                // Other failures are about this node, such as a volume that is mounted elsewhere.
+                if (run.HasExited(InvalidArguments) || run.HasExited(NotConfigured))
+                    errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
+        return errors;
+    }
+
+    /// <summary>
+    /// What was forced once does not stop later changes. Agents are not exact about types, so a value of another type
+    /// counts only where a service that exists is at stake.
+    /// </summary>
+    private static IEnumerable<string> NewFaults(AgentDescription agent, Resource? now, Resource next)
+    {
+        return now is null ? ParameterCheck.FaultsOf(agent, next.Parameters) : AllOf(next).Except(AllOf(now));
+
+        IEnumerable<string> AllOf(Resource resource) => ParameterCheck.FaultsOf(agent, resource.Parameters)
+            .Concat(ParameterCheck.DoubtsOf(agent, resource.Parameters));
+    }
+
+    private static AgentInvocation InvocationOf(AgentName name, Resource resource) =>
+        new(name, resource.Id, Action, AgentHost.UsualTimeout)
+        {
+            Parameters = resource.Parameters,
+            // The control group belongs to the instance that runs.
+            Process = resource.Process with { HasCgroup = false },
+            InClone = resource.CloneOptions,
+            UniqueInstance = resource.Instance,
+        };
+}

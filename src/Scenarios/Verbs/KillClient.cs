@@ -1,0 +1,40 @@
+namespace Ocf.Scenarios;
+
+/// <summary>The client that is changing the configuration dies, and no operator repeats its request.</summary>
+internal sealed record KillClient : DirectVerb
+{
+    private const string Config = "config";
+
+    internal static VerbKind Word { get; } = new(
+        "kill-client", VerbFamily.Operator,
+        """
+        description: >-
+          Kills the client that carries out an edit or a reconfigure, if one is at work. Its request is not repeated.
+        type: string
+        enum: [config]
+        examples:
+          - config
+        """,
+        Read);
+
+    public override VerbKind Kind => Word;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Reconfigure];
+
+    internal override YamlNode Write(StepWriter steps) => MappingBuilder.Word(Config);
+
+    internal override Action Do(IStage stage)
+    {
+        stage.Tell(Word.Name, null, stage.Acts.Editor.KillClient()
+            ? "the client that changes the configuration is killed"
+            : "the client that changed the configuration has ended already");
+        return Nothing;
+    }
+
+    private static KillClient Read(VerbReading reading, YamlNode value)
+    {
+        if (reading.Values.Scalar(value, "'kill-client'") is { Value: not Config })
+            reading.Error(value.Place, Codes.UnknownWord, $"'kill-client' takes '{Config}'");
+        return new KillClient();
+    }
+}

@@ -1,0 +1,52 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Tells the checkers what operators want, from the moment at which a first node applies their file.</summary>
+internal sealed class AppliedFiles(World world, OperatorWishes wishes)
+{
+    private ClusterChange _last = new();
+
+    /// <summary>The group that the newest file lacks.</summary>
+    public int? Removed => _last.Removed;
+
+    /// <param name="edited">The cluster of the scenario with the edits in that file.</param>
+    public void Add(ClusterConfiguration next, ClusterConfiguration edited, ClusterChange change)
+    {
+        var number = (int)next.Agreed.Number;
+        if (number < world.Files.Count && world.Files[number].Agreed == next.Agreed) return;
+        AllowMoves(edited, change);
+        // A command may have been confirmed after the last change began, and before the coordinator applied that.
+        world.Operators.Confirmed.ForgetDeleted(world.Files[^1]);
+        world.Operators.Confirmed.ForgetDeleted(next);
+        // The first node may skip revisions.
+        while (world.Files.Count <= number)
+        {
+            world.Files.Add(next);
+            world.Edited.Add(edited);
+        }
+
+        (world.Files[number], world.Edited[number]) = (next, edited);
+        if (number < world.Files.Count - 1) return;
+        // The truth keeps the indexes of the scenario, so a removed group counts as disabled.
+        if (Removed is { } back && back != change.Removed && edited.Groups[back].Started)
+            wishes.Add(OperatorAction.Enable, default, back, overtakes: false);
+        if (change.Removed is { } gone) wishes.Add(OperatorAction.Disable, default, gone, overtakes: false);
+        _last = change;
+        world.JudgeBy(next);
+    }
+
+    private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
+    {
+        var orders = world.Truth.Orders;
+        if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, default, gone);
+        if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, default, back);
+        if (change.Preferred is var (preferred, node)) orders.Add(OperatorAction.Move, node, preferred);
+        // In an opt-in cluster the preference may have been all that admitted the group to its node.
+        if (!edited.Properties.SymmetricCluster && _last.Preferred != change.Preferred
+            && _last.Preferred is var (former, place)) orders.Add(OperatorAction.Ban, place, former);
+        orders.Add(world.Edited[^1], edited);
+    }
+}

@@ -1,0 +1,138 @@
+using Ocf.Changes;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// An operator who sends <see cref="ChangeConfiguration"/>, forced, to the nodes in turn until one decides. Before that
+/// the operator does what the manual asks for: a node to be removed leaves, and one to be added starts with the file.
+/// MODEL: one request is sent at a time, and of the files that wait only the newest.
+/// </summary>
+internal sealed class ChangeClient(World world, AppliedFiles applied, Script script)
+{
+    private const string Command = "config apply";
+
+    private static readonly long RetryDelay = TimeSpan.FromMilliseconds(200).Ticks;
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+    private static readonly long HeldUp = TimeSpan.FromSeconds(10).Ticks;
+
+    // By node: the incarnation that was told to leave.
+    private readonly int[] _toldToLeave = new int[world.Configuration.Nodes.Count];
+    private SimFile? _wanted;
+    private SimFile? _distributed;
+    private SimFile? _sent;
+    private SimCall? _call;
+    private bool _isAtWork;
+    private int _turn;
+
+    public void Apply(ClusterConfiguration edited, ClusterChange change)
+    {
+        if (_wanted is not null && _wanted != _sent) world.Tell(null, CommandStory.FileReplaced);
+        var file = world.Drafts.Add(change.AppliedTo(edited), next => applied.Add(next, edited, change), change.Length);
+        if (change is { Absent.IsEmpty: false, Removed: null } && world.Nodes.All(node => node.Steps == 0))
+        {
+            // The nodes start with that file, so the cluster has never seen those that it lacks.
+            var first = file.Cluster with { Agreed = new AgreedText((ulong)world.Files.Count, file.Text) };
+            applied.Add(first, edited, change);
+            foreach (var node in first.AllNodes) world.Nodes[node.Index].Program.File = first;
+            return;
+        }
+
+        _wanted = file;
+        if (!_isAtWork) GoOn();
+    }
+
+    /// <returns>False if no client runs.</returns>
+    public bool Kill()
+    {
+        if (_call is not { } call) return false;
+        if (_wanted == _sent) _wanted = null;
+        call.Kill();
+        return true;
+    }
+
+    private void GoOn()
+    {
+        _isAtWork = _wanted is not null;
+        if (_wanted is not { } file) return;
+        var removed = world.Files[^1].AllNodes - file.Cluster.AllNodes;
+        TellToLeave(removed);
+        SimNode[] ready = [.. world.Nodes.Where(node => IsReady(node, removed))];
+        if (ready.Length == 0) script.After(RetryDelay, GoOn);
+        else Send(file, ready[_turn++ % ready.Length], removed);
+    }
+
+    /// <summary>What an operator reads in the status of a node.</summary>
+    private bool IsReady(SimNode node, NodeSet removed) =>
+        node is { IsWell: true, Stack: { Context.IsRemote: false } stack } && world.Truth.Beliefs.IsQuorate(node.Id)
+        && stack.Context.Configuration.Agreed.Text == world.Files[^1].Agreed.Text
+        && stack.Of<IFencing>().KnownOff.Contains(removed);
+
+    private void Send(SimFile file, SimNode node, NodeSet removed)
+    {
+        var added = file == _distributed ? NodeSet.Empty : file.Cluster.AllNodes - world.Files[^1].AllNodes;
+        var request = new ChangeConfiguration(
+            file.Content, world.Files[^1].Agreed.Number, Timeout, IsForced: true, IsDryRun: !added.IsEmpty);
+        _sent = file;
+        if (!removed.IsEmpty) RepeatLeave(removed, file);
+        Ask(node, request, answer =>
+        {
+            var decided = answer as ChangeDecided;
+            if (decided is { Outcome: ChangeOutcome.Acceptable } && _wanted == file) Distribute(file, added);
+            var isDone = decided?.Outcome is ChangeOutcome.Committed or ChangeOutcome.Unchanged;
+            var isRefused = decided?.Outcome == ChangeOutcome.Refused && IsReady(node, removed);
+            if (isRefused) world.Tell(null, CommandStory.NoEffect(Command, $"{decided?.Objections[0].Why}"));
+            if ((isDone || isRefused) && _wanted == file) _wanted = null;
+            if (isDone) Ask(node, new GetConfiguration(decided?.Revision ?? 0, Timeout), _ => GoOn());
+            else script.After(RetryDelay, GoOn);
+        });
+    }
+
+    private void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)
+    {
+        _call = new SimCall(node, answer =>
+        {
+            _call = null;
+            // The answer comes within a step of the node.
+            script.After(0, () => then(answer));
+        });
+        _call.Ask(request);
+    }
+
+    /// <summary>An added node cannot tell the file from one that was edited by hand.</summary>
+    private void Distribute(SimFile file, NodeSet added)
+    {
+        _distributed = file;
+        foreach (var node in added.Select(id => world.Nodes[id.Index]))
+        {
+            node.Program.File = file.Cluster with { Agreed = new AgreedText(node.Program.File.Agreed.Number, "") };
+            if (!node.IsRunning) continue;
+            node.StopDaemon("is restarted with the file that adds it");
+            node.StartDaemon();
+        }
+    }
+
+    private void TellToLeave(NodeSet nodes)
+    {
+        foreach (var id in nodes)
+        {
+            var node = world.Nodes[id.Index];
+            if (!node.IsWell || !world.Truth.Beliefs.IsQuorate(id) || _toldToLeave[id.Index] == node.Life) continue;
+            _toldToLeave[id.Index] = node.Life;
+            world.Operators.Give(node, OperatorAction.Leave, id, 0);
+        }
+    }
+
+    /// <summary>A node that has joined again holds up its removal, and the logs of the others say so.</summary>
+    private void RepeatLeave(NodeSet nodes, SimFile file) => script.After(HeldUp, () =>
+    {
+        if (file != _sent) return;
+        var behind = world.Nodes.Where(node => !nodes.Contains(node.Id) && node.Program.File.AllNodes.Overlaps(nodes))
+            .ToList();
+        if (behind.Exists(node => node.Stack?.Of<Reconfiguration>().Obstacle is not null)) TellToLeave(nodes);
+        if (behind.Count > 0) RepeatLeave(nodes, file);
+    });
+}

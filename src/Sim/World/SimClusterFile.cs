@@ -1,0 +1,71 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// The cluster file of one machine. MODEL: each call takes milliseconds, and a write now and then up to three
+/// seconds. Keys, addresses and parameters are always right. The file outlives every crash and every disk.
+/// </summary>
+internal sealed class SimClusterFile(World world, SimNode node) : IClusterFile, IWorldPart
+{
+    private static readonly SpanDistribution Quick = SpanDistribution.Uniform(default, TimeSpan.FromMilliseconds(20));
+    private static readonly SpanDistribution Slow = SpanDistribution.Uniform(default, TimeSpan.FromSeconds(3));
+
+    private Dice? _dice;
+
+    public NodeId? Owner => node.Id;
+
+    public void Ask(int component, ConfigurationCall call)
+    {
+        var dice = _dice ??= new Dice(world.Choices, "changes", world.Configuration.NameOf(node.Id));
+        var takes = dice.Draw(call is InstallRevision { IsLive: true } && dice.Below(8) == 0 ? Slow : Quick);
+        if (call is InstallRevision) world.Simulation.Schedule(takes, new(this, 0, node.Life, component, call));
+        else node.Schedule(takes, NodeInput.Reply, component, Answer(call));
+    }
+
+    public void Happen(in Occurrence occurrence)
+    {
+        if (occurrence.Life != node.Life || occurrence.Content is not InstallRevision install) return;
+        var (id, next) = (install.Id, install.Next);
+        if (node.StandsStill)
+        {
+            world.Simulation.Schedule(next.Timing.Heartbeat.Ticks, occurrence);
+            return;
+        }
+
+        var kept = next with { Agreed = next.Agreed with { IsNew = false } };
+        ((SimFile)install.File).Applied?.Invoke(kept);
+        world.Tell(node.Id, new Told("reconfigure", $"applies change {next.Agreed.Number} of the configuration"));
+        world.Truth.Changed |= Aspect.Scenario;
+        node.Program.File = next;
+        if (install.IsLive)
+        {
+            // Not through the queue of the simulation, which may reorder what is due at one moment.
+            node.Happen(new(node, NodeInput.Command, occurrence.Life, 0, new Reconfigured(next, node.Date)));
+            node.Happen(new(node, NodeInput.Reply, occurrence.Life, occurrence.Number, new RevisionInstalled(id)));
+        }
+        else
+        {
+            node.StopDaemon("starts again for the change");
+            node.StartDaemon();
+        }
+
+        node.Program.File = kept;
+    }
+
+    private Reply Answer(ConfigurationCall call) => call switch
+    {
+        ParseFile parse => Parsed(call, world.Drafts.Find(parse.Content)),
+        ParseRevision parse => Parsed(call, world.Drafts.Find(parse.Revision.Text)),
+        ReadStartFile =>
+            Parsed(call, world.Drafts.Find(node.Program.File.Agreed.Text) ?? world.Drafts.Add(node.Program.File)),
+        InspectChange => new ChangeInspected(call.Id, [], NodeSet.Empty),
+        PrepareRevision => new RevisionPrepared(call.Id),
+        _ => throw new InvariantViolation($"the cluster file takes no {call.GetType().Name}"),
+    };
+
+    private static FileParsed Parsed(ConfigurationCall call, SimFile? file) =>
+        new(call.Id, file, file is null ? ["that is no cluster file"] : []);
+}
