@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 
 /// <summary>One node of a <see cref="MiniCluster"/>: its disk survives, its host does not.</summary>
 public sealed class MiniNode(MiniCluster cluster, NodeId id)
-    : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IPinger, IHostObserver
+    : IClock, INetwork, IDisk, IPowerSwitch, IAgentRunner, IClients, IPinger, IClusterFile, IHostObserver
 {
     private readonly WireWriter _writer = new() { Level = 0 };
     private StoredRecords _disk = new();
@@ -39,6 +39,9 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
 
     /// <summary>What the power switch answers; set to change it.</summary>
     public Func<PowerCall, PowerOutcome>? Switch { get; set; }
+
+    /// <summary>Answers calls about the cluster file; null if the test itself reconfigures the node.</summary>
+    internal Func<ConfigurationCall, Reply>? ClusterFile { get; set; }
 
     public List<Event> Raised { get; } = [];
 
@@ -74,7 +77,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     {
         Assert.False(IsOn);
         Stack = cluster.BuildStack(id);
-        _host = new NodeHost(id, Stack, new Ports(this, this, this, this, this, this, this), this) { Speaks = Speaks };
+        var ports = new Ports(this, this, this, this, this, this, this) { ClusterFile = this };
+        _host = new NodeHost(id, Stack, ports, this) { Speaks = Speaks };
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],
@@ -178,6 +182,12 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
             if (outcome == PowerOutcome.Off) outcome = shown;
             host.OnReply(component, new PowerReply(call.Id, outcome, outcome.ToString()));
         });
+    }
+
+    void IClusterFile.Ask(int component, ConfigurationCall call)
+    {
+        if (ClusterFile is { } answer)
+            WhileAlive(TimeSpan.FromMilliseconds(1), host => host.OnReply(component, answer(call)));
     }
 
     void IPinger.Ask(int component, PingCall call) => Assert.Fail("no ping expected");

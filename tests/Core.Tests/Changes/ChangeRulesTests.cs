@@ -1,0 +1,122 @@
+using Ocf.Changes;
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using static Ocf.Tests.ChangingCluster;
+
+namespace Ocf.Tests;
+
+/// <summary>CF8: a change that would break quorum or fencing is refused, with the reason.</summary>
+public sealed class ChangeRulesTests
+{
+    /// <summary>Compares with all ways to divide the nodes among the old and the new configuration.</summary>
+    [Fact]
+    public void Two_halves_can_have_quorum_exactly_where_some_division_gives_it_to_both()
+    {
+        var random = new Random(1);
+        var found = new int[2];
+        for (var i = 0; i < 2000; i++)
+        {
+            int[] old = Votes(), next = [.. old];
+            for (var changes = random.Next(1, 4); changes > 0; changes--) next[random.Next(6)] = random.Next(4);
+            var expected = Enumerable.Range(0, 1 << 7).Any(by =>
+                old.Where((_, node) => (by >> node & 1) == 1).Sum() * 2 > old.Sum()
+                && next.Where((_, node) => (by >> node & 1) == 0).Sum() * 2 > next.Sum());
+            Assert.Equal(expected, VoteChange.CanSplit(WithVotes(old), WithVotes(next)));
+            found[expected ? 1 : 0]++;
+        }
+
+        Assert.All(found, count => Assert.True(count > 100));
+
+        int[] Votes() => [.. Enumerable.Range(0, 6).Select(_ => random.Next(3) == 0 ? 0 : random.Next(1, 4)), 1];
+    }
+
+    [Fact]
+    public void One_node_more_or_less_never_splits_a_cluster()
+    {
+        for (var nodes = 1; nodes < 64; nodes++)
+        {
+            int[] few = [.. Enumerable.Repeat(1, nodes)];
+            Assert.False(VoteChange.CanSplit(WithVotes(few), WithVotes([.. few, 1])));
+            Assert.False(VoteChange.CanSplit(WithVotes([.. few, 1]), WithVotes(few)));
+        }
+    }
+
+    [Theory]
+    [InlineData("2 1", "1 1", false, "with force: no side of any split would have quorum")]
+    [InlineData("1 1", "2 1", false, null)]
+    [InlineData("1 1 1", "2 1 1", false, null)]
+    [InlineData("1 1 1", "3 1 1", false, "never: some nodes could have quorum by the old votes")]
+    [InlineData("1 1 1", "1 1 2", true, "with force: the members would have no quorum")]
+    [InlineData("1 1 1", "1 1 1 1", false, null)]
+    [InlineData("1 1 1", "1 1 1 1", true, "with force: the members would have no quorum")]
+    [InlineData("1 1 1 1", "1 1 1 1 1", true, null)]
+    [InlineData("1", "1 1", false, null)]
+    [InlineData("1 1 1 1", "1 1 1", false, "never: 'n3' is a member")]
+    [InlineData("1 1 1 1", "1 1 1", true, null)]
+    public void Votes_are_judged(string votes, string next, bool isLastOff, string? says)
+    {
+        var nodes = new ChangingCluster(WithVotes([.. votes.Split(' ').Select(int.Parse)]));
+        if (isLastOff) Lose(nodes, ^1);
+        AssertJudged(nodes, WithVotes([.. next.Split(' ').Select(int.Parse)]), says);
+    }
+
+    [Fact]
+    public void Names_numbers_and_fencing_are_judged()
+    {
+        var now = WithVotes(1, 1, 1);
+        var nodes = new ChangingCluster(now);
+        AssertJudged(nodes, now with { Name = "other" }, "never: the file is that of the cluster 'other'");
+        AssertJudged(nodes, now with { Nodes = [.. now.Nodes.Reverse()] }, "never: 'n2' would get another number");
+        AssertJudged(
+            nodes, now with { Properties = now.Properties with { FencingEnabled = false } },
+            "with force: without fencing a resource");
+        AssertJudged(
+            nodes, now with { Fencing = [now.Fencing[0] with { Targets = NodeSet.FirstNodes(2) }] },
+            "with force: no device could fence 'n2'");
+    }
+
+    /// <summary>The node that is asked still runs four equal votes, by which both files are harmless.</summary>
+    [Fact]
+    public void A_change_is_also_judged_against_a_removal_that_waits()
+    {
+        var nodes = new ChangingCluster(WithVotes(1, 1, 1, 1));
+        var removal = new StateWrite(ConfigurationChanges.KeyOf(1), nodes.Write(WithVotes(1, 1, 1)).Text);
+        nodes.Begin(new ChangeState([], [removal], "", TimeSpan.FromSeconds(1)));
+        nodes.Cluster.RunSeconds(3);
+        AssertJudged(nodes, WithVotes(2, 1, 1, 1), "never: some nodes could have quorum by change 1");
+        AssertJudged(nodes, WithVotes(1, 1, 1, 1), "with force: this node does not run change 1");
+    }
+
+    [Fact]
+    public void Two_nodes_remove_a_remote_node_only_together()
+    {
+        var pair = WithVotes(1, 1) with { Quorum = new QuorumOptions(TwoNode: true) };
+        var nodes = new ChangingCluster(
+            WithVotes(1, 1, 0) with { Quorum = pair.Quorum, Nodes = [.. pair.Nodes, new("n2", 0) { IsRemote = true }] });
+        Lose(nodes, 2);
+        AssertJudged(nodes, pair, null);
+        Lose(nodes, 1);
+        AssertJudged(nodes, pair, "never: with 'two-node' a node is removed only while both members are there");
+    }
+
+    private static void Lose(ChangingCluster nodes, Index node)
+    {
+        nodes.Cluster.Nodes[node].PowerOff();
+        nodes.Cluster.RunSeconds(20);
+    }
+
+    private static void AssertJudged(ChangingCluster nodes, ClusterConfiguration next, string? says)
+    {
+        var request = nodes.Request(next) with { IsDryRun = true };
+        var (plain, forced) = (nodes.Decide(request), nodes.Decide(request with { IsForced = true }));
+        var verdict = (plain.Outcome, forced.Outcome) switch
+        {
+            (ChangeOutcome.Acceptable, ChangeOutcome.Acceptable) => "accepted",
+            (ChangeOutcome.Refused, ChangeOutcome.Acceptable) => $"with force: {plain.Objections[0].Why}",
+            (ChangeOutcome.Refused, ChangeOutcome.Refused) => $"never: {plain.Objections[0].Why}",
+            var other => $"{other}",
+        };
+        Assert.StartsWith(says ?? "accepted", verdict);
+    }
+}
