@@ -24,7 +24,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     [
         .. from resource in next.Resources
            let known = Find(resource, now)
-           where known is null || !IsSame(known, resource)
+           where known is null || !known.HasSameDefinition(resource)
            select (known, resource),
     ];
 
@@ -76,9 +76,6 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
                 CanBeForced: true));
     }
 
-    private static bool IsSame(Resource? one, Resource other) =>
-        one?.Agent == other.Agent && one.Parameters.SequenceEqual(other.Parameters);
-
     private static Resource? Find(Resource resource, ClusterConfiguration cluster) =>
         cluster.FindResource(resource.Id, resource.Index) is >= 0 and var index ? cluster.Resources[index] : null;
 
@@ -86,7 +83,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         from @group in context.Level < ReconcileLevel ? _now.Groups : []
         let kept = next.FindGroup(@group.Id) is >= 0 and var index ? next.Groups[index] : null
         where kept is null || (next.UnprobedBy(kept) - _now.UnprobedBy(@group)).Overlaps(_now.AllNodes)
-            || @group.Members.Any(each => !kept.Has(each.Id) || !IsSame(Find(each, next), each))
+            || @group.Members.Any(each => !kept.Has(each.Id) || Find(each, next)?.HasSameDefinition(each) != true)
         select new Objection(
             $"a node of an earlier release would not stop '{@group.Id}' for this change; finish the upgrade, or force "
             + $"the change after: ocf resource disable {@group.Id}", CanBeForced: true);

@@ -8,14 +8,9 @@ using Ocf.Resources;
 namespace Ocf.Plugins;
 
 /// <summary>
-/// When a node may take up a configuration that lacks other nodes (paper 4.7). A removed node cannot be fenced any
-/// more, and no recovery waits for it. So it must be off, also if it has joined again since the operator looked
-/// (a-node-that-joins-again-holds-up-its-removal).
+/// Deprecated, and kept for hosts that deliver <see cref="Reconfigured"/> themselves: when a node may apply a
+/// configuration that lacks other nodes. Nodes of Ocf decide that in <see cref="Changes.RemovalGuard"/>.
 /// </summary>
-/// <remarks>
-/// A quorum by the new nodes shares a member with the last quorum that had the removed node. That member knew the node
-/// to be off when it dismissed the node, and has agreed to no view with it since.
-/// </remarks>
 /// <param name="tell">Gives the node a command before its next step.</param>
 public sealed class NodeRemoval(Stack stack, Action<Event> tell)
 {
