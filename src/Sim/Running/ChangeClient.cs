@@ -75,7 +75,7 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
     {
         var added = file == _distributed ? NodeSet.Empty : file.Cluster.AllNodes - world.Files[^1].AllNodes;
         var request = new ChangeConfiguration(
-            file.Content, world.Files[^1].Agreed.Number, Timeout, IsForced: true, IsDryRun: !added.IsEmpty);
+            file.Content, world.Files[^1].Agreed.Number, Timeout, MayForce(file, node), IsDryRun: !added.IsEmpty);
         _sent = file;
         if (!removed.IsEmpty) RepeatLeave(removed, file);
         Ask(node, request, answer =>
@@ -90,6 +90,12 @@ internal sealed class ChangeClient(World world, AppliedFiles applied, Script scr
             else script.After(RetryDelay, GoOn);
         });
     }
+
+    /// <summary>During an upgrade the cluster rightly refuses to delete or redefine what may be running.</summary>
+    private bool MayForce(SimFile file, SimNode node) =>
+        world.Truth.Beliefs.ViewOf(node.Id) is { Level: >= DefinitionRecord.Level }
+        || world.Files[^1].Resources.All(each => file.Cluster.FindResource(each.Id) is >= 0 and var index
+            && each.HasSameDefinition(file.Cluster.Resources[index]));
 
     private void Ask(SimNode node, ClientRequest request, Action<ClientAnswer?> then)
     {
