@@ -22,6 +22,9 @@ public sealed class Cluster(string? socket = null)
     /// <summary>What an operator can tell the cluster.</summary>
     public Orders Orders => field ??= new Orders(this);
 
+    /// <summary>What the cluster would do after a command or a change.</summary>
+    public ClusterPreview Preview => field ??= new ClusterPreview(this);
+
     /// <summary>What the nodes keep in common.</summary>
     public ClusterState State => field ??= new ClusterState(this);
 
@@ -152,7 +155,15 @@ public sealed class Cluster(string? socket = null)
     /// <summary>Which resources run where. A member that does not answer delays this by a token at most.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
     public Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation = default) =>
-        ClusterStatus.GetAsync(this, cancellation);
+        GetStatusAsync(TimeSpan.Zero, explain: null, cancellation);
+
+    /// <summary>The status, as <c>ocf status</c> and <c>ocf why</c> ask for it.</summary>
+    /// <param name="timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
+    /// <param name="explain">A resource or group for <see cref="Resources.StatusDetails.Places"/>.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    public Task<ClusterStatus> GetStatusAsync(
+        TimeSpan timeout, string? explain, CancellationToken cancellation = default) =>
+        ClusterStatus.GetAsync(this, new(IsDetailed: true, timeout, explain ?? ""), cancellation);
 
     /// <summary>The membership now.</summary>
     /// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>

@@ -17,6 +17,12 @@ public sealed class RequestRefusedException(string message) : InvalidOperationEx
 
     /// <summary>The user of this program lacks the right that the request needs.</summary>
     public bool IsForbidden { get; init; }
+
+    /// <summary>A command or preview names a node, resource or ticket that does not exist.</summary>
+    public bool IsNotFound { get; init; }
+
+    internal static RequestRefusedException ByEarlierRelease() =>
+        new("the node runs an earlier release; restart it with this one, or use the 'ocf' of its release");
 }
 
 /// <summary>A watch cannot go on without a gap: the node does not have the next changes any more.</summary>

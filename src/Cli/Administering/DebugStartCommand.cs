@@ -28,7 +28,7 @@ internal static class DebugStartCommand
             var name = parsed.GetRequiredValue(id);
             if (file.FindResource(name) is not (>= 0 and var index))
                 throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource '{name}'");
-            Check(file, name, await cluster.StatusAsync());
+            Check(file, name, await LocalNode.StatusAsync(parsed.GetValue(socket), stop));
             var resource = file.Resources[index];
             if (AgentName.TryParse(resource.Agent) is not { } agent)
                 throw new CommandFailure(ExitCode.Unavailable, $"'{resource.Agent}' cannot be run by hand");
@@ -58,23 +58,26 @@ internal static class DebugStartCommand
         return command;
     }
 
-    private static void Check(ClusterConfiguration file, string id, NodeStatus status)
+    private static void Check(ClusterConfiguration file, string id, Client.ClusterStatus status)
     {
+        var local = status.Details.Node;
         var group = file.Groups[file.FindGroupWith(id)].Id;
-        if (file.FindNode(status.Node) is { } self
+        if (file.FindNode(local) is { } self
             && file.UnprobedBy(file.Groups[file.FindGroup(group)]).Contains(self))
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
-                $"the cluster never looks for '{id}' on {status.Node} (resource-discovery); start it on another node");
-        if (!status.KnowsAll || !status.Quorate)
+                $"the cluster never looks for '{id}' on {local} (resource-discovery); start it on another node");
+        if (!status.IsComplete || !status.Details.IsQuorate)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"this node does not know whether '{id}' runs elsewhere: it has no quorum");
-        if (status.Groups.Any(each => each.Id == group && !each.Unmanaged))
+        if (status.Resources.FirstOrDefault(each => each.Id == id) is not { IsManaged: false } resource)
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
                 $"the cluster may start '{id}' at any moment; first run: ocf resource unmanage {group}");
-        if (status.Resources.FirstOrDefault(each => each.Id == id && each.State != "stopped") is { } active)
-            throw new CommandFailure(
-                ExitCode.Unsatisfied, $"'{id}' is {active.State} on {active.Node}; first stop it there");
+        foreach (var (node, state, _, _) in resource.Instances)
+            if (state != Resources.ResourceState.Stopped)
+                throw new CommandFailure(
+                    ExitCode.Unsatisfied,
+                    $"'{id}' is {state.ToString().ToLowerInvariant()} on {node}; first stop it there");
     }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Ocf.Real;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
@@ -18,10 +17,7 @@ internal sealed class LiveCondition(string text, string? socket)
     /// <summary>Null while the node cannot tell, since another member has not told what it runs.</summary>
     public bool? Look()
     {
-        var answer = LocalNode.Ask(socket, new ControlRequest("status"));
-        if (answer.Status is not { } status)
-            throw new CommandFailure(ExitCode.NotConnected, answer.Error ?? "the node told no status");
-        var facts = new StatusFacts(status);
+        var facts = new StatusFacts(LocalNode.Status(socket));
         var condition = Read(facts);
         var holds = condition.Judge(facts);
         Explanation = condition.Explain(facts);
@@ -32,7 +28,7 @@ internal sealed class LiveCondition(string text, string? socket)
     {
         try
         {
-            return Condition.Of(text, facts.Cluster, LiveFacts.All);
+            return Condition.Of(text, facts.Cluster, facts.Askable);
         }
         catch (FormatException fault)
         {

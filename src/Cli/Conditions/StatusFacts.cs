@@ -1,7 +1,7 @@
+using Ocf.Client;
 using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
-using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Scenarios;
 
@@ -11,9 +11,11 @@ namespace Ocf.Cli;
 /// A live cluster in the form in which conditions ask for it, as far as one node knows. A node cannot tell what another
 /// one runs that it does not hear.
 /// </summary>
-internal sealed class StatusFacts(NodeStatus status) : IFacts
+internal sealed class StatusFacts(ClusterStatus status) : IFacts
 {
-    private View? _view;
+    /// <summary>A node of an earlier release reports neither its protocol level nor fencing.</summary>
+    public IReadOnlyList<Fact> Askable =>
+        [.. LiveFacts.All.Where(fact => !status.IsOfEarlierRelease || fact.Name is not ("level" or "fenced"))];
 
     public ClusterConfiguration Cluster { get; } = ClusterOf(status);
 
@@ -31,10 +33,11 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
     {
         get
         {
-            if (status.Coordinator) return status.Stable && status.Fencing.Pending.Count == 0;
-            var areAllSettled = status is { Quorate: true, KnowsAll: true }
-                && status.Resources.All(one => one.State is "started" or "promoted" or "stopped")
-                && Cluster.Resources.All(one => !ActiveOn(one.Index).IsEmpty);
+            if (status.Details is { IsCoordinator: true } details)
+                return details.IsStable && details.Fencing.All(each => each.Outcome != FenceLine.Pending);
+            var areAllSettled = status is { Details.IsQuorate: true, IsComplete: true }
+                && status.Resources.All(one => one.RunsOn.Any() && one.Instances.All(
+                    each => each.State is ResourceState.Started or ResourceState.Promoted or ResourceState.Stopped));
             IsAskedTooMuch |= !areAllSettled;
             return areAllSettled;
         }
@@ -42,27 +45,24 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
 
     public bool HasPower(NodeId node) => IsUp(node);
 
-    public bool IsUp(NodeId node) => TheView?.WithRemotes().Contains(node) == true;
+    public bool IsUp(NodeId node) => SummaryOf(node).IsMember;
 
-    public View? ViewOf(NodeId node) => TheView?.Contains(node) == true ? TheView : null;
+    public View? ViewOf(NodeId node) => status.Details.View is { } view && view.Contains(node) ? view : null;
 
-    public bool Quorate(NodeId node) => IsUp(node) && status.Quorate;
+    public bool Quorate(NodeId node) => IsUp(node) && status.Details.IsQuorate;
 
-    public bool Fenced(NodeId node)
-    {
-        var name = Cluster.NameOf(node);
-        return status.Fencing.KnownOff.Contains(name)
-            && status.Fencing.History.Any(entry => entry.Target == name && entry.Outcome == "confirmed");
-    }
+    public bool Fenced(NodeId node) =>
+        status.Details.View is not null && SummaryOf(node) is { Condition: NodeCondition.Offline, Name: var name }
+        && status.Details.Fencing.Any(entry => entry.Target == name && entry.Outcome == "confirmed");
 
     public int FenceAttempts(NodeId node) => 0;
 
-    public bool IsStandby(NodeId node) => status.Standby.Contains(Cluster.NameOf(node));
+    public bool IsStandby(NodeId node) => SummaryOf(node).IsStandby;
 
-    public NodeSet ActiveOn(int resource) =>
-        NodesWhere(resource, state => state is not ("stopped" or "unknown" or "starting"));
+    public NodeSet ActiveOn(int resource) => NodesWhere(
+        resource, state => state is not (ResourceState.Stopped or ResourceState.Unknown or ResourceState.Starting));
 
-    public NodeSet PromotedOn(int resource) => NodesWhere(resource, state => state == "promoted");
+    public NodeSet PromotedOn(int resource) => NodesWhere(resource, state => state == ResourceState.Promoted);
 
     public NodeId? PreviousOwner(int resource) => null;
 
@@ -70,46 +70,44 @@ internal sealed class StatusFacts(NodeStatus status) : IFacts
 
     public int FailCount(int resource)
     {
-        IsAskedTooMuch |= !status.KnowsAll;
-        return status.Resources.Where(one => one.Id == Cluster.Resources[resource].Id).Sum(one => one.FailCount);
+        IsAskedTooMuch |= !status.IsComplete;
+        return status.Resources[resource].Instances.Sum(one => one.FailCount);
     }
 
     public bool StepDone(int step) => false;
 
-    private NodeSet NodesWhere(int resource, Func<string, bool> isMeant)
+    private NodeSet NodesWhere(int resource, Func<ResourceState, bool> isMeant)
     {
-        IsAskedTooMuch |= !status.KnowsAll;
+        IsAskedTooMuch |= !status.IsComplete;
         var nodes = NodeSet.Empty;
-        foreach (var one in status.Resources)
-            if (one.Id == Cluster.Resources[resource].Id && isMeant(one.State)
-                && Cluster.FindNode(one.Node) is { } node)
+        foreach (var one in status.Resources[resource].Instances)
+            if (isMeant(one.State) && Cluster.FindNode(one.Node) is { } node)
                 nodes += node;
         return nodes;
     }
 
-    private View? TheView => _view ??= status.View?.In(Cluster);
+    private NodeSummary SummaryOf(NodeId node) => status.Nodes.FirstOrDefault(each => each.Number == node.Index);
 
     /// <summary>As much of the configuration as its names need.</summary>
-    private static ClusterConfiguration ClusterOf(NodeStatus status)
+    private static ClusterConfiguration ClusterOf(ClusterStatus status)
     {
         var nodes = Enumerable.Repeat(NodeConfiguration.Gap, status.Nodes.Max(node => node.Number) + 1).ToArray();
         foreach (var node in status.Nodes)
-            nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.Remote };
+            nodes[node.Number] = new NodeConfiguration(node.Name) { IsRemote = node.IsRemote };
         var count = 0;
         var groups = new List<ResourceGroup>();
-        foreach (var its in status.Groups)
+        foreach (var its in status.Resources.GroupBy(one => one.Group))
         {
             Resource[] members =
             [
-                .. from one in status.Resources.DistinctBy(one => one.Id)
-                   where one.Group == its.Id || one.Id == its.Id
+                .. from one in its
                    select new Resource(
                        count++, one.Id, one.Agent, [], default, default, default, default, 0, default),
             ];
-            groups.Add(new ResourceGroup(groups.Count, its.Id, members, [], 0, !its.Disabled));
+            groups.Add(new ResourceGroup(groups.Count, its.Key, members, [], 0, !its.First().IsDisabled));
         }
 
         return new ClusterConfiguration(
-            status.Cluster, nodes, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default, [], groups);
+            "", nodes, new QuorumOptions(), TimingOptions.Default, ClusterProperties.Default, [], groups);
     }
 }

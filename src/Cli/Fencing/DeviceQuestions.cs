@@ -22,15 +22,15 @@ internal sealed class DeviceQuestions(DeviceSite site, TextWriter output)
     public async Task<bool> DryAsync(FencingDevice device)
     {
         if (TellOfMachine(device) is { } isWell) return isWell;
-        var status = site.Running is null ? null : await site.Running.StatusAsync();
+        var status = await site.StatusAsync();
         isWell = true;
         foreach (var target in device.Targets)
         {
             var name = site.Cluster.NameOf(target);
             // A management board may be out of reach for the node that it belongs to.
-            if (name == status?.Node) continue;
+            if (name == status?.Details.Node) continue;
             var run = await site.Bench.AskAsync(device, target, PowerAction.Status);
-            var isMember = status?.View?.Has(name) == true;
+            var isMember = status?.HasMember(name) == true;
             var agent = new FenceAgent(device, run.Abilities);
             var step = agent.OffStep(site.Bench.SharesLevel(device, target));
             var (isRight, finding) = run.Outcome switch

@@ -12,6 +12,10 @@ internal sealed record DeviceSite(
 {
     public void Dispose() => Bench.Dispose();
 
+    /// <summary>Null if there is only a file.</summary>
+    public async Task<Client.ClusterStatus?> StatusAsync() =>
+        Running is null ? null : await LocalNode.StatusAsync(Socket, CancellationToken.None);
+
     /// <param name="id">Null for all devices.</param>
     public IReadOnlyList<FencingDevice> Devices(string? id)
     {

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ocf.Client;
-using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -23,8 +22,7 @@ internal static class FenceCommand
                     ?? throw new CommandFailure(ExitCode.Usage, "name the node that is to be cut off, or a command");
                 if (parsed.GetValue(dryRun))
                 {
-                    var running = new RunningCluster(parsed.GetValue<string?>("--socket"), LocalNode.Patience, stop);
-                    await FenceTrial.TellAsync(target, running, terminal);
+                    await FenceTrial.TellAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
                     return;
                 }
 
@@ -76,9 +74,10 @@ internal static class FenceCommand
         var command = new Command("list", "Print the fence devices, and when they last answered") { node, socket };
         command.SetAction(parsed =>
         {
-            var answer = LocalNode.Ask(parsed.GetValue(socket), new ControlRequest("status"));
+            var status = LocalNode.Status(parsed.GetValue(socket));
+            if (status.IsOfEarlierRelease) throw new CommandFailure(ExitCode.Unsatisfied, status.Warnings.First());
             var target = parsed.GetValue(node);
-            foreach (var device in answer.Status?.Fencing.Devices ?? [])
+            foreach (var device in status.Details.Devices)
                 if (target is null || device.Targets.Contains(target))
                     terminal.Output.WriteLine(StatusText.Of(device));
             return ExitCode.Success;

@@ -1,37 +1,34 @@
+using Ocf.Client;
 using Ocf.Configuration;
-using Ocf.Real;
 
 namespace Ocf.Cli;
 
 /// <summary><c>ocf fence NODE --dry-run</c>: which devices would be asked, and what would follow.</summary>
 internal static class FenceTrial
 {
-    public static async Task TellAsync(string target, RunningCluster running, Terminal terminal)
+    public static async Task TellAsync(string target, string? socket, Terminal terminal, CancellationToken stop)
     {
+        var running = new RunningCluster(socket, LocalNode.Patience, stop);
         var cluster = ConfigurationApplier.Read((await running.ReadAsync()).File, "the running configuration").Cluster;
-        var status = await running.StatusAsync();
+        var status = await LocalNode.StatusAsync(socket, stop);
         var levels = cluster.FindNode(target) is { } node
             ? cluster.LevelsOf(node)
             : throw new CommandFailure(ExitCode.Unsatisfied, $"there is no node '{target}'");
-        if (target == status.Node)
+        if (target == status.Details.Node)
             throw new CommandFailure(ExitCode.Unsatisfied, "this is the node itself: give the order on another one");
         if (levels.Count == 0) throw new CommandFailure(ExitCode.Unsatisfied, "no fence device reaches that node");
-        var answer = await running.AskAsync(new ControlRequest("foresee-loss", target));
-        if (answer.Steps is { } steps)
-        {
-            var ways = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
-            var members = status.View?.Members.Select(each => each.Node) ?? [];
-            var policy = cluster.Properties.NoQuorumPolicy.ToString().ToLowerInvariant();
-            if (!KeepsQuorum(cluster, members.Except([target])))
-                steps = [$"lose its quorum, and act by no-quorum-policy: {policy}"];
-            answer = answer with { Steps = [$"fence {target} by {string.Join(", or else by ", ways)}", .. steps] };
-        }
-
-        ChangeCommand.Foretell($"fence {target}", answer, terminal);
+        var what = $"fence {target}";
+        var preview = new Cluster(LocalNode.PathOf(socket)).Preview.LossAsync(target, stop);
+        var steps = await ChangeCommand.StepsOfAsync(what, preview);
+        var ways = levels.Select(level => string.Join(" and ", level.Devices.Select(device => device.Id)));
+        var policy = cluster.Properties.NoQuorumPolicy.ToString().ToLowerInvariant();
+        if (!KeepsQuorum(cluster, status, target)) steps = [$"lose its quorum, and act by no-quorum-policy: {policy}"];
+        ChangeCommand.Foretell(what, [$"{what} by {string.Join(", or else by ", ways)}", .. steps], terminal);
     }
 
-    public static bool KeepsQuorum(ClusterConfiguration cluster, IEnumerable<string> left) =>
+    public static bool KeepsQuorum(ClusterConfiguration cluster, ClusterStatus status, string lost) =>
         cluster.Quorum.TwoNode || cluster.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
-        || 2 * cluster.Nodes.Where(node => left.Contains(node.Name)).Sum(node => node.Votes)
+        || 2 * cluster.Nodes.Where(node => !node.IsRemote && node.Name != lost && status.HasMember(node.Name))
+            .Sum(node => node.Votes)
         > cluster.Nodes.Sum(node => node.Votes);
 }

@@ -49,7 +49,7 @@ internal sealed class PowerCycle
             throw Refusal($"a watchdog has no switch: try it with 'ocf fence {node}'");
         if (level.Devices.Select(site.Bench.WhyNotUsable).FirstOrDefault(why => why is not null) is { } missing)
             throw new CommandFailure(ExitCode.Unavailable, missing);
-        if (site.Running is { } running && Objection(site.Cluster, await running.StatusAsync(), node) is { } why)
+        if (await site.StatusAsync() is { } status && Objection(site.Cluster, status, node) is { } why)
             throw Refusal(why);
         var cycle = new PowerCycle(site, device, level, output);
         return cycle.SwitchesOn || site.Running is not null
@@ -64,8 +64,8 @@ internal sealed class PowerCycle
         try
         {
             problem = await TurnAsync(PowerAction.Off, PowerOutcome.Off);
-            if (problem is null && _level.Cuts == FencingScope.Power && _site.Running is { } running)
-                problem = await AwaitLossAsync(running, stop);
+            if (problem is null && _level.Cuts == FencingScope.Power && _site.Running is not null)
+                problem = await AwaitLossAsync(stop);
         }
         catch (Exception fault) when (fault is CommandFailure or OperationCanceledException or NodeUnavailableException
             or RequestRefusedException or OutcomeUnknownException)
@@ -82,14 +82,13 @@ internal sealed class PowerCycle
 
     private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, why);
 
-    private static string? Objection(ClusterConfiguration cluster, NodeStatus status, string node)
+    private static string? Objection(ClusterConfiguration cluster, ClusterStatus status, string node)
     {
-        string[] members = [.. status.View?.Members.Select(each => each.Node) ?? []];
-        if (node == status.Node) return "this is the node itself: give the order on another one";
-        if (status.View?.Has(node) != true) return $"{node} is no member, so nothing would show that it goes off";
-        if (!status.Standby.Contains(node) || status.Resources.Any(one => one.Node == node && one.State != "stopped"))
+        if (node == status.Details.Node) return "this is the node itself: give the order on another one";
+        if (!status.HasMember(node)) return $"{node} is no member, so nothing would show that it goes off";
+        if (!status.Nodes.First(one => one.Name == node).IsStandby || status.Resources.Any(one => one.MayBeOn(node)))
             return $"{node} may run resources: run 'ocf node standby {node}' first";
-        return FenceTrial.KeepsQuorum(cluster, members.Except([node]))
+        return FenceTrial.KeepsQuorum(cluster, status, node)
             ? null
             : $"the cluster would lose its quorum without {node}";
     }
@@ -120,10 +119,10 @@ internal sealed class PowerCycle
         return problem;
     }
 
-    private async Task<string?> AwaitLossAsync(RunningCluster running, CancellationToken stop)
+    private async Task<string?> AwaitLossAsync(CancellationToken stop)
     {
         var end = DateTime.UtcNow + _site.Patience;
-        while ((await running.StatusAsync()).View?.Has(_node) != false)
+        while (await _site.StatusAsync() is { } status && (status.Details.View is null || status.HasMember(_node)))
         {
             if (DateTime.UtcNow > end)
                 return $"{_level.Id} says that {_node} is off, but it is still a member: check its plug and its cables";

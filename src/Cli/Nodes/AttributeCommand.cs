@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Groups;
-using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -37,10 +36,9 @@ internal static class AttributeCommand
                 var wanted = parsed.GetValue(value);
                 if (parsed.GetValue(dryRun) && (wanted is not null || parsed.GetValue(remove)))
                 {
-                    var asked = new ControlRequest("foresee-attribute", owner, Checked(meant).Key, Command: wanted);
-                    var answer = await LocalNode.AskAsync(
-                        parsed.GetValue<string?>("--socket"), asked, LocalNode.Patience, stop);
-                    ChangeCommand.Foretell($"attribute {meant.Name} of {owner}", answer, terminal);
+                    var what = $"attribute {meant.Name} of {owner}";
+                    var preview = cluster.Preview.AttributeAsync(Checked(meant), wanted, stop);
+                    ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
                 }
                 else if (wanted is not null)
                     await cluster.State.SetAsync(Checked(meant).Key, wanted, stop);

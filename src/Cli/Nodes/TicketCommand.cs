@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Ocf.Client;
 using Ocf.Groups;
-using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -33,9 +32,9 @@ internal static class TicketCommand
                     await CheckAsync(ticket.Owner, new RunningCluster(socket, LocalNode.Patience, stop));
                 if (parsed.GetValue(dryRun))
                 {
-                    var asked = new ControlRequest("foresee-ticket", Resource: ticket.Owner, Command: state);
-                    var answer = await LocalNode.AskAsync(socket, asked, LocalNode.Patience, stop);
-                    ChangeCommand.Foretell($"{word} {ticket.Owner}", answer, terminal);
+                    var what = $"{word} {ticket.Owner}";
+                    var preview = cluster.Preview.AttributeAsync(ticket, state, stop);
+                    ChangeCommand.Foretell(what, await ChangeCommand.StepsOfAsync(what, preview), terminal);
                     return;
                 }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Ocf.Client;
 using Ocf.Real;
 using Ocf.Resources;
 
@@ -10,9 +11,6 @@ namespace Ocf.Cli;
 /// </summary>
 internal static class ChangeCommand
 {
-    /// <summary>How much longer than the node may take the program waits for it.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
-
     public static Command Create(OperatorActionKind kind, Terminal terminal)
     {
         var resource = new Argument<string?>("RESOURCE") { Description = "Its id, or that of its group" };
@@ -46,26 +44,22 @@ internal static class ChangeCommand
         if (kind.Action == OperatorAction.Leave) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
-            var seconds = parsed.GetValue(timeout);
             string? Given(Argument<string?> argument) =>
                 arguments.Contains(argument) ? parsed.GetValue(argument) : null;
-            var asked = new ControlRequest(
-                kind.Word, Given(node), Given(resource), seconds, NoWait: parsed.GetValue(noWait),
-                Force: parsed.GetValue(force));
-            var patience = TimeSpan.FromSeconds(seconds) + Grace;
-            var isTrial = parsed.GetValue(dryRun);
-            // A node of an earlier release does not know this verb, and so does not carry the command out.
-            var sent = isTrial
-                ? asked with { Do = "foresee", Command = kind.Word }
-                : asked.For(parsed.GetValue(lifetime));
-            var answer = await LocalNode.AskAsync(parsed.GetValue(socket), sent, patience, stop);
-            return isTrial ? Foretell(Text(asked), answer, terminal) : Tell(asked, answer, terminal);
+            var asked = new ClusterCommand(kind.Action, Given(resource), Given(node))
+            {
+                Timeout = TimeSpan.FromSeconds(parsed.GetValue(timeout)),
+                NoWait = parsed.GetValue(noWait),
+                Lifetime = parsed.GetValue(lifetime),
+                Force = parsed.GetValue(force),
+            };
+            var path = LocalNode.PathOf(parsed.GetValue(socket));
+            if (!parsed.GetValue(dryRun)) return Report(asked, await RunAsync(asked, path, stop), terminal);
+            var preview = LocalNode.CallAsync(path, (cluster, end) => cluster.Preview.CommandAsync(asked, end), stop);
+            return Foretell($"{asked}", await StepsOfAsync($"{asked}", preview), terminal);
         });
         return command;
     }
-
-    private static string Text(ControlRequest asked) =>
-        string.Join(' ', new[] { asked.Do, asked.Resource, asked.Node }.OfType<string>());
 
     public static Option<bool> DryRunOption() =>
         new("--dry-run") { Description = "Say what the cluster would do, and do nothing" };
@@ -78,27 +72,65 @@ internal static class ChangeCommand
             throw new CommandFailure(
                 answer.Outcome == OperatorOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.NoSuchObject,
                 $"{what}: {answer.Error}");
+        return Foretell(what, steps, terminal);
+    }
+
+    /// <param name="what">The command, with which the message of a failure begins.</param>
+    public static async Task<string[]> StepsOfAsync(string what, Task<IReadOnlyList<PreviewStep>> preview)
+    {
+        try
+        {
+            return [.. (await preview).Select(step => step.ToString())];
+        }
+        catch (Exception fault) when (((fault as CommandFailure)?.ExitCode ?? LocalNode.ExitCodeOf(fault)) is { } code)
+        {
+            throw new CommandFailure(code, code == ExitCode.NotConnected ? fault.Message : $"{what}: {fault.Message}");
+        }
+    }
+
+    /// <summary>Prints the result of a dry run.</summary>
+    /// <param name="what">The command, such as "move vip bob".</param>
+    public static int Foretell(string what, IReadOnlyList<string> steps, Terminal terminal)
+    {
         terminal.Output.WriteLine($"{what}: the cluster would {(steps.Count == 0 ? "do nothing" : "do this:")}");
         foreach (var step in steps) terminal.Output.WriteLine($"  {step}");
         return ExitCode.Success;
     }
 
-    private static int Tell(ControlRequest asked, ControlAnswer answer, Terminal terminal)
+    private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)
     {
-        var what = Text(asked);
-        switch (answer.Outcome)
+        try
         {
-            case OperatorOutcome.Done:
-                var end = answer.WasSoAlready ? "nothing to change" : asked.NoWait ? "accepted" : "done";
-                terminal.Output.WriteLine($"{what}: {end}{(answer.Shortfall is { } why ? $", but {why}" : "")}");
-                return ExitCode.Success;
-            case OperatorOutcome.Refused:
-                throw new CommandFailure(ExitCode.Unsatisfied, $"{what}: refused, nothing was changed: {answer.Error}");
-            case OperatorOutcome.Unknown:
-                throw new CommandFailure(
-                    ExitCode.Indeterminate, $"{what}: not known to be done: {answer.Error}; see 'ocf status'");
-            default:
-                throw new CommandFailure(ExitCode.NoSuchObject, $"{what}: {answer.Error}");
+            return await new Cluster(socket).Orders.RunAsync(asked, stop);
         }
+        catch (OperationCanceledException)
+        {
+            throw new CommandFailure(ExitCode.Interrupted, $"{asked}: interrupted, and may be done; see 'ocf status'");
+        }
+        catch (NodeUnavailableException)
+        {
+            throw LocalNode.NoNode(socket);
+        }
+        catch (Exception fault) when (LocalNode.ExitCodeOf(fault) is { } code)
+        {
+            throw new CommandFailure(code, code switch
+            {
+                ExitCode.Unsatisfied => $"{asked}: refused, nothing was changed: {fault.Message}",
+                ExitCode.Indeterminate => $"{asked}: not known to be done: {fault.Message}; see 'ocf status'",
+                ExitCode.NoSuchObject => $"{asked}: {fault.Message}",
+                _ => fault.Message,
+            });
+        }
+    }
+
+    private static int Report(ClusterCommand asked, CommandOutcome outcome, Terminal terminal)
+    {
+        // Other commands leave a decision that stays in force; a restart has no result but the running resource.
+        if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
+            && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
+            throw new CommandFailure(ExitCode.Unsatisfied, $"{asked}: it does not run: {obstacle}");
+        var end = !outcome.HasChanged ? "nothing to change" : asked.NoWait ? "accepted" : "done";
+        terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
+        return ExitCode.Success;
     }
 }

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -9,5 +9,5 @@ internal static class SecondsOption
     private const int UsualSeconds = 60;
 
     public static Option<int> Create(string name, string description) =>
-        NumberOption.Create(name, "SECONDS", description, UsualSeconds, most: ControlRequest.MaxSeconds);
+        NumberOption.Create(name, "SECONDS", description, UsualSeconds, most: (int)OrderGiven.MaxPatience.TotalSeconds);
 }

@@ -1,6 +1,6 @@
+using Ocf.Client;
 using Ocf.Configuration;
 using Ocf.Pacemaker;
-using Ocf.Real;
 using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 using Ocf.Scenarios;
@@ -28,17 +28,18 @@ internal sealed record SupposedCluster(
     }
 
     /// <summary>A running cluster: what its operators have ordered counts as if its file said so.</summary>
-    public static SupposedCluster Of(ClusterConfiguration cluster, NodeStatus status) => Of(cluster with
+    public static SupposedCluster Of(ClusterConfiguration cluster, ClusterStatus status) => Of(cluster with
     {
         Groups =
         [
             .. cluster.Groups.Zip(
-                status.Groups, (group, now) => group with { Started = !now.Disabled, IsManaged = !now.Unmanaged }),
+                status.Resources.DistinctBy(each => each.Group),
+                (group, now) => group with { Started = !now.IsDisabled, IsManaged = now.IsManaged }),
         ],
         Locations =
         [
             .. cluster.Locations,
-            .. from order in status.Bans.Concat(status.Moves)
+            .. from order in status.Details.Bans.Concat(status.Details.Moves)
                let clone = cluster.Groups[cluster.FindGroupWith(order.Resource)].CloneOptions
                let word = order.Score > 0 && clone is { IsPromotable: true } ? "promoted " : ""
                where order.Id.StartsWith("cli-", StringComparison.Ordinal)

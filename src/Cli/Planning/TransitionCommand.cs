@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Xml;
 using Ocf.Pacemaker;
-using Ocf.Real;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Cli;
@@ -91,15 +90,23 @@ internal static class TransitionCommand
     {
         const string name = "the running cluster";
         // The node describes itself as a CIB, and makes the choices of Ocf all the same.
-        var input = ReadCib(name, Ask("cib", answer => answer.Cib), time, terminal) with { IsOfPacemaker = false };
+        var input = ReadCib(name, AskForCib(), time, terminal) with { IsOfPacemaker = false };
+        var running = new RunningCluster(socket, LocalNode.Patience, CancellationToken.None);
         return (input, () => SupposedCluster.Of(
-            ConfigurationApplier.Read(Ask("configuration", answer => answer.Configuration).File, name).Cluster,
-            Ask("status", answer => answer.Status)));
+            ConfigurationApplier.Read(running.ReadAsync().GetAwaiter().GetResult().File, name).Cluster,
+            LocalNode.Status(socket)));
 
-        T Ask<T>(string verb, Func<ControlAnswer, T?> part)
+        string AskForCib()
         {
-            var answer = LocalNode.Ask(socket, new ControlRequest(verb));
-            return part(answer) ?? throw new CommandFailure(ExitCode.Unsatisfied, $"{name}: {answer.Error}");
+            try
+            {
+                return LocalNode.CallAsync(socket, (cluster, limit) => cluster.Preview.GetCibAsync(limit), default)
+                    .GetAwaiter().GetResult();
+            }
+            catch (CommandFailure failure) when (failure.ExitCode != ExitCode.NotConnected)
+            {
+                throw new CommandFailure(ExitCode.Unsatisfied, $"{name}: {failure.Message}");
+            }
         }
     }
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Globalization;
 using Ocf.Client;
 using Ocf.Groups;
-using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -34,51 +33,51 @@ internal static class WhyCommand
             var place = parsed.GetValue(node) ?? [];
             if (place is [not "on", _])
                 throw new CommandFailure(ExitCode.Usage, "name one node, as in 'ocf why vip on alice'");
-            var asked = new ControlRequest("status", place.LastOrDefault(), parsed.GetValue(resource));
-            var answer = LocalNode.Ask(parsed.GetValue(socket), asked);
-            if (answer.Status is not { } status)
-                throw new CommandFailure(ExitCode.NoSuchObject, answer.Error ?? "the node told no status");
+            var (id, only) = (parsed.GetRequiredValue(resource), place.LastOrDefault());
+            var explained = parsed.GetValue(history) ? null : id;
+            var status = await LocalNode.StatusAsync(parsed.GetValue(socket), stop, explained);
+            if (only is not null && status.Nodes.All(each => each.Name != only))
+                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no node '{only}'");
+            if (!status.Resources.Any(each => each.Id == id || each.Group == id))
+                throw new CommandFailure(ExitCode.NoSuchObject, $"there is no resource or group '{id}'");
             if (parsed.GetValue(history))
                 return await ClientCommand.RunAsync(
-                    () => WriteHistoryAsync(parsed.GetValue(socket), status, asked, terminal.Output), stop);
-            Write(status, asked, terminal.Output);
+                    () => WriteHistoryAsync(parsed.GetValue(socket), status, id, only, terminal.Output), stop);
+            Write(status, id, only, terminal.Output);
             return ExitCode.Success;
         });
         return command;
     }
 
-    public static void Write(NodeStatus status, ControlRequest asked, TextWriter writer)
+    public static void Write(ClusterStatus status, string subject, string? only, TextWriter writer)
     {
-        var id = status.Resources.FirstOrDefault(each => each.Id == asked.Resource)?.Group is { Length: > 0 } group
-            ? group
-            : asked.Resource;
-        var known = status.Groups.FirstOrDefault(each => each.Id == id);
-        if (known is { Disabled: true }) writer.WriteLine($"{id} is disabled: 'ocf resource enable {id}' lets it run");
+        var known = status.Resources.First(each => each.IsPartOf(subject));
+        var (id, self) = (known.Group, status.Details.Node);
+        if (known.IsDisabled) writer.WriteLine($"{id} is disabled: 'ocf resource enable {id}' lets it run");
         else if (known is { Obstacle: not "" }) writer.WriteLine($"{id}: {known.Obstacle}");
-        if (status.Places.Count == 0)
+        if (status.Details.Places.Count == 0)
         {
-            writer.WriteLine($"{status.Node} does not know the other members, or is in a partition without quorum");
+            writer.WriteLine($"{self} does not know the other members, or is in a partition without quorum");
             return;
         }
 
-        foreach (var place in status.Places)
-            if (asked.Node is null || asked.Node == place.Node)
+        foreach (var place in status.Details.Places)
+            if (only is null || only == place.Node)
                 writer.WriteLine($"{place.Node} {place.Text}{Score(place.Score)}");
     }
 
     private static async Task<int> WriteHistoryAsync(
-        string? socket, NodeStatus status, ControlRequest asked, TextWriter writer)
+        string? socket, ClusterStatus status, string subject, string? only, TextWriter writer)
     {
         using var patience = new CancellationTokenSource(LocalNode.Patience);
         var entries = await new Cluster(LocalNode.PathOf(socket)).State
             .ListAsync(StateTopic.PrefixOf(ResourceHistory.Key), patience.Token);
-        var meant = status.Resources.Where(each => each.Id == asked.Resource || each.Group == asked.Resource)
-            .Select(each => each.Id).ToHashSet();
+        var meant = status.Resources.Where(each => each.IsPartOf(subject)).Select(each => each.Id).ToHashSet();
         var lines = new List<string>();
         foreach (var order in entries.SelectMany(entry => entry.Value.Split('\n')))
             if (order.Split(' ', 5) is [var date, var id, var action, var node, var reason]
                 && uint.TryParse(date, CultureInfo.InvariantCulture, out var seconds)
-                && meant.Contains(id) && (asked.Node ?? node) == node)
+                && meant.Contains(id) && (only ?? node) == node)
                 lines.Add($"{DateTimeOffset.FromUnixTimeSeconds(seconds):u} {action} {id} on {node}: {reason}");
         foreach (var line in lines.DefaultIfEmpty("the cluster remembers no order about it"))
             writer.WriteLine(line);

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
-using Ocf.Real;
+using Ocf.Client;
 
 namespace Ocf.Cli;
 
@@ -15,25 +15,24 @@ internal static class ClusterNames
     public static void CompleteNodes(this Option option) => option.CompletionSources.Add(Nodes);
 
     public static void CompleteResources(this Argument argument) => argument.CompletionSources.Add(context => Ask(
-        context, status => status.Groups.Select(group => group.Id).Union(status.Resources.Select(one => one.Id))));
+        context, status => status.Resources.Select(one => one.Group).Union(status.Resources.Select(one => one.Id))));
 
     public static void CompleteDevices(this Argument argument) => argument.CompletionSources.Add(
-        context => Ask(context, status => status.Fencing.Devices.Select(device => device.Id)));
+        context => Ask(context, status => status.Details.Devices.Select(device => device.Id)));
 
     private static IEnumerable<CompletionItem> Nodes(CompletionContext context) =>
         Ask(context, status => status.Nodes.Select(node => node.Name));
 
     private static IEnumerable<CompletionItem> Ask(
-        CompletionContext context, Func<NodeStatus, IEnumerable<string>> names)
+        CompletionContext context, Func<ClusterStatus, IEnumerable<string>> names)
     {
         // The help asks too, and is to be the same with and without a node.
         if (context is not TextCompletionContext) return [];
         var socket = context.ParseResult.GetResult("--socket")?.Tokens is [var given] ? given.Value : null;
         try
         {
-            return LocalNode.Ask(socket, new ControlRequest("status"), Patience).Status is { } status
-                ? names(status).Select(name => new CompletionItem(name))
-                : [];
+            using var limit = new CancellationTokenSource(Patience);
+            return names(LocalNode.Status(socket, limit.Token)).Select(name => new CompletionItem(name));
         }
         catch (CommandFailure)
         {

@@ -1,7 +1,9 @@
 using System.CommandLine;
-using System.Net.Sockets;
 using System.Text.Json;
+using Ocf.Client;
+using Ocf.Hosting;
 using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -13,23 +15,50 @@ internal static class LocalNode
 
     public static Option<string?> SocketOption() => new("--socket")
     {
-        Description = $"The node's control socket (default: the one in {ControlClient.DefaultDirectory})",
+        Description = $"The node's control socket (default: the one in {ClientFrames.SocketFolder})",
         HelpName = "PATH",
     };
 
-    /// <summary>Asks what a node answers at once.</summary>
-    public static ControlAnswer Ask(string? socket, ControlRequest question, TimeSpan? patience = null)
+    /// <param name="explain">A resource or group whose placement the status is to explain.</param>
+    public static Task<ClusterStatus> StatusAsync(string? socket, CancellationToken stop, string? explain = null) =>
+        CallAsync(socket, (node, limit) => node.GetStatusAsync(GetStatus.InteractiveTimeout, explain, limit), stop);
+
+    public static ClusterStatus Status(string? socket, CancellationToken stop = default) =>
+        StatusAsync(socket, stop).GetAwaiter().GetResult();
+
+    /// <summary>Asks what a node answers at once, and turns a failure into its exit code.</summary>
+    public static async Task<T> CallAsync<T>(
+        string? socket, Func<Cluster, CancellationToken, Task<T>> call, CancellationToken stop)
     {
         var path = PathOf(socket);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(Patience);
         try
         {
-            return ControlClient.Ask(path, question, patience ?? Patience) ?? throw NoNode(path);
+            return await call(new Cluster(path), limit.Token).ConfigureAwait(false);
         }
-        catch (Exception fault) when (fault is IOException or JsonException or SocketException)
+        catch (OperationCanceledException)
         {
-            throw NoAnswer(path, fault);
+            throw new CommandFailure(ExitCode.NotConnected, $"the node at {path} does not answer");
+        }
+        catch (NodeUnavailableException)
+        {
+            throw NoNode(path);
+        }
+        catch (Exception fault) when (ExitCodeOf(fault) is { } code)
+        {
+            throw new CommandFailure(code, fault.Message);
         }
     }
+
+    /// <summary>Null for an exception that is no failure of a call.</summary>
+    public static int? ExitCodeOf(Exception fault) => fault switch
+    {
+        NodeUnavailableException or RequestRefusedException { IsForbidden: true } => ExitCode.NotConnected,
+        RequestRefusedException refused => refused.IsNotFound ? ExitCode.NoSuchObject : ExitCode.Unsatisfied,
+        OutcomeUnknownException => ExitCode.Indeterminate,
+        _ => null,
+    };
 
     /// <summary>Gives an order, which may take long.</summary>
     /// <param name="wait">How long the answer may take.</param>
@@ -55,13 +84,15 @@ internal static class LocalNode
     {
         if (socket is not null) return socket;
         if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } named) return named;
-        return ControlClient.Find() ?? throw new CommandFailure(
+        var folder = ClientFrames.SocketFolder;
+        var sockets = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.sock") : [];
+        return sockets.Min(StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.NotConnected,
-            $"no node runs on this machine (there is no socket in {ControlClient.DefaultDirectory}); " +
+            $"no node runs on this machine (there is no socket in {ClientFrames.SocketFolder}); " +
             "start one with 'ocf node run', or name its socket with --socket");
     }
 
-    private static CommandFailure NoNode(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");
+    public static CommandFailure NoNode(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");
 
     private static CommandFailure NoAnswer(string path, Exception fault) =>
         new(ExitCode.NotConnected, $"the node at {path} does not answer: {fault.Message}");

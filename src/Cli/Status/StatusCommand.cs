@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Ocf.Real;
+using Ocf.Client;
 
 namespace Ocf.Cli;
 
@@ -25,10 +25,7 @@ internal static class StatusCommand
     {
         try
         {
-            var answer = LocalNode.Ask(socket, new ControlRequest("status"));
-            if (answer.Status is not { } status)
-                throw new CommandFailure(ExitCode.NotConnected, answer.Error ?? "the node told no status");
-            return Write(StatusMapper.Of(status, DateTimeOffset.UtcNow), format, terminal);
+            return Write(LocalNode.Status(socket), format, terminal);
         }
         catch (CommandFailure failure) when (format == "oneline")
         {
@@ -37,8 +34,9 @@ internal static class StatusCommand
         }
     }
 
-    private static int Write(StatusReport status, string format, Terminal terminal)
+    private static int Write(ClusterStatus status, string format, Terminal terminal)
     {
+        var now = DateTimeOffset.UtcNow;
         switch (format)
         {
             case "oneline":
@@ -46,13 +44,13 @@ internal static class StatusCommand
                 terminal.Output.WriteLine(line);
                 return exitCode;
             case "json":
-                terminal.WriteBytes(stream => StatusJson.Write(status, stream));
+                terminal.WriteBytes(stream => StatusJson.Write(status, now, stream));
                 break;
             case "xml":
-                terminal.WriteBytes(stream => StatusXml.Write(status, stream));
+                terminal.WriteBytes(stream => StatusXml.Write(status, now, stream));
                 break;
             default:
-                new StatusText(terminal.Output).Write(status);
+                new StatusText(terminal.Output).Write(status, now);
                 break;
         }
 

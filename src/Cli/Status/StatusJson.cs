@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Ocf.Client;
 using Ocf.Kernel;
-using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -9,57 +10,59 @@ internal static class StatusJson
 {
     private const string Format = "ocf-status-1";
 
-    public static void Write(StatusReport status, Stream stream)
+    public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
         using var json = new Utf8JsonWriter(stream, JsonText.Options);
         json.WriteStartObject();
         json.WriteString("format", Format);
-        json.WriteString("version", VersionAction.Version);
-        json.WriteString("cluster", status.Cluster);
-        json.WriteString("local", status.Local);
+        json.WriteString("version", status.Details.Version);
+        json.WriteString("cluster", status.Details.Cluster);
+        json.WriteString("local", status.Details.Node);
         json.WriteString("coordinator", status.Coordinator);
-        json.WriteBoolean("quorate", status.IsQuorate);
-        json.WriteString("view", status.View);
-        json.WriteString("updatedAt", status.UpdatedAt.UtcDateTime);
+        json.WriteBoolean("quorate", status.Details.IsQuorate);
+        json.WriteString("view", StatusText.ViewOf(status));
+        json.WriteString("updatedAt", now.UtcDateTime);
         Array(json, "nodes", status.Nodes, node =>
         {
             json.WriteString("name", node.Name);
-            json.WriteNumber("id", node.Id);
-            json.WriteString("state", node.State.ToString().ToLowerInvariant());
+            json.WriteNumber("id", node.Number);
+            json.WriteString("state", node.Condition.ToString().ToLowerInvariant());
         });
-        Array(json, "resources", status.Resources, resource =>
+        Array(json, "resources", ResourceRow.AllOf(status), row =>
         {
+            var resource = row.Resource;
             json.WriteString("id", resource.Id);
-            if (resource.Group != "") json.WriteString("group", resource.Group);
+            if (row.Group != "") json.WriteString("group", row.Group);
             json.WriteString("agent", resource.Agent);
-            json.WriteString("state", resource.State);
-            json.WriteString("node", resource.Node);
+            json.WriteString("state", row.State.ToString());
+            json.WriteString("node", row.Node);
             json.WriteBoolean("disabled", resource.IsDisabled);
-            json.WriteBoolean("failed", resource.IsFailed);
-            json.WriteBoolean("blocked", resource.IsBlocked);
-            json.WriteBoolean("managed", resource.IsManaged);
+            json.WriteBoolean("failed", row.IsFailed);
+            json.WriteBoolean("blocked", row.IsBlocked);
+            json.WriteBoolean("managed", row.IsManaged);
             if (resource.Obstacle != "") json.WriteString("obstacle", resource.Obstacle);
             // A node reports only what is not as an operator wants it.
             else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
         });
         WriteTroubles(json, status);
-        WriteLocations(json, "bans", status.Bans);
-        WriteLocations(json, "moves", status.Moves);
+        WriteLocations(json, "bans", status.Details.Bans);
+        WriteLocations(json, "moves", status.Details.Moves);
         json.WriteStartObject("components");
-        foreach (var component in status.Components) WriteComponent(json, component);
+        foreach (var component in status.Details.Components.Where(each => each.Values.Count > 0))
+            WriteComponent(json, component);
         json.WriteEndObject();
         json.WriteEndObject();
     }
 
-    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationStatus> all) =>
+    private static void WriteLocations(Utf8JsonWriter json, string name, IReadOnlyList<LocationSummary> all) =>
         Array(json, name, all, each =>
         {
             json.WriteString("id", each.Id);
             json.WriteString("resource", each.Resource);
             json.WriteString("node", each.Node);
             json.WriteNumber("score", each.Score);
-            if (each.PromotedOnly) json.WriteBoolean("promotedOnly", true);
-            if (each.Until is { } end) json.WriteString("until", end.UtcDateTime);
+            if (each.IsPromotedOnly) json.WriteBoolean("promotedOnly", true);
+            if (each.Until != 0) json.WriteString("until", DateTimeOffset.FromUnixTimeSeconds(each.Until).UtcDateTime);
         });
 
     private static void WriteComponent(Utf8JsonWriter json, StatusSection component)
@@ -75,24 +78,24 @@ internal static class StatusJson
         json.WriteEndObject();
     }
 
-    private static void WriteTroubles(Utf8JsonWriter json, StatusReport status)
+    private static void WriteTroubles(Utf8JsonWriter json, ClusterStatus status)
     {
-        Array(json, "failures", status.Failures, failure =>
+        Array(json, "failures", ResourceRow.FailuresOf(status), failure =>
         {
-            json.WriteString("resource", failure.Resource);
-            json.WriteString("node", failure.Node);
-            json.WriteString("reason", failure.Reason);
-            json.WriteNumber("count", failure.Count);
+            json.WriteString("resource", failure.Resource.Id);
+            json.WriteString("node", failure.Instance.Node);
+            json.WriteString("reason", failure.Instance.Reason);
+            json.WriteNumber("count", failure.Instance.FailCount);
         });
-        Array(json, "fencing", status.Fencing, action =>
+        Array(json, "fencing", status.Details.Fencing, action =>
         {
             json.WriteString("target", action.Target);
-            json.WriteString("origin", action.Origin);
+            json.WriteString("origin", action.Coordinator);
             json.WriteString("device", action.Device);
             json.WriteString("outcome", action.Outcome);
             json.WriteString("text", action.Text);
         });
-        Array(json, "fenceDevices", status.Devices, device =>
+        Array(json, "fenceDevices", status.Details.Devices, device =>
         {
             json.WriteString("id", device.Id);
             json.WriteString("agent", device.Agent);

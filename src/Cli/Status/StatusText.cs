@@ -1,6 +1,7 @@
 using System.Globalization;
+using Ocf.Client;
 using Ocf.Kernel;
-using Ocf.Real;
+using Ocf.Resources;
 
 namespace Ocf.Cli;
 
@@ -15,29 +16,36 @@ internal sealed class StatusText(TextWriter writer)
         _ => value.Text ?? "",
     };
 
-    public static string Of(FenceDeviceStatus device)
+    public static string Of(DeviceSummary device)
     {
         var answered = device.AnsweredSecondsAgo is { } ago ? $"answered {ago} s ago" : "has not answered yet";
         return $"{device.Id} ({device.Agent}): {answered}{(device.Problem == "" ? "" : $"; {device.Problem}")}";
     }
 
-    public void Write(StatusReport status)
+    public static string ViewOf(ClusterStatus status) =>
+        status.Details.View?.Id is not { } id ? ""
+        : status.IsOfEarlierRelease ? $"{id.Epoch}"
+        : $"{id.Epoch} by {status.NameOf(id.Founder)}";
+
+    public void Write(ClusterStatus status, DateTimeOffset now)
     {
-        WriteSummary(status);
+        var rows = ResourceRow.AllOf(status);
+        WriteSummary(status, rows, now);
         WriteNodes(status);
-        WriteResources(status);
+        WriteResources(rows);
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);
-        WriteLocations("Negative Location Constraints", status.Bans, ban =>
-            $"prevents {ban.Resource} from running {(ban.PromotedOnly ? "as Promoted " : "")}on {ban.Node}");
-        WriteLocations("Moved Resources", status.Moves, move => $"keeps {move.Resource} on {move.Node}");
-        foreach (var component in status.Components) WriteComponent(component);
+        WriteLocations("Negative Location Constraints", status.Details.Bans, ban =>
+            $"prevents {ban.Resource} from running {(ban.IsPromotedOnly ? "as Promoted " : "")}on {ban.Node}");
+        WriteLocations("Moved Resources", status.Details.Moves, move => $"keeps {move.Resource} on {move.Node}");
+        foreach (var component in status.Details.Components.Where(each => each.Values.Count > 0))
+            WriteComponent(component);
     }
 
-    private void WriteSummary(StatusReport status)
+    private void WriteSummary(ClusterStatus status, IReadOnlyList<ResourceRow> rows, DateTimeOffset now)
     {
-        if (status.Warnings.Count > 0)
+        if (status.Warnings.Any())
         {
             Title("WARNINGS");
             foreach (var warning in status.Warnings) writer.WriteLine(warning);
@@ -45,86 +53,92 @@ internal sealed class StatusText(TextWriter writer)
         }
 
         Title("Cluster Summary");
-        Item($"Cluster: {status.Cluster}");
-        Item($"Stack: ocf (version {VersionAction.Version})");
-        var quorum = status.IsQuorate ? "partition with quorum" : "partition WITHOUT quorum";
-        var coordinator = status.Coordinator == "" ? "NONE" : $"{status.Coordinator} (view {status.View}) - {quorum}";
-        Item($"Current DC: {coordinator}");
-        var updated = status.UpdatedAt.ToString("ddd MMM d HH:mm:ss yyyy 'UTC'", CultureInfo.InvariantCulture);
-        Item($"Last updated: {updated} on {status.Local}");
+        Item($"Cluster: {status.Details.Cluster}");
+        Item($"Stack: ocf (version {status.Details.Version})");
+        var quorum = status.Details.IsQuorate ? "partition with quorum" : "partition WITHOUT quorum";
+        var coordinator = $"{status.Coordinator} (view {ViewOf(status)}) - {quorum}";
+        Item($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
+        var updated = now.ToString("ddd MMM d HH:mm:ss yyyy 'UTC'", CultureInfo.InvariantCulture);
+        Item($"Last updated: {updated} on {status.Details.Node}");
         Item($"{Words.Count(status.Nodes.Count, "node")} configured");
-        var disabled = status.DisabledCount > 0 ? $" ({status.DisabledCount} DISABLED)" : "";
-        Item($"{Words.Count(status.Resources.Count, "resource instance")} configured{disabled}");
+        var disabled = rows.Count(row => row.Resource.IsDisabled) is > 0 and var count ? $" ({count} DISABLED)" : "";
+        Item($"{Words.Count(rows.Count, "resource instance")} configured{disabled}");
         writer.WriteLine();
     }
 
-    private void WriteNodes(StatusReport status)
+    private void WriteNodes(ClusterStatus status)
     {
         Title("Node List");
         foreach (var node in status.Nodes)
         {
-            if (node.State is NodeState.Standby or NodeState.Maintenance or NodeState.Pending)
-                Item($"Node {node.Name}: {node.State.ToString().ToLowerInvariant()}");
-            if (node.State is NodeState.Unclean) Item($"Node {node.Name}: UNCLEAN (offline)");
+            if (node.Condition is NodeCondition.Standby or NodeCondition.Maintenance or NodeCondition.Pending)
+                Item($"Node {node.Name}: {node.Condition.ToString().ToLowerInvariant()}");
+            if (node.Condition is NodeCondition.Unclean) Item($"Node {node.Name}: UNCLEAN (offline)");
         }
 
-        Names("Online", status, NodeState.Online);
-        Names("OFFLINE", status, NodeState.Offline);
+        Names("Online", status, NodeCondition.Online);
+        Names("OFFLINE", status, NodeCondition.Offline);
         writer.WriteLine();
     }
 
-    private void WriteResources(StatusReport status)
+    private void WriteResources(IReadOnlyList<ResourceRow> rows)
     {
         Title("Full List of Resources");
         var group = "";
-        foreach (var resource in status.Resources)
+        foreach (var row in rows)
         {
-            if (resource.Group != group && resource.Group != "") Item($"Resource Group: {resource.Group}:");
-            group = resource.Group;
+            var resource = row.Resource;
+            if (row.Group != group && row.Group != "") Item($"Resource Group: {row.Group}:");
+            group = row.Group;
             if (group != "") writer.Write("  ");
-            Item($"{resource.Id}\t({resource.Agent}):\t {State(resource)}");
+            Item($"{resource.Id}\t({resource.Agent}):\t {State(row)}");
             if (resource.Obstacle != "") writer.WriteLine($"      {resource.Obstacle}");
         }
 
-        if (status.Resources.Count == 0) Item("No resources");
+        if (rows.Count == 0) Item("No resources");
     }
 
-    private void WriteFailures(StatusReport status)
+    private void WriteFailures(ClusterStatus status)
     {
-        if (status.Failures.Count == 0) return;
+        var failures = ResourceRow.FailuresOf(status);
+        if (failures.Count == 0) return;
         writer.WriteLine();
         Title("Failed Resource Actions");
-        foreach (var failure in status.Failures)
-            Item($"{failure.Resource} on {failure.Node}: {failure.Reason} ({Words.Count(failure.Count, "failure")})");
+        foreach (var (resource, failure) in failures)
+            Item($"{resource.Id} on {failure.Node}: {failure.Reason} ({Words.Count(failure.FailCount, "failure")})");
     }
 
-    private void WriteDevices(StatusReport status)
+    private void WriteDevices(ClusterStatus status)
     {
-        if (status.Devices.Count == 0) return;
+        if (status.Details.Devices.Count == 0) return;
         writer.WriteLine();
         Title("Fence Devices");
-        foreach (var device in status.Devices) Item(Of(device));
+        foreach (var device in status.Details.Devices) Item(Of(device));
     }
 
-    private void WriteFencing(StatusReport status)
+    private void WriteFencing(ClusterStatus status)
     {
-        if (status.Fencing.Count == 0) return;
+        if (status.Details.Fencing.Count == 0) return;
         writer.WriteLine();
         Title("Fencing History");
-        foreach (var action in status.Fencing)
+        foreach (var action in status.Details.Fencing)
         {
             var device = action.Device == "" ? "" : $" device={action.Device}";
-            Item($"off of {action.Target} {action.Outcome}: origin={action.Origin}{device} {action.Text}".TrimEnd());
+            var origin = $"origin={action.Coordinator}{device}";
+            Item($"off of {action.Target} {action.Outcome}: {origin} {action.Text}".TrimEnd());
         }
     }
 
-    private void WriteLocations(string title, IReadOnlyList<LocationStatus> all, Func<LocationStatus, string> does)
+    private void WriteLocations(string title, IReadOnlyList<LocationSummary> all, Func<LocationSummary, string> does)
     {
         if (all.Count == 0) return;
         writer.WriteLine();
         Title(title);
         foreach (var each in all)
-            Item($"{each.Id}\t{does(each)}{(each.Until is { } end ? $" until {end:u}" : "")}");
+        {
+            var end = each.Until == 0 ? "" : $" until {DateTimeOffset.FromUnixTimeSeconds(each.Until):u}";
+            Item($"{each.Id}\t{does(each)}{end}");
+        }
     }
 
     private void WriteComponent(StatusSection component)
@@ -134,21 +148,21 @@ internal sealed class StatusText(TextWriter writer)
         foreach (var value in component.Values) Item($"{value.Name}: {Of(value)}");
     }
 
-    private void Names(string title, StatusReport status, NodeState state)
+    private void Names(string title, ClusterStatus status, NodeCondition state)
     {
-        foreach (var same in status.Nodes.Where(node => node.State == state).GroupBy(node => node.IsRemote))
+        foreach (var same in status.Nodes.Where(node => node.Condition == state).GroupBy(node => node.IsRemote))
             Item($"{(same.Key ? "Remote" : "")}{title}: [ {string.Join(' ', same.Select(node => node.Name))} ]");
     }
 
-    private static string State(ResourceLine resource)
+    private static string State(ResourceRow row)
     {
         string[] words =
         [
-            resource.IsFailed ? "FAILED" : resource.State,
-            resource.Node,
-            resource.IsDisabled ? "(disabled)" : "",
-            resource.IsBlocked ? "(blocked)" : "",
-            resource.IsManaged ? "" : "(unmanaged)",
+            row.IsFailed ? "FAILED" : row.State.ToString(),
+            row.Node,
+            row.Resource.IsDisabled ? "(disabled)" : "",
+            row.IsBlocked ? "(blocked)" : "",
+            row.IsManaged ? "" : "(unmanaged)",
         ];
         return string.Join(' ', words.Where(word => word != ""));
     }

@@ -1,3 +1,5 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources;
 
 namespace Ocf.Client;
@@ -10,6 +12,41 @@ namespace Ocf.Client;
 public sealed record ClusterStatus(
     ulong View, bool IsQuorate, IReadOnlyList<NodeSummary> Nodes, IReadOnlyList<ResourceSummary> Resources)
 {
+    private const string EarlierVersion = "0.1.0";
+
+    /// <summary>The node that answers, its view, fencing, bans and components.</summary>
+    public StatusDetails Details { get; init; } = StatusDetails.Empty;
+
+    /// <summary>
+    /// The node runs release 0.1.0. It reports no agents, does not tell unclean nodes from those that are off, and the
+    /// details have only its name, members and quorum.
+    /// </summary>
+    public bool IsOfEarlierRelease => Details.Version == EarlierVersion;
+
+    /// <summary>The name of the oldest member; empty without a view.</summary>
+    public string Coordinator => Details.View is { } view ? NameOf(view.Coordinator) : "";
+
+    /// <summary>What an administrator should know or fix, in sentences.</summary>
+    public IEnumerable<string> Warnings
+    {
+        get
+        {
+            var self = Details.Node;
+            if (IsOfEarlierRelease)
+                yield return $"this node runs release {EarlierVersion}, and reports only nodes and resources to a "
+                    + "later client; a node that is shown offline may be unclean";
+            foreach (var warning in Details.Components.SelectMany(each => each.Warnings))
+                yield return $"{self} {warning}";
+            foreach (var resource in Resources)
+                foreach (var instance in resource.Instances.Where(each => each.IsDegraded))
+                    yield return $"{resource.Id} on {instance.Node} is {instance.Reason}";
+            foreach (var missing in Details.Missing) yield return $"{self} cannot run {missing}";
+            foreach (var mismatch in Details.Mismatches) yield return $"{self}: {mismatch}";
+            if (Details.View is not null && !IsComplete)
+                yield return $"{self} knows its own resources only: another member has not told what it runs";
+        }
+    }
+
     /// <summary>Whether every member has said what it runs. If not, instances may be missing.</summary>
     public bool IsComplete => Nodes.Any(node => node.IsMember) && Nodes.All(node => node.HasReported == node.IsMember);
 
@@ -19,18 +56,46 @@ public sealed record ClusterStatus(
         Resources.FirstOrDefault(resource => resource.Id == id)
         ?? throw new KeyNotFoundException($"the cluster has no resource '{id}'");
 
-    internal static async Task<ClusterStatus> GetAsync(Cluster cluster, CancellationToken cancellation)
-    {
-        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
-        await connection.AskAsync(new GetStatus(), cancellation).ConfigureAwait(false);
-        var (nodes, resources) = (new List<NodeSummary>(), new List<ResourceSummary>());
-        while (await connection.ReadAsync(cancellation).ConfigureAwait(false) is { Answer: StatusTold part } told)
-        {
-            nodes.AddRange(part.Nodes);
-            resources.AddRange(part.Resources);
-            if (told.IsLast) return new ClusterStatus(told.Standing.View, told.Standing.IsQuorate, nodes, resources);
-        }
+    /// <summary>The name of a node of the view; empty if it has been removed.</summary>
+    public string NameOf(NodeId node) => Nodes.FirstOrDefault(each => each.Number == node.Index).Name ?? "";
 
-        throw new NodeUnavailableException("the node ended before it answered");
+    /// <summary>Whether that node is in the view, as a member or as a remote node.</summary>
+    public bool HasMember(string node) => Nodes.Any(each => each.IsMember && each.Name == node);
+
+    /// <summary>What keeps a resource, group, clone or bundle from being as it is wanted; else null.</summary>
+    public string? ShortfallOf(string id) =>
+        Resources.FirstOrDefault(each => each.Obstacle != "" && each.IsPartOf(id))?.Obstacle;
+
+    internal static async Task<ClusterStatus> GetAsync(
+        Cluster cluster, GetStatus request, CancellationToken cancellation)
+    {
+        var (parts, standing) = await cluster.CallAsync<StatusTold>(request, cancellation).ConfigureAwait(false);
+        var (nodes, resources, details) = StatusTold.Join(parts);
+        var status = new ClusterStatus(standing.View, standing.IsQuorate, nodes, resources);
+        if (details is not null) return status with { Details = details };
+        if (request.Explain != "") throw RequestRefusedException.ByEarlierRelease();
+        try
+        {
+            return status.OfEarlierRelease(await cluster.GetMembershipAsync(cancellation).ConfigureAwait(false));
+        }
+        catch (RequestRefusedException)
+        {
+            return status.OfEarlierRelease(Membership.Unknown); // A remote node has no membership.
+        }
+    }
+
+    /// <summary>Such a node reports no numbers, so the place of a node in the list stands for its number.</summary>
+    private ClusterStatus OfEarlierRelease(Membership membership)
+    {
+        NodeSummary[] nodes = [.. Nodes.Select((node, place) => node with { Number = place })];
+        Ocf.Nodes.Member[] members =
+        [
+            .. from member in membership.Members
+               join node in nodes on member.Name equals node.Name
+               select new Ocf.Nodes.Member(new NodeId((byte)node.Number), member.Incarnation, 0),
+        ];
+        var view = members.Length == 0 ? null : new View(ViewId.FromPacked(membership.View), members, []);
+        var details = Details with { Node = membership.Node, Version = EarlierVersion, IsQuorate = IsQuorate };
+        return this with { Nodes = nodes, Details = details with { View = view } };
     }
 }

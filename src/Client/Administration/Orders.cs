@@ -108,6 +108,81 @@ public sealed class Orders
     public Task ReloadAsync(string resource, CancellationToken cancellation = default) =>
         GiveAsync(OperatorAction.Reload, resource, null, cancellation);
 
+    /// <summary>
+    /// Sends any command as <c>ocf</c> does: once and without a key, so its outcome is unknown if the node ends.
+    /// </summary>
+    /// <param name="command">What is to be done, and how.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
+    public async Task<CommandOutcome> RunAsync(ClusterCommand command, CancellationToken cancellation = default)
+    {
+        var order = await AdaptAsync(command.ToRequest(), cancellation).ConfigureAwait(false);
+        var answer = await SendOnceAsync(order, order.Patience, cancellation).ConfigureAwait(false);
+        Judge(answer, mayBeDone: false);
+        var done = new CommandOutcome(!answer.WasSoAlready, null, null);
+        if (command.NoWait || command.Action == OperatorAction.Leave) return done;
+        try
+        {
+            var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
+            var shortfall = new StatusTold(status.Nodes, status.Resources, status.Details).ShortfallOf(order);
+            return done with { Status = status, Shortfall = shortfall };
+        }
+        catch (NodeUnavailableException)
+        {
+            return done; // As after a lock of this node.
+        }
+    }
+
+    /// <summary>Waits until the coordinator has nothing left to do.</summary>
+    /// <param name="timeout">At most an hour. After it the outcome is unknown.</param>
+    /// <param name="cancellation">Ends the wait.</param>
+    public async Task SettleAsync(TimeSpan timeout, CancellationToken cancellation = default) => Judge(
+        await SendOnceAsync(new AwaitSettled(timeout), timeout, cancellation).ConfigureAwait(false), mayBeDone: true);
+
+    /// <summary>A node of an earlier release skips the fields of level 3: a ban would never end, for example.</summary>
+    private async Task<OrderGiven> AdaptAsync(OrderGiven order, CancellationToken cancellation)
+    {
+        if (order.Action != OperatorAction.Leave && order.Lifetime == TimeSpan.Zero) return order;
+        var status = await GetStatusAsync(cancellation).ConfigureAwait(false);
+        if (!status.IsOfEarlierRelease) return order;
+        var name = order.Node == "" ? status.Details.Node : order.Node;
+        var life = status.Details.View?.Members.FirstOrDefault(each => status.NameOf(each.Node) == name).Incarnation;
+        return life is > 0 && order is { IsForced: false, Lifetime.Ticks: 0 }
+            ? order with { Life = life.Value }
+            : throw RequestRefusedException.ByEarlierRelease();
+    }
+
+    private async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellation)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(ChangeSender.Grace);
+        try
+        {
+            return await _cluster.GetStatusAsync(GetStatus.InteractiveTimeout, null, limit.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new NodeUnavailableException("the node has not answered in time");
+        }
+    }
+
+    private async Task<OrderAnswered> SendOnceAsync(
+        Kernel.ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, OrderGiven.MaxPatience);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(timeout + ChangeSender.Grace);
+        try
+        {
+            return (await _cluster.TryCallAsync<OrderAnswered>(request, limit.Token).ConfigureAwait(false))?.Parts[0]
+                ?? throw new OutcomeUnknownException("the node ended before it answered");
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new OutcomeUnknownException("the node has not answered in time");
+        }
+    }
+
     private async Task<bool> GiveAsync(
         OperatorAction action, string subject, string? node, CancellationToken cancellation)
     {
@@ -163,6 +238,6 @@ public sealed class Orders
     {
         if (answer.Outcome == OperatorOutcome.Done) return;
         if (answer.Outcome == OperatorOutcome.Unknown || mayBeDone) throw new OutcomeUnknownException(answer.Why);
-        throw new RequestRefusedException(answer.Why);
+        throw new RequestRefusedException(answer.Why) { IsNotFound = answer.IsNotFound };
     }
 }

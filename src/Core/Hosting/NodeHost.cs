@@ -57,6 +57,11 @@ public sealed class NodeHost
     /// <summary>The components of this node and what they are, for pages that show their state.</summary>
     public Stack Stack => _stack;
 
+    /// <summary>Reads what the status shows of the machine. It must not wait.</summary>
+    public Func<MachineFacts> Machine { get; init; } = () => MachineFacts.Simulated;
+
+    public HostFacts Facts => new(_stack, _ports.Clock.Date, Machine());
+
     /// <summary>The steps taken so far; a crash can be placed after any of them.</summary>
     public long Steps { get; private set; }
 
@@ -106,6 +111,7 @@ public sealed class NodeHost
     {
         if (command is ClientRequest request)
         {
+            if (request is HostedRequest hosted) request = hosted with { Host = Facts };
             if (ReaderOf(request.Tag) is >= 0 and var reader) Run(reader, Self, request);
             else if (!IsHalted) _ports.Clients.Lose(request.Call);
             return;
@@ -227,6 +233,9 @@ public sealed class NodeHost
                 // It may overtake a grant to the same call, and only a lost call never gets that grant.
                 if (_answersWaitFor[component] > _durable) _ports.Clients.Lose(call);
                 else Emit(component, effect);
+                break;
+            case EffectKind.Answer when effect.Event is Answered { Answer.IsObservation: true }:
+                Emit(component, effect);
                 break;
             case EffectKind.Send or EffectKind.Ask or EffectKind.Answer when _dependsOn[component] > _durable:
                 Invariant.That(!_routes.Kinds[component].HearsLate);

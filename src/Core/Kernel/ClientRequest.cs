@@ -46,6 +46,9 @@ public abstract record ClientAnswer : Message
 
     /// <summary>It takes from a client what another one may get next, so it waits for no disk.</summary>
     internal virtual bool IsRevocation => false;
+
+    /// <summary>It promises nothing, and is needed most while the disk hangs, so it waits for no write.</summary>
+    internal virtual bool IsObservation => false;
 }
 
 /// <summary>One request of one program, with all the answers to it.</summary>

@@ -13,9 +13,16 @@ public interface IReported
 
 /// <summary>What one component of a node tells an administrator.</summary>
 /// <param name="Component">Its role.</param>
-public sealed record StatusSection(
-    string Component, IReadOnlyList<StatusValue> Values, IReadOnlyList<string> Warnings)
+[Wire]
+public sealed partial record StatusSection(
+    [Max(255)] string Component,
+    [Max(StatusSection.MaxValues)] IReadOnlyList<StatusValue> Values,
+    [Max(StatusSection.MaxWarnings, 1000)] IReadOnlyList<string> Warnings)
 {
+    // A section with so many fits a frame.
+    internal const int MaxValues = 500;
+    internal const int MaxWarnings = 200;
+
     /// <summary>A number that the component tells; null if there is none of that name.</summary>
     public long? NumberOf(string name) => Values.FirstOrDefault(value => value.Name == name)?.Number;
 }
@@ -24,7 +31,9 @@ public sealed record StatusSection(
 /// One value of a section. Programs read it too, so it has one type: a number, a yes or no, or a text.
 /// </summary>
 /// <param name="Name">In lower case, such as <c>views in this life</c>.</param>
-public sealed record StatusValue(string Name, long? Number = null, bool? Flag = null, string? Text = null)
+[Wire]
+public sealed partial record StatusValue(
+    [Max(400)] string Name, long? Number = null, bool? Flag = null, [Max(1000)] string? Text = null)
 {
     /// <summary>
     /// A time in UTC, as <c>2000-01-01T00:00:00Z</c>. A component has no calendar, so the reader of the status makes

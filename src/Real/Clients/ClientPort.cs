@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using System.Text;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
 
 namespace Ocf.Real;
 
@@ -27,6 +30,22 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     /// <summary>Whether so many requests wait for the node that the next one must wait in its socket.</summary>
     public Func<bool> IsCrowded { get; init; } = () => false;
+
+    /// <summary>Makes the text for <see cref="GetCib"/>; without it that text is empty.</summary>
+    public Func<SchedulerInput, string>? WriteCib { get; set; }
+
+    /// <summary>Makes one call as an administrator, and returns all its answers.</summary>
+    /// <exception cref="IOException">The call is lost.</exception>
+    public async Task<IReadOnlyList<T>> CallAsync<T>(ClientRequest request)
+        where T : ClientAnswer
+    {
+        var session = new SingleCall();
+        var id = Open(session);
+        post(request with { Call = new ClientCall(id, 1) });
+        var answers = await session.Ended.Task.ConfigureAwait(false);
+        _sessions.TryRemove(id, out _);
+        return [.. answers?.Cast<T>() ?? throw new IOException("the node has lost the answer")];
+    }
 
     /// <summary>Begins a session without a socket.</summary>
     /// <returns>What its calls name.</returns>
@@ -106,12 +125,42 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
 
     void IClients.Tell(Answered answered, Standing standing)
     {
-        if (_sessions.TryGetValue(answered.Call.Session, out var session)) session.Tell(answered, standing);
+        if (!_sessions.TryGetValue(answered.Call.Session, out var session)) return;
+        if (answered.Answer is CibPart { Source: { } source } && WriteCib is { } write)
+            SendCib(session, answered.Call, source, write);
+        else
+            session.Tell(answered, standing);
     }
+
+    /// <summary>Writes in the pool, because the XML of a large cluster would delay heartbeats.</summary>
+    private void SendCib(
+        IClientSession session, ClientCall asked, SchedulerInput source, Func<SchedulerInput, string> write) =>
+        _ = Task.Run(() =>
+        {
+            var parts = Encoding.UTF8.GetBytes(write(source)).Chunk(CibPart.MaxBytes).ToList();
+            call(() => parts.ForEach(part =>
+                session.Tell(new Answered(asked, new CibPart(new Payload(part)), part == parts[^1]), stack.Standing)));
+        });
 
     void IClients.Lose(ClientCall call)
     {
         if (_sessions.TryGetValue(call.Session, out var session)) session.Lose(call.Number);
+    }
+
+    private sealed class SingleCall : IClientSession
+    {
+        private readonly List<ClientAnswer> _answers = [];
+
+        public TaskCompletionSource<List<ClientAnswer>?> Ended { get; } =
+            new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public void Tell(Answered answered, Standing standing)
+        {
+            _answers.Add(answered.Answer);
+            if (answered.IsLast) Ended.TrySetResult(_answers);
+        }
+
+        public void Lose(ulong call) => Ended.TrySetResult(null);
     }
 }
 

@@ -35,17 +35,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     /// <summary>Something that the node's status shows may have changed.</summary>
     public event Action? Changed;
 
-    /// <summary>An operator's command has been answered.</summary>
-    public event Action<OperatorAnswer>? Answered;
-
-    /// <summary>The node knows what every member runs.</summary>
-    public event Action? PictureTaken;
-
     /// <summary>The node has left cleanly.</summary>
     public event Action? Left;
-
-    /// <summary>The node is no member any more, though it may still say goodbye.</summary>
-    public bool HasLeft { get; private set; }
 
     /// <summary>This life of the node counts as over.</summary>
     public event Action? Overruled;
@@ -93,14 +84,8 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case FailureNoticed failure:
                 log.Notice("resource", $"{configuration.Resources[failure.Resource].Id} has failed: {failure.Reason}");
                 break;
-            case OperatorAnswer answer:
-                Answered?.Invoke(answer);
-                break;
-            case ClusterPictureTaken:
-                PictureTaken?.Invoke();
-                break;
             case ConfigurationDiffers differs when differs.IsRelease || Environment.TickCount64 > _differUntil:
-                log.Error("config", _strangers.Of(differs));
+                log.Error("config", differs.Describe(configuration));
                 break;
             case RevisionProgress { IsError: true } failure:
                 log.Error("config", failure.Text);
@@ -137,7 +122,6 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 log.Notice("leave", "this node is locked and leaves; 'ocf node unlock' on a member lets it return");
                 break;
             case LeftCluster:
-                HasLeft = true;
                 log.Notice("leave", "left the cluster");
                 break;
             case GoodbyeSaid:

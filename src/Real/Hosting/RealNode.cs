@@ -1,4 +1,5 @@
 using System.Net;
+using System.Reflection;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -48,6 +49,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     // a node that lost its store and was back within the same second had the number of its dead life.
     private static readonly DateTimeOffset FirstLife = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private static readonly TimeSpan LifeUnit = TimeSpan.FromMilliseconds(10);
+
+    private static readonly string Version = (typeof(RealNode).Assembly
+        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown").Split('+')[0];
 
     private readonly NodeHost _host;
     private readonly ChildRunner _children;
@@ -104,7 +108,10 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
-        _host = new NodeHost(self, Stack, ports with { ClusterFile = this }, _voice) { Speaks = place.Speaks };
+        _host = new NodeHost(self, Stack, ports with { ClusterFile = this }, _voice)
+        {
+            Speaks = place.Speaks, Machine = ReadMachine,
+        };
         _disk.Failed += reason => End(NodeEnd.Store, $"the store failed: {reason}");
         _voice.Failed += reason => End(NodeEnd.Store, $"agents cannot keep attributes: {reason}");
         Pump.Ended += () =>
@@ -233,6 +240,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         return source.Task;
     }
 
+    /// <inheritdoc cref="StatusBuilder.Read(HostFacts, Instant)"/>
+    public Task<StatusTold> ReadStatusAsync() => AskAsync(_ => StatusBuilder.Read(_host.Facts, Clock.Now));
+
     /// <summary>The node has left: what its agents said for as long as it was a member is over.</summary>
     public void ForgetBoot() => _commands.ForgetBoot();
 
@@ -249,6 +259,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _power.Dispose();
         _disk.Dispose();
     }
+
+    private MachineFacts ReadMachine() =>
+        new(Version, Missing, [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)]);
 
     private List<string> FindMissing(ClusterConfiguration configuration) =>
         [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];

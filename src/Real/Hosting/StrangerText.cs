@@ -1,19 +1,10 @@
 using Ocf.Configuration;
-using Ocf.Nodes;
 
 namespace Ocf.Real;
 
 /// <summary>Sentences about nodes that cannot work with this one as they are, for the log and for the status.</summary>
 internal sealed class StrangerText(ClusterConfiguration configuration)
 {
-    public string Of(ConfigurationDiffers differs)
-    {
-        var what = differs.IsRelease ? "release of this program" : "configuration";
-        var text = $"{configuration.NameOf(differs.Node)} runs another {what}";
-        if (differs.IsKeptOut) text += ", so the two do not work together";
-        return differs.Difference == "" ? text : $"{text}: {differs.Difference}";
-    }
-
     public string Of(PacketRefusal refusal)
     {
         var packets = refusal.Count == 1 ? "1 packet" : $"{refusal.Count} packets";

@@ -50,7 +50,8 @@ internal sealed class NodeLife(
         await node.CheckAgentsAsync().ConfigureAwait(false);
         var port = new ClusterFilePort(options, read, node, files, log, (file, settings));
         node.ClusterFile = port;
-        var commands = new ControlCommands(node, events, () => port.Shown, read) { WriteCib = options.WriteCib };
+        var commands = new ControlCommands(node, events, () => port.Shown, read);
+        node.Clients.WriteCib = options.WriteCib;
         using var control = new ControlServer(place.Socket, commands, RulesOf(settings.Access, log));
         Listen(node, events, port, log);
         port.Installed += access =>

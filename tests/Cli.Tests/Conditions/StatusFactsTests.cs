@@ -1,5 +1,5 @@
 using Ocf.Cli;
-using Ocf.Real;
+using Ocf.Client;
 using Ocf.Scenarios;
 
 namespace Ocf.Tests;
@@ -16,12 +16,12 @@ public sealed class StatusFactsTests
     [InlineData("fenced(carol) or stable", false)]
     [InlineData("level(alice) == 2", true)]
     public void The_coordinator_can_tell(string condition, bool holds) =>
-        Assert.Equal(holds, Judge(condition, StatusMapperTests.Coordinator));
+        Assert.Equal(holds, Judge(condition, StatusCommandTests.Coordinator));
 
     [Fact]
     public void A_node_says_what_it_cannot_know()
     {
-        var bob = StatusMapperTests.Coordinator with { Coordinator = false, KnowsAll = false, Node = "bob" };
+        var bob = StatusSamples.OfBobAlone(StatusCommandTests.Coordinator);
         Assert.Null(Judge("running(vip)", bob));
         Assert.Null(Judge("stable", bob));
         Assert.True(Judge("quorate(bob)", bob));
@@ -33,11 +33,11 @@ public sealed class StatusFactsTests
     [InlineData("powered(alice)", "powered")]
     public void A_condition_that_cannot_be_asked_is_shown_with_its_place(string condition, string words)
     {
-        var fault = Assert.Throws<FormatException>(() => Judge(condition, StatusMapperTests.Coordinator));
+        var fault = Assert.Throws<FormatException>(() => Judge(condition, StatusCommandTests.Coordinator));
         Assert.Contains(words, fault.Message);
     }
 
-    private static bool? Judge(string text, NodeStatus status)
+    private static bool? Judge(string text, ClusterStatus status)
     {
         var facts = new StatusFacts(status);
         var holds = Condition.Of(text, facts.Cluster, LiveFacts.All).Judge(facts);

@@ -1,70 +1,62 @@
 using System.Diagnostics;
 using System.Text;
 using Ocf.Cli;
+using Ocf.Client;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Real;
+using Ocf.Resources;
+using static Ocf.Tests.StatusSamples;
 
 namespace Ocf.Tests;
 
 /// <summary>The same status in each of its forms: of a healthy cluster, and of one in trouble.</summary>
 public sealed class StatusTests
 {
-    private static readonly StatusReport Healthy = new(
-        "demo",
-        "alice",
-        "alice",
+    private static readonly ClusterStatus Healthy = new(
+        7,
         true,
-        "7.0",
-        new DateTimeOffset(2026, 11, 23, 8, 0, 0, TimeSpan.Zero),
-        [new NodeLine("alice", 0, NodeState.Online), new NodeLine("bob", 1, NodeState.Online)],
+        [Online("alice", 0), Online("bob", 1)],
         [
-            new ResourceLine("db", "", "ocf:heartbeat:pgsql", "Started", "bob", false, false, false, ""),
-            new ResourceLine("vip", "web", "ocf:heartbeat:IPaddr2", "Started", "alice", false, false, false, ""),
-            new ResourceLine("httpd", "web", "ocf:heartbeat:apache", "Started", "alice", false, false, false, ""),
-        ],
-        [],
-        [],
-        [],
-        []);
-
-    private static readonly StatusReport Troubled = Healthy with
+            Primitive("db", "pgsql", On("bob")), Primitive("vip", "IPaddr2", On("alice")) with { Group = "web" },
+            Primitive("httpd", "apache", On("alice")) with { Group = "web" },
+        ])
     {
-        IsQuorate = false,
+        Details = Details,
+    };
+
+    private static readonly InstanceSummary Failure = new(
+        "alice", ResourceState.StopFailed, 2, "start exited with 5: no <postgres> here", false,
+        new(AgentAction.Start, AgentOutcome.Exited, 5));
+
+    private static readonly ClusterStatus Troubled = Healthy with
+    {
         Nodes =
         [
-            new NodeLine("alice", 0, NodeState.Online), new NodeLine("bob", 1, NodeState.Unclean),
-            new NodeLine("carol", 2, NodeState.Standby), new NodeLine("dave", 3, NodeState.Offline),
-            new NodeLine("erin", 4, NodeState.Pending),
+            Online("alice", 0), Offline("bob", 1) with { IsUnclean = true },
+            Online("carol", 2) with { IsStandby = true }, Offline("dave", 3),
+            Offline("erin", 4) with { IsPending = true },
         ],
         Resources =
         [
-            new ResourceLine(
-                "db", "", "ocf:heartbeat:pgsql", "Started", "alice", false, true, true, "alice could not stop it"),
-            new ResourceLine("vip", "web", "ocf:heartbeat:IPaddr2", "Stopped", "", true, false, false, ""),
+            Primitive("db", "pgsql", Failure) with { Obstacle = "alice could not stop it" },
+            Primitive("vip", "IPaddr2") with { Group = "web", IsDisabled = true },
         ],
-        Failures =
-        [
-            new FailureLine(
-                "db", "alice", "start exited with 5: no <postgres> here", 2,
-                Failed: new(AgentAction.Start, AgentOutcome.Exited, 5)),
-        ],
-        Fencing =
-        [
-            new FencingLine("bob", "alice", "", "pending", "lost"),
-            new FencingLine("dave", "alice", "pdu", "confirmed", "off"),
-        ],
-        Warnings = ["Fencing is disabled, so a resource may run twice: set fencing-enabled: true"],
-        Bans =
-        [
-            new LocationStatus("cli-ban-db-on-dave", "db", "dave", -1_000_000, Healthy.UpdatedAt.AddHours(2)),
-            new LocationStatus("location-web-erin", "web", "erin", -100),
-        ],
-        Moves = [new LocationStatus("cli-prefer-web", "web", "alice", 1_000_000)],
-        Components =
-        [
-            new StatusSection("view-count", [new("views", 3), new("told", Flag: true), new("by", Text: "bob")], []),
-        ],
+        Details = Details with
+        {
+            IsQuorate = false,
+            Fencing = [Fencing("bob", "", "pending", "lost"), Fencing("dave", "pdu", "confirmed", "off")],
+            Bans =
+            [
+                new("cli-ban-db-on-dave", "db", "dave", -1_000_000, Now.AddHours(2).ToUnixTimeSeconds()),
+                new("location-web-erin", "web", "erin", -100),
+            ],
+            Moves = [new("cli-prefer-web", "web", "alice", 1_000_000)],
+            Components =
+            [
+                new StatusSection("manager", [], ["is leaving the cluster"]),
+                new StatusSection("view-count", [new("views", 3), new("told", Flag: true), new("by", Text: "bob")], []),
+            ],
+        },
     };
 
     [Fact]
@@ -74,13 +66,13 @@ public sealed class StatusTests
     public Task Text_of_a_cluster_in_trouble() => Verify(Text(Troubled));
 
     [Fact]
-    public Task Json_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusJson.Write(Troubled, stream)));
+    public Task Json_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusJson.Write(Troubled, Now, stream)));
 
     [Fact]
-    public Task Xml_of_a_healthy_cluster() => Verify(Bytes(stream => StatusXml.Write(Healthy, stream)));
+    public Task Xml_of_a_healthy_cluster() => Verify(Bytes(stream => StatusXml.Write(Healthy, Now, stream)));
 
     [Fact]
-    public Task Xml_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusXml.Write(Troubled, stream)));
+    public Task Xml_of_a_cluster_in_trouble() => Verify(Bytes(stream => StatusXml.Write(Troubled, Now, stream)));
 
     /// <summary>The schema is in Debian's <c>pacemaker-common</c>, which <c>./test</c> installs.</summary>
     [Fact]
@@ -89,13 +81,14 @@ public sealed class StatusTests
     {
         var odd = Troubled with
         {
-            Coordinator = "",
-            Failures = [new("db", "bob", "stop timed out: \u001b[0m", 1, 3), new("vip", "bob", "\uffff", 1)],
-            Fencing = [new FencingLine("bob", "alice", "pdu", "unknown", "no answer")],
-            Warnings = ["use --force -"],
+            Resources = [Primitive("db", "pgsql", Failure with { Reason = "stop: \u001b[0m\uffff", Failed = null })],
+            Details = Details with
+            {
+                View = null, Fencing = [Fencing("bob", "pdu", "unknown", "no answer")], Mismatches = ["use --force -"],
+            },
         };
         foreach (var status in new[] { Healthy, Troubled, odd, WithClones })
-            Assert.Equal("- validates\n", Validate(Bytes(stream => StatusXml.Write(status, stream))));
+            Assert.Equal("- validates\n", Validate(Bytes(stream => StatusXml.Write(status, Now, stream))));
     }
 
     [Theory]
@@ -103,9 +96,9 @@ public sealed class StatusTests
     [InlineData(AgentOutcome.TimedOut, "exitcode=\"1\" call=\"-1\" status=\"Timed Out\"")]
     public void The_xml_of_a_failure_does_not_depend_on_its_words(AgentOutcome outcome, string expected)
     {
-        var failure = new FailureLine("db", "bob", "start exited with 5", 1, Failed: new(AgentAction.Stop, outcome, 7));
+        var failure = Failure with { Failed = new(AgentAction.Stop, outcome, 7) };
         using var xml = new MemoryStream();
-        StatusXml.Write(Troubled with { Failures = [failure] }, xml);
+        StatusXml.Write(Troubled with { Resources = [Primitive("db", "pgsql", failure)] }, Now, xml);
         var text = Encoding.UTF8.GetString(xml.ToArray());
         Assert.Contains("op_key=\"db_stop_0\"", text);
         Assert.Contains(expected, text);
@@ -118,7 +111,7 @@ public sealed class StatusTests
     [Fact]
     public void One_line_warns_of_a_node_that_is_away()
     {
-        var status = Healthy with { Nodes = [Healthy.Nodes[0], new NodeLine("bob", 1, NodeState.Standby)] };
+        var status = Healthy with { Nodes = [Healthy.Nodes[0], Online("bob", 1) with { IsStandby = true }] };
         Assert.Equal(("CLUSTER WARN: standby node: bob", 1), StatusOneLine.Of(status));
     }
 
@@ -130,10 +123,9 @@ public sealed class StatusTests
     [Fact]
     public void One_line_does_not_alarm_about_what_the_node_does_not_know()
     {
-        var elsewhere = Healthy.Resources.Select(resource => resource with { Node = "", State = "Stopped" }).ToArray();
-        var member = Healthy with { KnowsAllResources = false, Resources = elsewhere };
-        Assert.Equal(0, StatusOneLine.Of(member).ExitCode);
-        Assert.Equal(2, StatusOneLine.Of(member with { KnowsAllResources = true }).ExitCode);
+        var status = Healthy with { Resources = [Primitive("db", "pgsql")] };
+        Assert.Equal(0, StatusOneLine.Of(OfBobAlone(status)).ExitCode);
+        Assert.Equal(2, StatusOneLine.Of(status).ExitCode);
     }
 
     private static string Validate(string xml)
@@ -149,7 +141,7 @@ public sealed class StatusTests
     [Fact]
     public void Xml_has_clones_and_remote_nodes()
     {
-        var xml = System.Xml.Linq.XDocument.Parse(Bytes(stream => StatusXml.Write(WithClones, stream)));
+        var xml = System.Xml.Linq.XDocument.Parse(Bytes(stream => StatusXml.Write(WithClones, Now, stream)));
         Assert.Equal(
             ["db-clone false: db Promoted, db Unpromoted", "site true: web-0 Started, web-1 Stopped"],
             xml.Descendants("clone").Select(clone =>
@@ -159,27 +151,17 @@ public sealed class StatusTests
         Assert.Single(xml.Descendants("node"), node => node.Attribute("type")?.Value == "remote");
     }
 
-    private static StatusReport WithClones => Healthy with
+    private static ClusterStatus WithClones => Healthy with
     {
         Nodes = [Healthy.Nodes[0], Healthy.Nodes[1] with { IsRemote = true }],
         Resources =
         [
-            Instance("db", "", "Promoted", "alice", new("db-clone", false, true)),
-            Instance("db", "", "Started", "bob", new("db-clone", false, true)),
-            Instance("web-0", "site-0", "Started", "bob", new("site", true, false)),
-            Instance("web-1", "site-1", "Stopped", "", new("site", true, false)),
+            Primitive("db", "Dummy", On("alice", ResourceState.Promoted), On("bob"))
+                with { InClone = new("db-clone", false, true) },
+            Primitive("web-0", "Dummy", On("bob")) with { Group = "site-0", InClone = new("site", true, false) },
+            Primitive("web-1", "Dummy") with { Group = "site-1", InClone = new("site", true, false) },
         ],
     };
-
-    private static ResourceLine Instance(string id, string group, string state, string node, Real.CloneStatus clone) =>
-        new(id, group, "ocf:heartbeat:Dummy", state, node, false, false, false, "") { InClone = clone };
-
-    private static string Text(StatusReport status)
-    {
-        var text = new StringWriter();
-        new StatusText(text).Write(status);
-        return text.ToString();
-    }
 
     private static string Bytes(Action<Stream> write)
     {

@@ -38,7 +38,8 @@ internal static class Repetitions
         (Repetition.OnlyReads,
             [
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
-                typeof(TraceResource),
+                typeof(TraceResource), typeof(PreviewCommand), typeof(PreviewLoss), typeof(PreviewAttribute),
+                typeof(GetCib), typeof(AwaitSettled),
             ]),
         (Repetition.Idempotent,
             [

@@ -112,9 +112,9 @@ internal sealed class LoopbackCluster : IDisposable
         var seen = "";
         for (var began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < Patience.Limit;)
         {
-            var status = await this[node].AskAsync(stack => new StatusWriter(this[node]).Take(stack, false));
-            seen = string.Join('\n', status.Strangers) + "\n" + Encoding.UTF8.GetString(Log.ToArray());
-            if (status.Strangers.Any(text => text.Contains(stranger)) && seen.Contains($" n{node} error: ")) return;
+            var mismatches = (await this[node].ReadStatusAsync()).Details!.Mismatches;
+            seen = string.Join('\n', mismatches) + "\n" + Encoding.UTF8.GetString(Log.ToArray());
+            if (mismatches.Any(text => text.Contains(stranger)) && seen.Contains($" n{node} error: ")) return;
             await PassAsync(Step);
         }
 

@@ -1,4 +1,5 @@
 using Ocf.Client;
+using Ocf.Resources;
 
 namespace Ocf.Tests;
 
@@ -18,6 +19,34 @@ public sealed class ClusterStatusTests : ChangingCluster
             Assert.True(status is { IsComplete: true, IsQuorate: true });
             Assert.Equal(["b"], status["web"].RunsOn);
         }
+    }
+
+    [Fact]
+    public async Task A_client_previews_bans_and_explains_as_the_command_line_does()
+    {
+        await StartAsync("a b", Text("a b", "web", Network));
+        var cluster = new Cluster(Folder.At("b.sock"));
+        await cluster.Orders.SettleAsync(TimeSpan.FromMinutes(2));
+        var ban = new ClusterCommand(OperatorAction.Ban, "web", "a") { Lifetime = TimeSpan.FromHours(1) };
+        Assert.Equal([new("stop", "web", "a"), new("start", "web", "b")], await cluster.Preview.CommandAsync(ban));
+        Assert.True(await cluster.Orders.RunAsync(ban) is { HasChanged: true, Shortfall: null });
+        var details = (await cluster.GetStatusAsync(TimeSpan.FromMinutes(1), explain: "web")).Details;
+        Assert.InRange(Assert.Single(details.Bans).Until - DateTimeOffset.UtcNow.ToUnixTimeSeconds(), 1, 3600);
+        Assert.Equal("runs it", details.Places[1].Text);
+        Assert.Contains("<primitive id=\"web\"", await cluster.Preview.GetCibAsync());
+        var wrong = cluster.Orders.RunAsync(ban with { Resource = "wob" });
+        Assert.True((await Assert.ThrowsAsync<RequestRefusedException>(() => wrong)).IsNotFound);
+    }
+
+    [Fact]
+    public async Task A_restart_fails_if_the_resource_does_not_come_back()
+    {
+        await StartAsync("a", Text("a", "web", Network));
+        var agent = Folder.At("a/ocf/resource.d/test/still");
+        await File.WriteAllTextAsync(agent, (await File.ReadAllTextAsync(agent)).Replace("start) ", "start) exit 1; "));
+        using var restart = await OcfProgram.RunAsync(90, "resource", "restart", "web", "--socket", Socket);
+        Assert.Contains("restart web: it does not run: no node may run it", restart.Error);
+        Assert.Equal(113, await restart.EndAsync(1));
     }
 
     /// <summary>LV2.</summary>

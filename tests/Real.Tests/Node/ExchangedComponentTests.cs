@@ -35,7 +35,8 @@ public sealed class ExchangedComponentTests : IDisposable
         var key = ClusterKey.FromSecret(new byte[32], "c");
         var place = new RealNodePlace(_folder.At("data"), LoopbackCluster.AnyPort, key);
         using var node = new RealNode(cluster, new NodeId(0), place);
-        Assert.Equal("only", new StatusWriter(node).Take(node.Stack, isAsked: true).Node);
+        var host = new Ocf.Hosting.HostFacts(node.Stack, 0, new("", [], []));
+        Assert.Equal("only", Ocf.Resources.StatusBuilder.Read(host, default).Details?.Node);
     }
 
     /// <summary>Has nothing in common with the usual component but the interface of its role.</summary>

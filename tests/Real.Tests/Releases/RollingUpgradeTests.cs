@@ -9,6 +9,13 @@ public sealed class RollingUpgradeTests : IDisposable
 {
     private static readonly string[] Nodes = ["a", "b", "c"];
 
+    /// <summary>The released command line gets these answers through the translation of JSON lines.</summary>
+    private static readonly string[] Questions =
+    [
+        "status", "status -o xml", "why web", "node standby b --dry-run", "fence b --dry-run", "node standby c",
+        "simulate --live-check",
+    ];
+
     private readonly ReleaseCluster _cluster = new(Nodes);
     private int _count;
 
@@ -21,6 +28,7 @@ public sealed class RollingUpgradeTests : IDisposable
         var earlier = _cluster.Program = (await Releases.BuildEarlierAsync()).Program;
         await _cluster.StartAsync(Nodes);
         await _cluster.DecideAsync();
+        await AdministerReleasedNodeAsync();
         foreach (var node in Nodes)
         {
             await CountAsync(earlier);
@@ -34,10 +42,39 @@ public sealed class RollingUpgradeTests : IDisposable
 
         await _cluster.UntilLoggedAsync("a", risen);
         await CountAsync(earlier);
-        Assert.Contains("httpd", await _cluster.RunAsync("a", "status"));
+        foreach (var command in Questions)
+            Assert.Equal(await OutputAsync(earlier, command), await OutputAsync(OcfProgram.Tested, command));
         await CountAsync(OcfProgram.Tested);
         await _cluster.AssertDecisionsAsync("c");
         Assert.False(_cluster.HasFenced);
+    }
+
+    /// <summary>The new program is installed, and the node has not been restarted yet.</summary>
+    private async Task AdministerReleasedNodeAsync()
+    {
+        _cluster.Program = OcfProgram.Tested;
+        var status = await _cluster.RunAsync("b", "status");
+        Assert.All(
+            ["(version 0.1.0)", "partition with quorum", "Online: [ a b ]", "Node c: standby", "Started b"],
+            part => Assert.Contains(part, status));
+        await _cluster.RunAsync("b", "wait owner(httpd)==b");
+        Assert.Equal("ban batch a: done", await _cluster.RunAsync("b", "resource ban batch a"));
+        foreach (var option in (string[])["--dry-run", "--lifetime=1h"])
+        {
+            using var refused = await OcfProgram.RunAsync(
+                70, "resource", "ban", "web", "b", option, "--socket", _cluster.SocketOf("b"));
+            Assert.Contains("the node runs an earlier release", refused.Error);
+        }
+    }
+
+    /// <summary>Without the version, times, and the counters of components.</summary>
+    private async Task<string[]> OutputAsync(string client, string command)
+    {
+        _cluster.Program = client;
+        await _cluster.RunAsync("a", "node standby c"); // Ends when the cluster has settled.
+        string[] varying = ["version", "update", "answered", "warning:"];
+        var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
+        return [.. output.Split('\n').Where(line => !varying.Any(line.Contains))];
     }
 
     private async Task CountAsync(string client)

@@ -29,7 +29,16 @@ public sealed partial record SettingsTold(
 /// <param name="Difference">The first difference, in words; empty while it is not known.</param>
 /// <param name="IsRelease">It is the release that differs.</param>
 public sealed record ConfigurationDiffers(NodeId Node, bool IsKeptOut, string Difference, bool IsRelease = false)
-    : Event;
+    : Event
+{
+    /// <summary>For the log and the status.</summary>
+    public string Describe(ClusterConfiguration cluster)
+    {
+        var text = $"{cluster.NameOf(Node)} runs another {(IsRelease ? "release of this program" : "configuration")}";
+        if (IsKeptOut) text += ", so the two do not work together";
+        return Difference == "" ? text : $"{text}: {Difference}";
+    }
+}
 
 /// <summary>This node has learnt of a committed revision, and has yet to apply it.</summary>
 public sealed record ConfigurationAgreed(ulong Number, string Text) : Event;

@@ -37,5 +37,11 @@ public static class FenceHistory
 }
 
 /// <summary>A <see cref="FenceEntry"/> with names, which stay true when its nodes are removed.</summary>
-public sealed record FenceLine(
-    string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text);
+/// <param name="Outcome"><c>confirmed</c>, <c>failed</c> or <c>unknown</c>; in a status also <c>pending</c>.</param>
+[Wire]
+public sealed partial record FenceLine(
+    [Max(255)] string Target, [Max(255)] string Coordinator, [Max(255)] string Executor, [Max(500)] string Device,
+    int Attempt, [Max(WireBounds.Id)] string Outcome, [Max(WireBounds.Text)] string Text)
+{
+    public const string Pending = "pending";
+}

@@ -16,6 +16,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
     public int Count => _waiting.Count;
 
+    public OrderCalls Calls => field ??= new OrderCalls(view, OnCommand);
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
@@ -24,7 +26,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
                 OnCommand(command, effects);
                 break;
             case OrderGiven order:
-                OnOrder(order, effects);
+                Calls.OnOrder(input.Now, order, effects);
+                break;
+            case AwaitSettled request:
+                Calls.OnAwaitSettled(request, effects);
                 break;
             case OperatorRequestDone done:
                 OnDone(done, effects);
@@ -58,43 +63,13 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
 
         // What waits is said again until it is answered.
         Invariant.That(_waiting.Count == 0 || _forwardArmed);
-        var waiting = new WaitingCommand(++_lastRequestId, command, subject);
+        var waiting = new WaitingCommand(++_lastRequestId, command, subject) { IsKept = command.OnlyWaits };
         _waiting.Add(waiting);
         Invariant.That(_waiting.Count <= OperatorCommand.MaxWaiting);
         effects.After(command.Patience, new CommandOverdue(waiting.Id));
-        Forward(waiting, effects);
+        if (command.OnlyWaits) Forward(effects);
+        else Forward(waiting, effects);
         ArmForward(effects);
-    }
-
-    /// <summary>The same from a program, which names things as people do.</summary>
-    private void OnOrder(OrderGiven order, Effects effects)
-    {
-        var kind = OperatorActionKind.Of(order.Action);
-        var node = order.Node == "" ? view.Self : view.Configuration.FindNode(order.Node);
-        var (subject, what) = kind.Subject switch
-        {
-            OperatorSubject.Node => (0, ""),
-            OperatorSubject.Resource => (view.Configuration.FindResource(order.Subject), "resource"),
-            _ => (view.Configuration.FindGroup(order.Subject), "resource or group"),
-        };
-        var why = node is null ? $"there is no node '{order.Node}'"
-            : subject < 0 ? $"there is no {what} '{order.Subject}'"
-            : !kind.TakesKey && (order.Once != "" || order.Life == 0)
-                ? $"'{kind.Word}' takes no key, but the life of the node: its incarnation as a member"
-            : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
-            : order.Patience <= TimeSpan.Zero || order.Patience > OrderGiven.MaxPatience ? "no answer can take so long"
-            : "";
-        var command = new OperatorCommand(order.Action, node ?? view.Self, subject)
-        {
-            Patience = order.Patience,
-            IsToBeCarriedOut = order.IsToBeCarriedOut,
-            Once = order.Once,
-            IsRetry = order.IsRetry,
-            Life = order.Life,
-            Call = order.Call,
-        };
-        if (why == "") OnCommand(command, effects);
-        else Answer(command, OperatorOutcome.Refused, why, effects);
     }
 
     private void OnForwardAgainDue(Effects effects)
@@ -173,6 +148,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         if (_waiting.Find(each => each.Id == overdue.Id) is not { } waiting) return;
         var why = waiting switch
         {
+            { Command.OnlyWaits: true } => "the cluster is still at work, or has no quorum",
             { IsKept: true } => "it is decided, and the cluster has yet to carry it out",
             { IsSent: true } => "it is on its way, and may yet take effect",
             { IsLeave: true } => "that node is no member of this node's view",
@@ -274,10 +250,10 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         Answer(waiting.Command, outcome, why, effects, waiting.WasSoAlready && outcome == OperatorOutcome.Done);
     }
 
-    private static void Answer(
+    private void Answer(
         OperatorCommand command, OperatorOutcome outcome, string why, Effects effects, bool wasSoAlready = false)
     {
-        if (command.Call is { } call) effects.Answer(call, new OrderAnswered(outcome, why, wasSoAlready));
+        if (command.Call is { } call) Calls.OnAnswered(call, new OrderAnswered(outcome, why, wasSoAlready), effects);
         else effects.Raise(new OperatorAnswer(command, outcome, why, wasSoAlready));
     }
 

@@ -36,6 +36,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>See <see cref="OrderGiven"/>.</summary>
     internal bool IsRetry { get; init; }
 
+    /// <summary>It stands for an <see cref="AwaitSettled"/>: its action is never passed on.</summary>
+    internal bool OnlyWaits { get; init; }
+
     /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
     public ulong Life { get; init; }
 

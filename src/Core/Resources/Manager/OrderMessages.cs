@@ -1,10 +1,14 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
 /// <summary>An operator's command that a program on this node gives.</summary>
 /// <param name="Node">The node that it is about; that of the program if it is empty.</param>
-/// <param name="Subject">The resource or group that it is about, for the actions that have one.</param>
+/// <param name="Subject">
+/// The resource or group that it is about, for the actions that have one. Without a key, the id of a unique clone or a
+/// bundle means each of its instances.
+/// </param>
 /// <param name="Patience">The time within which it is answered, at most an hour.</param>
 /// <param name="IsToBeCarriedOut">
 /// Whether the answer waits until the cluster has carried it out, and not only until no crash can undo it.
@@ -20,6 +24,9 @@ namespace Ocf.Resources;
 /// An earlier attempt with this key got no answer. Unless the cluster has the key, or is certain that it never carried
 /// the order out, it does nothing and answers that the outcome is unknown.
 /// </param>
+/// <param name="Lifetime">After which a move or ban ends by itself; zero for never.</param>
+/// <param name="IsForced">Of an order to leave: clients on that node cannot veto it.</param>
+/// <param name="IsForAnyLife">An order to leave without a life means the first that is found. Never repeat it.</param>
 [Wire(7, 11), Since(2)]
 public sealed partial record OrderGiven(
     OperatorAction Action,
@@ -29,8 +36,13 @@ public sealed partial record OrderGiven(
     bool IsToBeCarriedOut,
     [Max(OperatorState.MaxOnce)] string Once = "",
     ulong Life = 0,
-    [Since(3)] bool IsRetry = false) : ClientRequest
+    [Since(3)] bool IsRetry = false,
+    [Since(3)] TimeSpan Lifetime = default,
+    [Since(3)] bool IsForced = false,
+    [Since(3)] bool IsForAnyLife = false) : HostedRequest
 {
+    public const int MaxSubject = WireBounds.Id;
+
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
     /// <summary>With the fields of protocol level 2.</summary>
@@ -44,7 +56,7 @@ public sealed partial record OrderGiven(
     public void Deconstruct(
         out OperatorAction Action, out string Node, out string Subject, out TimeSpan Patience,
         out bool IsToBeCarriedOut, out string Once, out ulong Life) =>
-        (Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, _) = this;
+        (Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, _, _, _, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Administer;
 }
@@ -54,6 +66,25 @@ public sealed partial record OrderGiven(
 /// <param name="WasSoAlready">
 /// It is done, and is known to have changed nothing: NO_OP in SA Forum's CLM. False where that is not certain.
 /// </param>
+/// <param name="IsNotFound">It is refused because it names a node or subject that does not exist.</param>
 [Wire(7, 12), Since(2)]
-public sealed partial record OrderAnswered(OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready = false)
-    : ClientAnswer;
+public sealed partial record OrderAnswered(
+    OperatorOutcome Outcome, [Max(400)] string Why, bool WasSoAlready, [Since(3)] bool IsNotFound) : ClientAnswer
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public OrderAnswered(OperatorOutcome Outcome, string Why, bool WasSoAlready = false)
+        : this(Outcome, Why, WasSoAlready, false)
+    {
+    }
+
+    public void Deconstruct(out OperatorOutcome Outcome, out string Why, out bool WasSoAlready) =>
+        (Outcome, Why, WasSoAlready, _) = this;
+}
+
+/// <summary>Changes nothing, and is answered as a command: done when the coordinator has nothing left to do.</summary>
+/// <param name="Patience">The time within which it is answered, at most an hour.</param>
+[Wire(7, 46), Since(3)]
+public sealed partial record AwaitSettled(TimeSpan Patience) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}

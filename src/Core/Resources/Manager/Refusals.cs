@@ -74,7 +74,7 @@ public static class Refusals
         Invariant.That(group.Index < configuration.Groups.Count);
         foreach (var each in configuration.Tickets)
         {
-            if (each.Role == Role.Promoted || configuration.FindGroupWith(each.Resource) != group.Index) continue;
+            if (each.Role == Role.Promoted || !group.Has(each.Resource)) continue;
             if (!situation.Tickets.Any(held => held.Id == each.Ticket && !held.Standby)) return each.Ticket;
         }
 
@@ -88,7 +88,7 @@ public static class Refusals
         if (configuration.UnprobedBy(group).Contains(node)) return "is ruled out by resource-discovery";
         var fitting = configuration.Locations.Where(each => each.Role != Role.Promoted
             && (each.Node ?? configuration.NameOf(node)) == configuration.NameOf(node)
-            && configuration.FindGroupWith(each.Resources[0]) == group.Index).ToList();
+            && group.Has(each.Resources[0])).ToList();
         if (fitting.Find(each => each.Score <= Score.MinusInfinity) is { } ban) return $"is ruled out by '{ban.Id}'";
         return configuration.Properties.SymmetricCluster || group.Scores[node.Index] > 0 || fitting.Count > 0
             ? null
@@ -117,7 +117,7 @@ public static class Refusals
 
         foreach (var location in configuration.Locations)
             if (location is { Role: not Role.Promoted, Rules: [{ Score: <= Score.MinusInfinity } rule] }
-                && location.Resources.Any(id => configuration.FindGroupWith(id) == group.Index) && context.Holds(rule))
+                && location.Resources.Any(group.Has) && context.Holds(rule))
                 return $"is ruled out by '{location.Id}'";
         return null;
     }

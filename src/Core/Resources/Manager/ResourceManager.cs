@@ -24,7 +24,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Create = node => new ResourceManager(node.Configuration, node.Self),
         Messages =
         [
-            OrphanReport.Wire,
+            PreviewCommand.Wire, PreviewLoss.Wire, PreviewAttribute.Wire, Previewed.Wire, GetCib.Wire, CibPart.Wire,
+            AwaitSettled.Wire, OrphanReport.Wire,
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
@@ -64,7 +65,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         _commands = new OperatorCommands(_view, _decisions);
         _coordinator = new Coordinator(_view, _decisions);
         _picture = new ClusterPicture(_view, _coordinator);
-        _status = new StatusCalls(_view, _picture, this);
+        _status = new StatusCalls(_view, _picture);
         _reports = new ReportIntake(_view, _decisions, _coordinator, _picture);
         _quorumLoss = new QuorumLoss(_view);
         _leaveOrders = new LeaveOrders(_view, _coordinator);
@@ -74,6 +75,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving => _coordinator.Departure.IsLeaving;
+
+    internal bool HasLeft => _coordinator.Departure.HasLeft;
 
     public IEnumerable<string> Warnings
     {
@@ -188,10 +191,10 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall:
+            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall or AwaitSettled:
                 StepOperator(input, effects);
                 break;
-            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus:
+            case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest:
                 StepQuestions(input, effects);
                 break;
             case Reconfigured changed:
@@ -208,6 +211,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
         }
 
+        _commands.Calls.Advance(input.Now, effects);
         _status.AnswerDue(input.Now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);
     }
@@ -254,8 +258,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case HistoryDue due:
                 _coordinator.History?.OnDue(due, effects);
                 break;
-            case GetStatus request:
-                _status.OnRequest(input.Now, request.Call, effects);
+            case HostedRequest request:
+                _status.OnRequest(input.Now, request, effects);
                 break;
             default:
                 Invariant.That(input.Event is ClusterPictureWanted);

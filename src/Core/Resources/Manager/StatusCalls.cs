@@ -1,78 +1,56 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
 /// <summary>
-/// Answers the programs that ask which resources run where (paper 3.3.2). A member that does not coordinate answers
-/// from reports that it asked for after the request came, so a program sees the effect of an order that is done.
+/// Answers the requests that need to know what every member runs (paper 3.3.2): the status and previews. A member that
+/// does not coordinate answers from reports that it asked for after the request came, so a client sees the effect of a
+/// command that is done.
 /// </summary>
-internal sealed class StatusCalls(ManagerView view, ClusterPicture picture, IManager manager)
+internal sealed class StatusCalls(ManagerView view, ClusterPicture picture)
 {
     /// <summary>If more requests wait, the oldest is answered with the reports that have come.</summary>
     private const int MaxWaiting = 1000;
 
-    private readonly Queue<(ClientCall Call, long Round, Instant Due)> _waiting = new();
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(1);
 
-    public void OnRequest(Instant now, ClientCall call, Effects effects)
+    private readonly Queue<(HostedRequest Request, long Round, Instant Due)> _waiting = new();
+
+    public void OnRequest(Instant now, HostedRequest request, Effects effects)
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
-        var patience = view.Configuration.Timing.Token;
-        _waiting.Enqueue((call, picture.Rounds, now + patience));
+        var timeout = request is not GetStatus { Timeout: var wanted } ? PreviewRequest.Timeout
+            : wanted <= TimeSpan.Zero ? view.Configuration.Timing.Token
+            : wanted < MaxTimeout ? wanted : MaxTimeout;
+        _waiting.Enqueue((request, picture.Rounds, now + timeout));
         // A member that had not installed the view has ignored the last question.
         if (picture.IsGathering) picture.OnWanted(effects);
         AnswerDue(now, effects);
-        if (_waiting.Count > 0) effects.After(patience, new StatusOverdue());
+        if (_waiting.Count > 0) effects.After(timeout, new StatusOverdue());
     }
 
     /// <summary>Answers the requests that need not wait any longer, and asks the members for the others.</summary>
     public void AnswerDue(Instant now, Effects effects)
     {
-        while (_waiting.TryPeek(out var oldest))
+        for (var left = _waiting.Count; left > 0; left--)
         {
-            Invariant.That(oldest.Round <= picture.Rounds);
-            var isKnown = picture.IsWhole && (view.IsHead || picture.Rounds > oldest.Round);
-            if (!isKnown && view.Current is not null && now < oldest.Due && _waiting.Count <= MaxWaiting)
-            {
-                if (!view.IsHead && !picture.IsGathering) picture.OnWanted(effects);
-                return;
-            }
-
-            Answer(_waiting.Dequeue().Call, effects);
+            var next = _waiting.Dequeue();
+            Invariant.That(next.Round <= picture.Rounds);
+            var isKnown = picture.IsWhole && (view.IsHead || picture.Rounds > next.Round);
+            if (!isKnown && view.Current is not null && now < next.Due && left <= MaxWaiting) _waiting.Enqueue(next);
+            else Answer(next.Request, now, effects);
         }
+
+        if (_waiting.Count > 0 && !view.IsHead && !picture.IsGathering) picture.OnWanted(effects);
     }
 
-    private void Answer(ClientCall call, Effects effects)
+    private void Answer(HostedRequest request, Instant now, Effects effects)
     {
-        var reported = picture.Reports.Reported;
-        Invariant.That(view.Members.Contains(reported));
-        var nodes = new List<NodeSummary>();
-        foreach (var node in view.Configuration.AllNodes)
-            nodes.Add(new NodeSummary(
-                view.Configuration.NameOf(node), view.Members.Contains(node), reported.Contains(node),
-                manager.Standby.Contains(node), manager.Maintenance.Contains(node)));
-        var parts = view.Configuration.Groups.SelectMany(Summarize).Chunk(StatusTold.MaxResources).ToList();
-        if (parts.Count == 0) parts.Add([]);
-        for (var i = 0; i < parts.Count; i++)
-            effects.Answer(call, new StatusTold(i == 0 ? nodes : [], parts[i]), isLast: i == parts.Count - 1);
-    }
-
-    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group)
-    {
-        Invariant.That(group.Members.Count > 0);
-        var obstacle = picture.IsWhole ? picture.WhyNotAsWanted(group) : "";
-        foreach (var resource in group.Members)
-        {
-            var instances = new List<InstanceSummary>();
-            foreach (var node in picture.Reports.Reported)
-            {
-                var status = manager.StatusOf(node, resource.Index);
-                if (status is { State: ResourceState.Stopped, FailCount: 0 }) continue;
-                instances.Add(new(view.Configuration.NameOf(node), status.State, status.FailCount, status.Reason));
-            }
-
-            yield return new ResourceSummary(
-                resource.Id, group.Id, manager.IsDisabled(group.Index), manager.IsManaged(group.Index), obstacle,
-                instances);
-        }
+        Invariant.That(view.Members.Contains(picture.Reports.Reported));
+        var parts = request is GetStatus status
+            ? new StatusBuilder(request.Host, view.Configuration, picture.Reports.Reported).Read(status, now).Split()
+            : ((PreviewRequest)request).Answer(view.Configuration);
+        for (var i = 0; i < parts.Count; i++) effects.Answer(request.Call, parts[i], isLast: i == parts.Count - 1);
     }
 }

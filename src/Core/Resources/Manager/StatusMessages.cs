@@ -1,41 +1,134 @@
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
 /// <summary>
-/// Which resources run where? The node asks the other members, and answers within a token: in parts, which together
-/// show one moment.
+/// Which resources run where? The node asks the other members, and answers in parts, which together show one moment:
+/// each list of the status is the concatenation of that list in all parts.
 /// </summary>
+/// <param name="IsDetailed">Asks for the <see cref="StatusDetails"/> too.</param>
+/// <param name="Timeout">How long the node waits for other members: at most a minute, and a token if zero.</param>
+/// <param name="Explain">A resource or group whose placement the details are to explain; empty for none.</param>
 [Wire(7, 20), Since(2)]
-public sealed partial record GetStatus : ClientRequest;
+public sealed partial record GetStatus(
+    [Since(3)] bool IsDetailed,
+    [Since(3)] TimeSpan Timeout,
+    [Since(3), Max(WireBounds.Id)] string Explain = "") : HostedRequest
+{
+    /// <summary>The timeout for a person, who prefers a partial status to a long wait.</summary>
+    public static readonly TimeSpan InteractiveTimeout = TimeSpan.FromSeconds(1);
 
-/// <summary>A part of the status of the cluster.</summary>
+    /// <summary>With the fields of protocol level 2.</summary>
+    public GetStatus() : this(false, TimeSpan.Zero)
+    {
+    }
+}
+
+/// <summary>The status of the cluster, or a part of it.</summary>
 /// <param name="Nodes">All configured nodes in the first part, and none in the others.</param>
 /// <param name="Resources">The next resources, in the order of the configuration.</param>
+/// <param name="Details">In the parts behind the resources, if the request asked for them.</param>
 [Wire(7, 21), Since(2)]
 public sealed partial record StatusTold(
     [Max(NodeSet.Capacity)] IReadOnlyList<NodeSummary> Nodes,
-    [Max(StatusTold.MaxResources)] IReadOnlyList<ResourceSummary> Resources) : ClientAnswer
+    [Max(StatusTold.MaxResources)] IReadOnlyList<ResourceSummary> Resources,
+    [Since(3)] StatusDetails? Details) : ClientAnswer
 {
     /// <summary>So many fit a frame even if each has failed on each of 64 nodes.</summary>
     public const int MaxResources = 20;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public StatusTold(IReadOnlyList<NodeSummary> Nodes, IReadOnlyList<ResourceSummary> Resources)
+        : this(Nodes, Resources, null)
+    {
+    }
+
+    internal override bool IsObservation => true;
+
+    public void Deconstruct(out IReadOnlyList<NodeSummary> Nodes, out IReadOnlyList<ResourceSummary> Resources) =>
+        (Nodes, Resources, _) = this;
+
+    /// <summary>The whole status, from all answers to one request.</summary>
+    public static StatusTold Join(IReadOnlyList<StatusTold> parts) => new(
+        [.. parts.SelectMany(part => part.Nodes)],
+        [.. parts.SelectMany(part => part.Resources)],
+        StatusDetails.Join([.. parts.Select(part => part.Details).OfType<StatusDetails>()]));
+
+    /// <summary>
+    /// What is not as a finished command wanted it: the obstacle of its subject, or of a resource that is still on the
+    /// node in standby. Null if there is none.
+    /// </summary>
+    public string? ShortfallOf(OrderGiven command)
+    {
+        var node = Nodes.FirstOrDefault(each => each.Name == (command.Node == "" ? Details?.Node : command.Node));
+        var meant = Resources.Where(
+            each => command.Subject != "" ? each.IsPartOf(command.Subject) : node.IsStandby && each.MayBeOn(node.Name));
+        if (meant.FirstOrDefault(each => each.Obstacle != "") is { } hindered) return hindered.Obstacle;
+        return command.Action == OperatorAction.Lock && node.IsMember && Details is not { HasLeft: true }
+            ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
+            : null;
+    }
+
+    internal IReadOnlyList<StatusTold> Split() =>
+    [
+        .. Resources.Chunk(MaxResources).DefaultIfEmpty([])
+            .Select((some, index) => new StatusTold(index == 0 ? Nodes : [], some)),
+        .. (Details?.Split() ?? []).Select(part => new StatusTold([], [], part)),
+    ];
 }
 
 /// <summary>A configured node, as the resource manager sees it.</summary>
 /// <param name="HasReported">The node is a member and has said what it runs. Else its resources are not known.</param>
 /// <param name="IsStandby">An operator keeps the node free of resources.</param>
 /// <param name="IsInMaintenance">The cluster neither starts nor stops anything on the node.</param>
+/// <param name="Number">By which views name the node.</param>
+/// <param name="IsUnclean">The node is lost and not confirmed off, so it may still run resources.</param>
+/// <param name="IsPending">This is the node that answers, and it has no view yet.</param>
 [Wire]
 public readonly partial record struct NodeSummary(
-    [Max(MemberTold.MaxName)] string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance);
+    [Max(MemberTold.MaxName)] string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance,
+    [Since(3), Max(NodeSet.Capacity - 1)] int Number, [Since(3)] bool IsRemote, [Since(3)] bool IsUnclean,
+    [Since(3)] bool IsPending)
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public NodeSummary(string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance)
+        : this(Name, IsMember, HasReported, IsStandby, IsInMaintenance, 0, false, false, false)
+    {
+    }
 
-/// <summary>A resource, and its instances on the members that have reported.</summary>
+    public NodeCondition Condition => this switch
+    {
+        { IsMember: true, IsInMaintenance: true } => NodeCondition.Maintenance,
+        { IsMember: true } => IsStandby ? NodeCondition.Standby : NodeCondition.Online,
+        { IsPending: true } => NodeCondition.Pending,
+        _ => IsUnclean ? NodeCondition.Unclean : NodeCondition.Offline,
+    };
+
+    public void Deconstruct(
+        out string Name, out bool IsMember, out bool HasReported, out bool IsStandby, out bool IsInMaintenance) =>
+        (Name, IsMember, HasReported, IsStandby, IsInMaintenance, _, _, _, _) = this;
+}
+
+/// <summary>The flags of a <see cref="NodeSummary"/> in one of Pacemaker's words.</summary>
+public enum NodeCondition
+{
+    Online,
+    Standby,
+    Maintenance,
+    Pending,
+    Offline,
+    Unclean,
+}
+
+/// <summary>A resource, and its instances on the node that answers and on the members that have reported.</summary>
 /// <param name="Group">The id of its resource group or clone; its own id if it stands alone.</param>
 /// <param name="IsDisabled">The configuration or an operator keeps the resource stopped.</param>
 /// <param name="IsManaged">The cluster starts and stops the resource.</param>
 /// <param name="Obstacle">What keeps its group from being as operators want it, in a clause; else empty.</param>
 /// <param name="Instances">Members on which the resource is stopped and has not failed are left out.</param>
+/// <param name="MigrationThreshold">Failures on one node after which the resource leaves it; zero for never.</param>
 [Wire]
 public sealed partial record ResourceSummary(
     [Max(WireBounds.Id)] string Id,
@@ -43,20 +136,63 @@ public sealed partial record ResourceSummary(
     bool IsDisabled,
     bool IsManaged,
     [Max(1000)] string Obstacle,
-    [Max(NodeSet.Capacity)] IReadOnlyList<InstanceSummary> Instances)
+    [Max(NodeSet.Capacity)] IReadOnlyList<InstanceSummary> Instances,
+    [Since(3), Max(WireBounds.Text)] string Agent,
+    [Since(3)] int MigrationThreshold,
+    [Since(3)] CloneSummary? InClone)
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public ResourceSummary(
+        string Id, string Group, bool IsDisabled, bool IsManaged, string Obstacle,
+        IReadOnlyList<InstanceSummary> Instances)
+        : this(Id, Group, IsDisabled, IsManaged, Obstacle, Instances, "", 0, null)
+    {
+    }
+
     /// <summary>The names of the nodes on which the resource runs, in any role.</summary>
     public IEnumerable<string> RunsOn => Instances.Where(each => each.State.IsRunning()).Select(each => each.Node);
+
+    /// <summary>Whether the id is its own, or that of its group, unique clone or bundle.</summary>
+    public bool IsPartOf(string id) =>
+        id == Id || id == Group || (InClone is { IsUnique: true, Id: var all } && (all == id || all == $"{id}-clone"));
+
+    /// <summary>Whether that node reports any state but stopped.</summary>
+    public bool MayBeOn(string node) => Instances.Any(each => each.Node == node && each.State != ResourceState.Stopped);
+
+    public void Deconstruct(
+        out string Id, out string Group, out bool IsDisabled, out bool IsManaged, out string Obstacle,
+        out IReadOnlyList<InstanceSummary> Instances) =>
+        (Id, Group, IsDisabled, IsManaged, Obstacle, Instances, _, _, _) = this;
 }
+
+/// <summary>The clone or bundle that a resource belongs to.</summary>
+/// <param name="Id">As Pacemaker would call it.</param>
+/// <param name="IsUnique">Each instance is a group of its own.</param>
+[Wire]
+public sealed partial record CloneSummary([Max(2 * WireBounds.Id)] string Id, bool IsUnique, bool IsPromotable);
 
 /// <summary>A resource on one node.</summary>
 /// <param name="Reason">Why the resource failed there last; empty if it has not.</param>
+/// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
+/// <param name="Failed">The action of the agent that failed last.</param>
 [Wire]
 public readonly partial record struct InstanceSummary(
     [Max(MemberTold.MaxName)] string Node,
     ResourceState State,
     [Max(int.MaxValue)] int FailCount,
-    [Max(ResourceStatus.MaxReason * 4)] string Reason);
+    [Max(ResourceStatus.MaxReason * 4)] string Reason,
+    [Since(3)] bool IsDegraded,
+    [Since(3)] FailedAction? Failed)
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public InstanceSummary(string Node, ResourceState State, int FailCount, string Reason)
+        : this(Node, State, FailCount, Reason, false, null)
+    {
+    }
 
-/// <summary>A program may have waited long enough for the reports of the members.</summary>
+    public void Deconstruct(out string Node, out ResourceState State, out int FailCount, out string Reason) =>
+        (Node, State, FailCount, Reason, _, _) = this;
+}
+
+/// <summary>A client may have waited long enough for the reports of the members.</summary>
 public sealed record StatusOverdue : Alarm;

@@ -5,4 +5,7 @@ internal static class WireBounds
 {
     /// <summary>The most bytes of the id of a resource, group or device.</summary>
     public const int Id = 63;
+
+    /// <summary>The most bytes of a text for people.</summary>
+    public const int Text = 1000;
 }

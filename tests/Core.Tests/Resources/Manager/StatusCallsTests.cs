@@ -1,4 +1,7 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Plugins;
 using Ocf.Resources;
 
 namespace Ocf.Tests.Resources;
@@ -59,6 +62,49 @@ public sealed class StatusCallsTests
         Assert.Equal(
             cluster.World.Configuration.Resources.Select(resource => resource.Id),
             cluster[1].Answers.SelectMany(part => ((StatusTold)part.Answer).Resources).Select(each => each.Id));
+    }
+
+    [Fact]
+    public void The_status_of_5000_resources_fits_the_frames_and_the_queue_of_a_client()
+    {
+        var node = new MiniCluster(TestResources.Cluster(
+            3, ClusterProperties.Default, each => each, group => group with { Scores = [0, -1, -1] },
+            [.. Enumerable.Repeat(1, 5000)])).Nodes[0];
+        node.Boot();
+        node.Raise(new GetStatus { IsDetailed = true });
+        Assert.InRange(node.Answers.Count, 1, ProgramCalls.MaxWaiting);
+        var status = StatusTold.Join([.. node.Answers.Select(each => OverTheSocket(each.Answer))]);
+        Assert.Equal((5000, 10_000), (status.Resources.Count, status.Details?.Bans.Count));
+    }
+
+    [Fact]
+    public void A_node_answers_before_its_first_write_is_durable()
+    {
+        var node = new MiniCluster(TestResources.Cluster(2, 1)).Nodes[0];
+        node.Boot();
+        node.Raise(new GetStatus());
+        Assert.Equal(0, node.Durable);
+        var status = OverTheSocket(Assert.Single(node.Answers).Answer);
+        Assert.Equal([NodeCondition.Pending, NodeCondition.Offline], status.Nodes.Select(each => each.Condition));
+    }
+
+    [Fact]
+    public void A_short_timeout_does_not_wait_behind_a_long_one()
+    {
+        _cluster[2].PowerOff();
+        _cluster[1].Raise(new PreviewLoss(Name(_cluster[0].Id)));
+        _cluster[1].Raise(new GetStatus { Timeout = RoundTrips });
+        _cluster.World.Run(2 * RoundTrips);
+        Assert.IsType<StatusTold>(Assert.Single(_cluster[1].Answers).Answer);
+    }
+
+    private static StatusTold OverTheSocket(ClientAnswer answer)
+    {
+        var frame = ClientFrames.Encode(new ClientTold(1, ClientStatus.Answered, "", default, false, answer));
+        Assert.NotNull(ClientFrames.LengthOf(frame, ClientFrames.MaxTold));
+        var bytes = frame.AsSpan(ClientFrames.HeaderLength);
+        Assert.True(ClientFrames.TryDecode<ClientTold>(bytes, Composition.Codec, out var told));
+        return Assert.IsType<StatusTold>(told.Answer);
     }
 
     private string Name(NodeId node) => _cluster.World.Configuration.NameOf(node);

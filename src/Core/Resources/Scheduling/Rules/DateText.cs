@@ -77,7 +77,7 @@ internal static class DateText
     }
 
     /// <summary>As <c>2026-12-24</c> or <c>2026-12-24T18:00:00</c>, perhaps with a Z.</summary>
-    private static long? ReadDate(string word)
+    public static long? ReadDate(string word)
     {
         var halves = word.TrimEnd('Z').Split('T');
         int?[] day = [.. halves[0].Split('-').Select(ReadNumber)];

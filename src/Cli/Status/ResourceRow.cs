@@ -1,0 +1,52 @@
+using Ocf.Client;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// A row of the resource list in every format: an active instance, or a resource that is active nowhere. As in
+/// <c>crm_mon</c>, a failed instance counts as started, because it may still be active.
+/// </summary>
+internal sealed class ResourceRow(ClusterStatus status, ResourceSummary resource, InstanceSummary? active)
+{
+    public ResourceSummary Resource => resource;
+
+    /// <summary>Empty if the resource stands alone.</summary>
+    public string Group => resource.Group == resource.Id ? "" : resource.Group;
+
+    /// <summary>Empty if the resource is active on no node that has reported.</summary>
+    public string Node => active?.Node ?? "";
+
+    public ResourceState State => IsFailed ? ResourceState.Started
+        : active?.State ?? (IsKnownStopped ? ResourceState.Stopped : ResourceState.Unknown);
+
+    public bool IsFailed => active?.State is ResourceState.Failed or ResourceState.StopFailed;
+
+    public bool IsBlocked => active?.State == ResourceState.StopFailed;
+
+    public bool IsManaged => resource.IsManaged && !status.Nodes.Any(node => node.IsInMaintenance && node.Name == Node);
+
+    private bool IsKnownStopped =>
+        status.IsComplete && resource.Instances.All(each => each.State == ResourceState.Stopped);
+
+    public static IReadOnlyList<ResourceRow> AllOf(ClusterStatus status) =>
+    [
+        .. status.Resources.SelectMany(resource => InstancesOf(status, resource)
+            .Where(each => each.State is not (ResourceState.Stopped or ResourceState.Unknown))
+            .Select(active => new ResourceRow(status, resource, active))
+            .DefaultIfEmpty(new ResourceRow(status, resource, null))),
+    ];
+
+    public static List<(ResourceSummary Resource, InstanceSummary Instance)> FailuresOf(ClusterStatus status) =>
+    [
+        .. from resource in status.Resources
+           from instance in InstancesOf(status, resource)
+           where instance.FailCount > 0
+           select (resource, instance.Reason == "" ? instance with { Reason = "failed" } : instance),
+    ];
+
+    /// <summary>The node that answers comes first, and stands alone until all members have reported.</summary>
+    private static IEnumerable<InstanceSummary> InstancesOf(ClusterStatus status, ResourceSummary resource) =>
+        resource.Instances.Where(each => each.Node == status.Details.Node || status.IsComplete)
+            .OrderBy(each => each.Node != status.Details.Node);
+}

@@ -1,0 +1,55 @@
+using System.Text;
+using Ocf.Groups;
+using Ocf.Resources;
+
+namespace Ocf.Client;
+
+/// <summary>Dry runs: the steps that the cluster would take, by what its members run now. For administrators.</summary>
+/// <exception cref="RequestRefusedException">A name is wrong, or the node runs an earlier release.</exception>
+/// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
+/// <exception cref="NodeUnavailableException">No node answers on this machine.</exception>
+public sealed class ClusterPreview
+{
+    private readonly Cluster _cluster;
+
+    internal ClusterPreview(Cluster cluster) => _cluster = cluster;
+
+    /// <summary>After an operator's command.</summary>
+    public Task<IReadOnlyList<PreviewStep>> CommandAsync(
+        ClusterCommand command, CancellationToken cancellation = default)
+    {
+        var order = command.ToRequest();
+        return AskAsync(new PreviewCommand(order.Action, order.Node, order.Subject), cancellation);
+    }
+
+    /// <summary>If another node were fenced, and the rest kept quorum.</summary>
+    public Task<IReadOnlyList<PreviewStep>> LossAsync(string node, CancellationToken cancellation = default) =>
+        AskAsync(new PreviewLoss(node), cancellation);
+
+    /// <summary>If a node attribute or a ticket had that value; null removes or revokes it.</summary>
+    public Task<IReadOnlyList<PreviewStep>> AttributeAsync(
+        AttributeName name, string? value, CancellationToken cancellation = default) =>
+        AskAsync(new PreviewAttribute(name.Key, value), cancellation);
+
+    /// <summary>The configuration and state of the cluster as a CIB, which <c>ocf simulate</c> reads.</summary>
+    public async Task<string> GetCibAsync(CancellationToken cancellation = default)
+    {
+        var (parts, _) = await _cluster.CallAsync<CibPart>(new GetCib(), cancellation).ConfigureAwait(false);
+        var xml = new List<byte>();
+        foreach (var part in parts) xml.AddRange(part.Xml.Bytes.Span);
+        return xml.Count > 0
+            ? Encoding.UTF8.GetString(xml.ToArray())
+            : throw new OutcomeUnknownException(Previewed.NotKnown);
+    }
+
+    private async Task<IReadOnlyList<PreviewStep>> AskAsync(PreviewRequest request, CancellationToken cancellation)
+    {
+        var (parts, _) = await _cluster.CallAsync<Previewed>(request, cancellation).ConfigureAwait(false);
+        return parts[0].Outcome switch
+        {
+            OperatorOutcome.Done => [.. parts.SelectMany(part => part.Steps)],
+            OperatorOutcome.Refused => throw new RequestRefusedException(parts[0].Why) { IsNotFound = true },
+            _ => throw new OutcomeUnknownException(parts[0].Why),
+        };
+    }
+}

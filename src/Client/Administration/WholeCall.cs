@@ -1,0 +1,34 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Client;
+
+/// <summary>One request on a connection of its own, with all its answers.</summary>
+internal static class WholeCall
+{
+    /// <summary>For a request that changes nothing.</summary>
+    public static async Task<(IReadOnlyList<T> Parts, Standing Standing)> CallAsync<T>(
+        this Cluster cluster, ClientRequest request, CancellationToken cancellation)
+        where T : ClientAnswer =>
+        await cluster.TryCallAsync<T>(request, cancellation).ConfigureAwait(false)
+        ?? throw new NodeUnavailableException("the node ended before it answered");
+
+    /// <summary>Null if the connection ends before the last answer.</summary>
+    public static async Task<(IReadOnlyList<T> Parts, Standing Standing)?> TryCallAsync<T>(
+        this Cluster cluster, ClientRequest request, CancellationToken cancellation)
+        where T : ClientAnswer
+    {
+        using var connection = await cluster.ConnectAsync(cancellation).ConfigureAwait(false);
+        await connection.AskAsync(request, cancellation).ConfigureAwait(false);
+        for (var parts = new List<T>(); await connection.ReadAnyAsync(cancellation).ConfigureAwait(false) is { } told;)
+        {
+            // A node that cannot decode a request does not know the number of its call either.
+            if (told is { Call: 0, Status: ClientStatus.Invalid }) throw RequestRefusedException.ByEarlierRelease();
+            if (Connection.Accept(told)?.Answer is not T part) break;
+            parts.Add(part);
+            if (told.IsLast) return (parts, told.Standing);
+        }
+
+        return null;
+    }
+}

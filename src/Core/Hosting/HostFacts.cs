@@ -1,0 +1,27 @@
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>What the host knows of its node, and no single component does.</summary>
+/// <param name="Stack">Only to be read, and only for an answer to a client.</param>
+/// <param name="Date">The wall clock in seconds since 1970.</param>
+public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
+
+/// <summary>The part of the status that comes from the machine.</summary>
+/// <param name="Version">That of the program which runs the node.</param>
+/// <param name="Missing">Agents of the configuration that the node cannot run, each with the reason.</param>
+/// <param name="Refused">Packets that the node has refused lately, each kind with the reason.</param>
+public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing, IReadOnlyList<string> Refused)
+{
+    internal static MachineFacts Simulated { get; } = new("simulated", [], []);
+}
+
+/// <summary>A request to which the host adds its <see cref="HostFacts"/> on arrival.</summary>
+public abstract record HostedRequest : ClientRequest
+{
+    internal HostFacts Host
+    {
+        get => field ?? throw new InvariantViolation($"{GetType().Name} has not come through a host");
+        init;
+    }
+}

@@ -1,0 +1,121 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Validates the commands of clients, and resolves their names. A command about all instances of a unique clone or a
+/// bundle becomes a batch with one command for each, and has one answer.
+/// </summary>
+/// <param name="submit">Passes one command on; <see cref="OnAnswered"/> follows once for each.</param>
+internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effects> submit)
+{
+    /// <summary>A batch leaves room for the commands of other clients.</summary>
+    private const int MaxAtOnce = OperatorCommand.MaxWaiting / 2;
+
+    private const string BadTimeout = "no answer can take so long";
+
+    // Each has a command that waits, so there are no more of them than OperatorCommand.MaxWaiting.
+    private readonly List<Batch> _batches = [];
+
+    public void OnOrder(Instant now, OrderGiven order, Effects effects)
+    {
+        var (kind, cluster) = (OperatorActionKind.Of(order.Action), view.Configuration);
+        var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
+        var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
+        // One key cannot stand for many commands, and no node can take all instances.
+        var isBatch = subject < 0 && order.Once == "" && order.Action != OperatorAction.Move;
+        var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
+        var notFound = node is null ? $"there is no node '{order.Node}'"
+            : subject < 0 && instances.Count == 0 ? CommandSubjects.WhyNotFound(kind, order.Subject, cluster)
+            : null;
+        if ((notFound ?? ObjectionTo(order, kind)) is { } why)
+        {
+            effects.Answer(order.Call, new OrderAnswered(OperatorOutcome.Refused, why, false, notFound is not null));
+            return;
+        }
+
+        var seconds = (order.Lifetime.Ticks + TimeSpan.TicksPerSecond - 1) / TimeSpan.TicksPerSecond;
+        var command = new OperatorCommand(order.Action, node ?? view.Self, subject)
+        {
+            Subject = order.Subject,
+            Patience = order.Patience,
+            IsToBeCarriedOut = order.IsToBeCarriedOut,
+            Once = order.Once,
+            IsRetry = order.IsRetry,
+            Life = order.Life,
+            IsForced = order.IsForced,
+            Until = seconds == 0 ? 0 : order.Host.Date + seconds,
+            Call = order.Call,
+        };
+        if (isBatch) _batches.Add(new Batch(order.Call, command, instances, now + order.Patience));
+        else submit(command, effects);
+    }
+
+    public void OnAwaitSettled(AwaitSettled request, Effects effects)
+    {
+        var wait = new OperatorCommand(default, view.Self, 0)
+        {
+            OnlyWaits = true, Patience = request.Patience, Call = request.Call,
+        };
+        if (IsTimeout(request.Patience)) submit(wait, effects);
+        else effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, BadTimeout));
+    }
+
+    public void OnAnswered(ClientCall call, OrderAnswered answer, Effects effects)
+    {
+        if (_batches.Find(each => each.Call == call) is not { } batch) effects.Answer(call, answer);
+        else batch.Answers.Add(answer);
+    }
+
+    /// <summary>After each step: submits the next commands of each batch, and answers those that have ended.</summary>
+    public void Advance(Instant now, Effects effects)
+    {
+        for (var i = _batches.Count - 1; i >= 0; i--)
+        {
+            var batch = _batches[i];
+            while (now < batch.Due && batch.Submitted - batch.Answers.Count < MaxAtOnce
+                && batch.Rest.TryDequeue(out var subject))
+            {
+                batch.Submitted++;
+                submit(batch.Command with { Subject = subject, Patience = batch.Due - now }, effects);
+            }
+
+            if (batch.Answers.Count < batch.Submitted) continue;
+            if (batch.Rest.Count > 0)
+                batch.Answers.Add(new(OperatorOutcome.Refused, $"the time was over before '{batch.Rest.Peek()}'"));
+            _batches.RemoveAt(i);
+            effects.Answer(batch.Call, Combine(batch.Answers));
+        }
+    }
+
+    private static OrderAnswered Combine(List<OrderAnswered> answers)
+    {
+        if (answers.Find(each => each.Outcome != OperatorOutcome.Done) is not { } failed)
+            return new OrderAnswered(OperatorOutcome.Done, "", answers.TrueForAll(each => each.WasSoAlready));
+        // "Refused" would say that nothing has changed.
+        return answers.TrueForAll(each => each.Outcome == failed.Outcome)
+            ? failed
+            : failed with { Outcome = OperatorOutcome.Unknown };
+    }
+
+    private static string? ObjectionTo(OrderGiven order, OperatorActionKind kind) =>
+        !kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false })
+            ? $"'{kind.Word}' takes no key, but the life of the node: its incarnation as a member"
+        : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
+        : !IsTimeout(order.Patience) ? BadTimeout
+        : order.IsForced && order.Action != OperatorAction.Leave ? "only 'leave' can be forced"
+        : order.Lifetime != TimeSpan.Zero && !(kind.HasLifetime && IsLifetime(order.Lifetime))
+            ? "only a move or a ban has a lifetime, and that is from a second to 1000 days"
+        : null;
+
+    private static bool IsTimeout(TimeSpan time) => time > TimeSpan.Zero && time <= OrderGiven.MaxPatience;
+
+    private static bool IsLifetime(TimeSpan time) => time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromDays(1000);
+
+    private sealed record Batch(ClientCall Call, OperatorCommand Command, Queue<string> Rest, Instant Due)
+    {
+        public int Submitted { get; set; }
+
+        public List<OrderAnswered> Answers { get; } = [];
+    }
+}

@@ -1,0 +1,160 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>Reads the status from the components of a node, at one moment. Every form of it begins here.</summary>
+public sealed class StatusBuilder
+{
+    private readonly HostFacts _host;
+    private readonly ClusterConfiguration _cluster;
+    private readonly IManager _manager;
+    private readonly IInstantiation _executor;
+    private readonly View? _view;
+    private readonly NodeSet _members;
+    private readonly NodeSet _reported;
+
+    /// <param name="cluster">The configuration that the manager has applied.</param>
+    /// <param name="reported">The nodes of which the manager has a current report.</param>
+    internal StatusBuilder(HostFacts host, ClusterConfiguration cluster, NodeSet reported)
+    {
+        (_host, _cluster) = (host, cluster);
+        (_manager, _executor) = (Stack.Of<IManager>(), Stack.Of<IInstantiation>());
+        _view = Stack.Context.IsRemote ? Stack.Of<RemoteAttachment>().View : Stack.Of<IMembership>().View;
+        _members = _view is null ? NodeSet.Empty : _view.Nodes | _view.Remotes;
+        _reported = reported & _members;
+    }
+
+    private Stack Stack => _host.Stack;
+
+    private NodeId Self => Stack.Context.Self;
+
+    /// <summary>For an observer between two steps. No member is asked, so only a coordinator knows them all.</summary>
+    public static StatusTold Read(HostFacts host, Instant now)
+    {
+        var cluster = host.Stack.Context.Configuration;
+        var knowsAll = host.Stack.Of<IManager>() is { IsCoordinator: true, KnowsAll: true };
+        var builder = new StatusBuilder(host, cluster, knowsAll ? cluster.AllNodes : NodeSet.Empty);
+        return builder.Read(new GetStatus { IsDetailed = true }, now);
+    }
+
+    internal StatusTold Read(GetStatus request, Instant now) => new(
+        _cluster.AllNodes.Select(Summarize),
+        [.. _cluster.Groups.SelectMany(Summarize)],
+        request.IsDetailed ? Details(request.Explain, now) : null);
+
+    private NodeSummary Summarize(NodeId node) => new(
+        _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
+        _manager.Maintenance.Contains(node), node.Index, _cluster.RemoteNodes.Contains(node),
+        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff).Contains(node),
+        IsPending: _view is null && node == Self);
+
+    private IEnumerable<ResourceSummary> Summarize(ResourceGroup group)
+    {
+        var isComplete = _view is not null && _reported == _members && _manager.KnowsAll;
+        var obstacle = isComplete ? _manager.WhyNotAsWanted(group.Index) : "";
+        var clone = group.CloneOptions is { } options ? new($"{group.Id}-clone", false, options.IsPromotable)
+            : group.Instance is { Owner: var owner }
+                ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
+            : null;
+        foreach (var resource in group.Members)
+        {
+            var instances = new List<InstanceSummary>();
+            foreach (var node in _reported + Self)
+                if (InstanceOn(node, resource.Index) is var instance
+                    and not { State: ResourceState.Stopped, FailCount: 0 })
+                    instances.Add(instance);
+            yield return new ResourceSummary(
+                resource.Id, group.Id, _manager.IsDisabled(group.Index), _manager.IsManaged(group.Index), obstacle,
+                instances, resource.Agent, resource.MigrationThreshold, clone);
+        }
+    }
+
+    /// <summary>A node knows its own instances without a view, and while its disk holds its report back.</summary>
+    private InstanceSummary InstanceOn(NodeId node, int resource)
+    {
+        var name = _cluster.NameOf(node);
+        if (node == Self)
+            return new(
+                name, _executor.StateOf(resource), _executor.FailCountOf(resource), _executor.ReasonOf(resource),
+                _executor.IsDegraded(resource), _executor.FailedActionOf(resource));
+        var status = _manager.StatusOf(node, resource);
+        return new(name, status.State, status.FailCount, status.Reason ?? "", status.IsDegraded, status.Failed);
+    }
+
+    private StatusDetails Details(string explained, Instant now)
+    {
+        var (name, fencer) = (_cluster.NameOf(Self), Stack.Of<IFencing>());
+        var pending = fencer.Pending.Select(
+            node => new FenceLine(_cluster.NameOf(node), name, "", "", 0, FenceLine.Pending, fencer.Reason));
+        var places = _cluster.FindGroupWith(explained) is >= 0 and var group ? _manager.WeighPlaces(group) : [];
+        var differences = Stack.Of<IConfigurationComparison>().Differences;
+        return new StatusDetails(
+            _cluster.Name, name, _host.Machine.Version, _cluster.Agreed.Number, _view,
+            IsQuorate: Stack.Context.IsRemote ? _view is not null : Stack.Of<IQuorum>().IsQuorate,
+            _manager.IsCoordinator, _manager.IsStable, _manager is ResourceManager { HasLeft: true },
+            [.. pending, .. FenceHistory.Of(Stack).Reverse()],
+            [.. Stack.Of<IFenceDevices>().Health.Select(health => Summarize(health, now))],
+            [.. Bans()],
+            [.. Moves()],
+            [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
+            [.. Stack.Status.Select(Summarize)],
+            _host.Machine.Missing,
+            [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused]);
+    }
+
+    private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(
+        health.Device.Id, health.Device.Agent,
+        health.AnsweredAt is { } at ? (now - at).Ticks / TimeSpan.TicksPerSecond : null, health.Problem,
+        health.Device.Targets.Select(_cluster.NameOf));
+
+    private StatusSection Summarize(StatusSection section)
+    {
+        List<StatusValue> values = [.. section.Values.Take(StatusSection.MaxValues).Select(Aged)];
+        List<string> warnings = [.. section.Warnings.Take(StatusSection.MaxWarnings - 1)];
+        if (section.Values.Count + section.Warnings.Count - values.Count - warnings.Count is > 0 and var more)
+            warnings.Add($"has {more} more values and warnings of {section.Component} than a status can show");
+        return new StatusSection(section.Component, values, warnings);
+    }
+
+    /// <summary>The clock of another machine may be ahead, and an age is never negative.</summary>
+    private StatusValue Aged(StatusValue value) =>
+        value.Since is { } text && Scheduling.DateText.ReadDate(text) is { } since
+            ? new StatusValue(value.Name, Math.Max(0, _host.Date - since))
+            : value;
+
+    private IEnumerable<LocationSummary> Bans()
+    {
+        foreach (var group in _cluster.Groups)
+        {
+            var banned = _manager.Decisions.WordOn(group.Id).Banned;
+            foreach (var node in _cluster.AllNodes)
+            {
+                var (id, name) = (group.Id, _cluster.NameOf(node));
+                if (banned.Contains(node))
+                    yield return new($"cli-ban-{id}-on-{name}", id, name, Score.MinusInfinity, EndOf(id, node));
+                if (group.Scores[node.Index] < 0)
+                    yield return new($"location-{id}-{name}", id, name, group.Scores[node.Index]);
+            }
+        }
+
+        foreach (var each in _cluster.Locations)
+            if (each is { Node: { } name, Score: < 0 })
+                yield return new(
+                    $"location-{each.Id.Replace(' ', '-')}", each.Resources[0], name, each.Score,
+                    IsPromotedOnly: each.Role == Scheduling.Role.Promoted);
+    }
+
+    private IEnumerable<LocationSummary> Moves()
+    {
+        foreach (var group in _cluster.Groups)
+            if (_manager.Decisions.PreferredNode(group) is { } node)
+                yield return new(
+                    $"cli-prefer-{group.Id}", group.Id, _cluster.NameOf(node), Score.Infinity, EndOf(group.Id, null));
+    }
+
+    private long EndOf(string group, NodeId? banned) => _manager.Decisions.Lifetimes
+        .Where(each => each.Group == group && each.Banned == banned).Select(each => each.Until).FirstOrDefault();
+}

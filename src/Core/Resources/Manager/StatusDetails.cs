@@ -1,0 +1,110 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>What the status has beside nodes and resources. Each part repeats the fields that are no lists.</summary>
+/// <param name="Node">The node that answers.</param>
+/// <param name="Version">That of the program which runs this node.</param>
+/// <param name="Revision">The change of the configuration that this node runs; zero before the first.</param>
+/// <param name="View">Absent until the node is a member.</param>
+/// <param name="IsQuorate">The view has enough votes. The clients of a lone node of a pair also await fencing.</param>
+/// <param name="IsCoordinator">This node decides for the others now.</param>
+/// <param name="IsStable">This node coordinates, and has nothing left to do.</param>
+/// <param name="HasLeft">This node has left the cluster and is about to end; the view is its last one.</param>
+/// <param name="Fencing">What this node has <c>pending</c>, and then the history, newest first.</param>
+/// <param name="Bans">Those of operators, and the negative scores of the configuration that name a node.</param>
+/// <param name="Places">The placement that the request wanted explained; empty if the node cannot know it.</param>
+/// <param name="Components">Lowest layer first.</param>
+/// <param name="Missing">Agents of the configuration that this node cannot run, each with the reason.</param>
+/// <param name="Mismatches">Nodes and packets with another configuration, release or key.</param>
+[Wire]
+public sealed partial record StatusDetails(
+    [Max(WireBounds.Text)] string Cluster,
+    [Max(MemberTold.MaxName)] string Node,
+    [Max(WireBounds.Id)] string Version,
+    ulong Revision,
+    View? View,
+    bool IsQuorate,
+    bool IsCoordinator,
+    bool IsStable,
+    bool HasLeft,
+    [Max(StatusDetails.MaxItems)] IReadOnlyList<FenceLine> Fencing,
+    [Max(StatusDetails.MaxDevices)] IReadOnlyList<DeviceSummary> Devices,
+    [Max(StatusDetails.MaxItems)] IReadOnlyList<LocationSummary> Bans,
+    [Max(StatusDetails.MaxItems)] IReadOnlyList<LocationSummary> Moves,
+    [Max(NodeSet.Capacity)] IReadOnlyList<PlaceSummary> Places,
+    [Max(1)] IReadOnlyList<StatusSection> Components,
+    [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Missing,
+    [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Mismatches)
+{
+    // A part has only one list, and so many of the longest items fit a frame.
+    private const int MaxItems = 400;
+    private const int MaxDevices = 40;
+
+    public static StatusDetails Empty { get; } =
+        new("", "", "", 0, null, false, false, false, false, [], [], [], [], [], [], [], []);
+
+    internal static StatusDetails? Join(IReadOnlyList<StatusDetails> parts) =>
+        parts is [var first, ..] ? first.WithListsOf(parts) : null;
+
+    internal IReadOnlyList<StatusDetails> Split()
+    {
+        var bare = WithListsOf([]);
+        return
+        [
+            bare with { Places = Places },
+            .. Fencing.Chunk(MaxItems).Select(some => bare with { Fencing = some }),
+            .. Devices.Chunk(MaxDevices).Select(some => bare with { Devices = some }),
+            .. Bans.Chunk(MaxItems).Select(some => bare with { Bans = some }),
+            .. Moves.Chunk(MaxItems).Select(some => bare with { Moves = some }),
+            .. Components.Select(one => bare with { Components = [one] }),
+            .. Missing.Chunk(MaxItems).Select(some => bare with { Missing = some }),
+            .. Mismatches.Chunk(MaxItems).Select(some => bare with { Mismatches = some }),
+        ];
+    }
+
+    private StatusDetails WithListsOf(IReadOnlyList<StatusDetails> parts) => this with
+    {
+        Places = [.. parts.SelectMany(part => part.Places)],
+        Fencing = [.. parts.SelectMany(part => part.Fencing)],
+        Devices = [.. parts.SelectMany(part => part.Devices)],
+        Bans = [.. parts.SelectMany(part => part.Bans)],
+        Moves = [.. parts.SelectMany(part => part.Moves)],
+        Components = [.. parts.SelectMany(part => part.Components)],
+        Missing = [.. parts.SelectMany(part => part.Missing)],
+        Mismatches = [.. parts.SelectMany(part => part.Mismatches)],
+    };
+}
+
+/// <summary>A fence device.</summary>
+/// <param name="AnsweredSecondsAgo">Since it last answered a member as it should; absent if it has not yet.</param>
+/// <param name="Problem">Which members cannot rely on it, and why; empty if there are none.</param>
+/// <param name="Targets">The nodes that it can fence.</param>
+[Wire]
+public sealed partial record DeviceSummary(
+    [Max(WireBounds.Id)] string Id,
+    [Max(WireBounds.Text)] string Agent,
+    long? AnsweredSecondsAgo,
+    [Max(4 * WireBounds.Text)] string Problem,
+    [Max(NodeSet.Capacity, MemberTold.MaxName)] IReadOnlyList<string> Targets);
+
+/// <summary>A ban of a group from a node, or its move to one.</summary>
+/// <param name="Id">As Pacemaker calls the constraint: that of an operator begins with <c>cli-</c>.</param>
+/// <param name="Until">When it ends by itself, in seconds since 1970; zero for never.</param>
+/// <param name="IsPromotedOnly">The ban keeps the promoted role off the node, and no other.</param>
+[Wire]
+public sealed partial record LocationSummary(
+    [Max(WireBounds.Text)] string Id,
+    [Max(WireBounds.Text)] string Resource,
+    [Max(MemberTold.MaxName)] string Node,
+    int Score,
+    long Until = 0,
+    bool IsPromotedOnly = false);
+
+/// <summary>Why a group runs on a node, or does not.</summary>
+/// <param name="Text">Such as "could run it" or "is in standby".</param>
+/// <param name="Score">How much the group wants to be there; absent where that does not matter.</param>
+[Wire]
+public sealed partial record PlaceSummary(
+    [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Text)] string Text, int? Score);
