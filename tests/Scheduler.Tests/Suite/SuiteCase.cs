@@ -16,7 +16,7 @@ internal sealed class SuiteCase
         var clock = Stopwatch.StartNew();
         var cib = CibReader.Read(cluster, date);
         ReadingTime = clock.Elapsed;
-        Unsupported = cib.Unsupported;
+        (Input, Unsupported) = (cib.Input, cib.Unsupported);
         var expected = new ExpectedSummary(summary, cib.Input);
         ExpectedPlaces = expected.Places;
         ExpectedActions = expected.Actions;
@@ -45,6 +45,8 @@ internal sealed class SuiteCase
             : 0);
 
     public string Name { get; }
+
+    public SchedulerInput Input { get; }
 
     public Schedule? Schedule { get; }
 
@@ -76,7 +78,7 @@ internal sealed class SuiteCase
     /// <summary>A unique resource is on several nodes after the plan, for whatever reason.</summary>
     public bool EndsDoubled => Schedule?.Resources.Any(each => each is { CloneId: null, Nodes.Count: > 1 }) == true;
 
-    private static IEnumerable<string> PlacesOf(Schedule schedule) =>
+    public static IEnumerable<string> PlacesOf(Schedule schedule) =>
         from resource in schedule.Resources
         from node in resource.Nodes
         select $"{ExpectedSummary.WithoutNumber(resource.Definition)} {resource.Role} {node}";

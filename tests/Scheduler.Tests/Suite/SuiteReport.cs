@@ -42,6 +42,8 @@ internal static class SuiteReport
 
             Places: {Share(cases, each => each.HasEqualPlaces)}. Actions: {Share(cases, each => each.HasEqualActions)}.
 
+            This measures `ocf simulate` on a CIB. A running cluster of Ocf uses [a part](#what-a-cluster-runs) of that.
+
             Cases in which a plan makes a unique resource active twice, at its end or by a start that does not wait
             for every stop: {Names(cases, each => each.Doubled.Any())}.
             Cases that begin with such a resource on several nodes, and leave it so:
@@ -60,6 +62,7 @@ internal static class SuiteReport
                     own.Count(each => each.HasEqualActions)} |");
         }
 
+        text.Append(Reach(cases));
         text.Append("\n## What differs\n\n| case | places | actions | why |\n|---|---|---|---|\n");
         var explained = File.ReadLines(reasons).Skip(1).Select(line => line.Split(',', 2))
             .ToDictionary(cells => cells[0], cells => cells[1]);
@@ -68,6 +71,31 @@ internal static class SuiteReport
                 $"| {one.Name} | {Word(one.HasEqualPlaces)} | {Word(one.HasEqualActions)} | {
                     explained.GetValueOrDefault(one.Name, "*not looked into*")} |");
         return text.ToString();
+    }
+
+    private static string Reach(IReadOnlyCollection<(int Group, SuiteCase Case)> cases)
+    {
+        var rows = CibOnlyRules.All.Select(
+            each => $"| {each.Rule} | {cases.Count(one => each.Decides(one.Case))} | {each.Instead} |");
+        var rest = cases.Where(one => !CibOnlyRules.All.Any(each => each.Decides(one.Case))).ToList();
+        return $"""
+
+            ## What a cluster runs
+
+            The manager asks the scheduler for places, roles and the order of actions. It decides the following itself,
+            so the suite says nothing about how a cluster of Ocf does that. The table counts the cases whose plan
+            changes without the rule, or that contain such an object. A case can be in several rows.
+
+            | rule of the scheduler | cases | in a running cluster |
+            |---|--:|---|
+            {string.Join('\n', rows)}
+
+            The other cases have equal places in {Share(rest, each => each.HasEqualPlaces)}, and equal actions in {
+                Share(rest, each => each.HasEqualActions)}.
+            Their number is an upper bound of what the suite shows of a running cluster: they too have recurring
+            monitors, which the nodes of Ocf schedule themselves, and some have options that a cluster file lacks.
+
+            """;
     }
 
     public static string Share(IReadOnlyCollection<(int Group, SuiteCase Case)> cases, Func<SuiteCase, bool> isEqual)
