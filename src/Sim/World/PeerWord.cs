@@ -65,7 +65,8 @@ internal sealed class PeerWord(World world, int resource)
     public void Lose(NodeId node)
     {
         _instances[node.Index] = new Instance();
-        foreach (var peer in PeersOf(node)) _instances[peer.Index].Lost += node;
+        // The node has no view any more, so its peers cannot be found by that.
+        foreach (var peer in world.Truth.Resource(resource).ActiveOn - node) _instances[peer.Index].Lost += node;
     }
 
     private ulong ViewOf(NodeId node) => world.Truth.Beliefs.ViewOf(node)?.Id.Packed ?? 0;
