@@ -5,8 +5,9 @@ using Ocf.Resources.Scheduling;
 namespace Ocf.Resources;
 
 /// <summary>
-/// A cluster as input of the scheduler, for tools that suppose failures (paper 4.4.5). It adds to the
-/// <see cref="SchedulerModel"/> what the manager and the nodes see to themselves: fencing, quorum, and operations.
+/// A cluster in the terms of a CIB, for tools (paper 4.4.5). It adds to the <see cref="SchedulerModel"/> what the
+/// manager and the nodes see to themselves: fencing, quorum, and operations. The scheduler would decide those by
+/// Pacemaker's rules; a <see cref="Forecast"/> uses the manager's.
 /// </summary>
 public static class ClusterDescription
 {
@@ -18,28 +19,28 @@ public static class ClusterDescription
     /// <param name="date">In seconds since 1970.</param>
     public static SchedulerInput Settled(ClusterConfiguration configuration, long date)
     {
-        var (all, groups, table) = (configuration.AllNodes, configuration.Groups, new ResourceTable(configuration));
-        Invariant.That(!all.IsEmpty);
-        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
-        foreach (var node in all)
-        foreach (var resource in configuration.Resources)
-        {
-            table.Set(node, resource.Index, ResourceStatus.Unknown with { State = ResourceState.Stopped });
-            if (resource.IsPromotable) scores[resource.Index, node.Index] = 1;
-        }
+        var idle = Idle(configuration, configuration.AllNodes) with { Date = date };
+        return Of(Foresight.Play(idle, (_, _) => { }));
+    }
 
-        var situation = new Situation(configuration, table)
+    /// <summary>Those members run nothing yet, and no operator has given a command.</summary>
+    internal static Situation Idle(ClusterConfiguration configuration, NodeSet members)
+    {
+        var (groups, table) = (configuration.Groups, new ResourceTable(configuration));
+        foreach (var node in members)
+        foreach (var resource in configuration.Resources)
+            table.Set(node, resource.Index, ResourceStatus.Unknown with { State = ResourceState.Stopped });
+        return new Situation(configuration, table)
         {
-            Members = all, Reported = all, Seen = all, Quorate = true, DeadtimeOver = true, Date = date,
-            KnownOff = default, Missed = default, Condemned = default, Standby = default, Maintenance = default,
-            Leaving = default, PromotionScores = scores, Pending = new PendingAction?[scores.Length],
+            Members = members, Reported = members, Seen = members, Missed = configuration.AllNodes - members,
+            Quorate = true, DeadtimeOver = true,
+            KnownOff = default, Condemned = default, Standby = default, Maintenance = default, Leaving = default,
+            Pending = new PendingAction?[configuration.Resources.Count * configuration.Nodes.Count],
             IsWanted = [.. groups.Select(each => each.Started)],
             IsManaged = [.. groups.Select(each => each.IsLookedAfter)],
             Preferred = new NodeId?[groups.Count], Banned = new NodeSet[groups.Count],
             LastTargets = new NodeId?[groups.Count],
         };
-        Foresight.Play(situation, table);
-        return Of(situation);
     }
 
     internal static SchedulerInput Of(Situation situation)
@@ -50,7 +51,11 @@ public static class ClusterDescription
         return input with
         {
             // Fencing without devices: as resources they would count in the load of their nodes.
-            Options = [.. input.Options, SchedulerModel.Block(("stonith-watchdog-timeout", "1s"))],
+            Options =
+            [
+                .. input.Options, SchedulerModel.Block(("stonith-watchdog-timeout", "1s")),
+                SituationAttributes.Write(situation),
+            ],
             HadQuorum = true,
             Status =
             [

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
@@ -78,22 +79,63 @@ internal static class Foresight
     /// <param name="table">What runs where, which is changed accordingly.</param>
     internal static List<PlannedAction> Play(Situation next, ResourceTable table)
     {
-        Invariant.That(next.Members.Contains(next.Reported));
         var steps = new List<PlannedAction>();
-        var places = next.LastTargets.ToArray();
-        next = next with { Table = table, Pending = new PendingAction?[next.Pending.Count], LastTargets = places };
-        next = next with { IsRegrouping = false };
+        Play(next with { Table = table }, (_, plan) => steps.AddRange(plan.Actions));
+        return steps.FindAll(step => step.Action != AgentAction.Expect);
+    }
+
+    /// <summary>Returns the situation at rest, in the same table.</summary>
+    /// <param name="onOrdered">Gets each plan with actions, before these are taken for done.</param>
+    internal static Situation Play(Situation next, Action<Situation, Plan> onOrdered)
+    {
+        Invariant.That(next.Members.Contains(next.Reported));
+        var (places, plan) = (next.LastTargets.ToArray(), new Plan(next.Configuration.Groups.Count));
+        var scores = next.PromotionScores?.Clone() as int?[,]
+            ?? new int?[next.Configuration.Resources.Count, next.Configuration.Nodes.Count];
+        next = next with
+        {
+            Pending = new PendingAction?[next.Pending.Count], LastTargets = places, PromotionScores = scores,
+            IsRegrouping = false,
+        };
+        var isOnSchedule = false;
         for (var round = 0; round < MaxRounds; round++)
         {
-            next = next with { Locks = PlacementLock.Foresee(next) };
-            var plan = Planner.Make(next);
-            if (plan.Actions.Count == 0) break;
-            foreach (var step in plan.Actions) Finish(table, step.Node, step.Resource, step.Action);
-            steps.AddRange(plan.Actions.Where(step => step.Action != AgentAction.Expect));
+            // A coordinator keeps its schedule while all goes as planned, and a new one may break ties differently.
+            if (!isOnSchedule || plan.Actions.Count == 0)
+            {
+                next = next with { Locks = PlacementLock.Foresee(next) };
+                Planner.Make(next, plan);
+            }
+
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
+            if (plan.Actions.Count == 0) break;
+            onOrdered(next, plan);
+            PlannedAction[] done = [.. plan.Actions];
+            foreach (var step in done)
+            {
+                Finish(next.Table, step.Node, step.Resource, step.Action);
+                SupposeScore(next.Configuration, scores, step);
+            }
+
+            isOnSchedule = plan.Scheduled?.TryGoOn(done) == true;
         }
 
-        return steps;
+        return next;
+    }
+
+    /// <summary>
+    /// Only its agent knows the promotion score of an instance that has started or was demoted. It is taken to be that
+    /// of the weakest instance that may be promoted. A refusal stands.
+    /// </summary>
+    private static void SupposeScore(ClusterConfiguration configuration, int?[,] scores, PlannedAction done)
+    {
+        var (own, node) = (configuration.Resources[done.Resource], done.Node.Index);
+        if (!own.IsPromotable || done.Action is not (AgentAction.Start or AgentAction.Demote)) return;
+        var known = from peer in configuration.Resources
+            where peer.Index == own.Index || (own.Instance is { Owner.Id: var id } && peer.Instance?.Owner.Id == id)
+            from place in Enumerable.Range(0, configuration.Nodes.Count)
+            select scores[peer.Index, place];
+        if (scores[own.Index, node] is not < 0) scores[own.Index, node] = known.Where(score => score > 0).Min() ?? 1;
     }
 
     /// <summary>The table as it is when everything that is under way has ended well.</summary>
@@ -129,7 +171,10 @@ internal static class Foresight
         Invariant.That(table.FailedOn(resource).IsEmpty);
     }
 
-    private static void Finish(ResourceTable table, NodeId node, int resource, AgentAction action)
+    private static void Finish(ResourceTable table, NodeId node, int resource, AgentAction action) =>
+        table.Set(node, resource, AfterSuccess(table[node, resource], action));
+
+    internal static ResourceStatus AfterSuccess(ResourceStatus status, AgentAction action)
     {
         var state = action switch
         {
@@ -138,13 +183,10 @@ internal static class Foresight
             AgentAction.Expect => ResourceState.Expected,
             AgentAction.MigrateTo => ResourceState.Departed,
             AgentAction.Promote => ResourceState.Promoted,
-            _ => table[node, resource].State,
+            _ => status.State,
         };
-        var status = table[node, resource];
         var isSettled = (action, status.Demands) is
             (AgentAction.Demote, OnFail.Demote) or (AgentAction.Stop, OnFail.Fence or OnFail.Restart);
-        table.Set(
-            node, resource,
-            status with { State = state, Demands = isSettled ? OnFail.Ignore : status.Demands });
+        return status with { State = state, Demands = isSettled ? OnFail.Ignore : status.Demands };
     }
 }

@@ -65,6 +65,33 @@ internal sealed class ScheduledPlan
     public bool TryGoOn(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
     {
         Invariant.That(_situation.Reported.Contains(node));
+        if (!TryFollow(resource, node, before, now)) return false;
+        if (MayFreeSteps(resource, before.State, now.State)) AddNext();
+        else _plan.Actions.RemoveAll(_isUnderWay);
+        foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
+        Invariant.That(_situation.Members.Contains(node));
+        return true;
+    }
+
+    /// <summary>The same for a dry run, in which all ordered actions succeed together.</summary>
+    public bool TryGoOn(PlannedAction[] done)
+    {
+        foreach (var (resource, node, action) in done)
+        {
+            // An agent with roles reports another score, which leads to a new plan.
+            if (action is not (AgentAction.Start or AgentAction.Stop) || _model.GroupOf(resource).IsPromotable)
+                return false;
+            var now = _situation.Table[node, resource];
+            var before = now with { State = now.State.IsRunning() ? ResourceState.Starting : ResourceState.Stopping };
+            if (!TryFollow(resource, node, before, now)) return false;
+        }
+
+        AddNext();
+        return true;
+    }
+
+    private bool TryFollow(int resource, NodeId node, in ResourceStatus before, in ResourceStatus now)
+    {
         if (IsHeld(resource) || !_steps.TryFollow(resource, node, before, now) || _steps.AreDone) return false;
         if (!_awaited.IsEmpty && LastTargets.Awaited(_situation).IsEmpty) return false;
         if (PlacementLock.Delays(_model.GroupOf(resource), _situation)) return false;
@@ -72,12 +99,7 @@ internal sealed class ScheduledPlan
         // The node may be full for the other instances now, or have room again.
         if (_model.GroupOf(resource).Instance is not null) return false;
         // The schedule was made without the promotion score of an instance that had yet to start.
-        if (now.State == ResourceState.Started && IsToBePromoted(resource)) return false;
-        if (MayFreeSteps(resource, before.State, now.State)) AddNext();
-        else _plan.Actions.RemoveAll(_isUnderWay);
-        foreach (var group in _model.RelatedGroups[_model.Related[resource]]) Explain(group);
-        Invariant.That(_situation.Members.Contains(node));
-        return true;
+        return now.State != ResourceState.Started || !IsToBePromoted(resource);
     }
 
     /// <summary>Whether the schedule has yet to promote the resource on any node.</summary>
@@ -131,6 +153,7 @@ internal sealed class ScheduledPlan
         LiveMigration.Complete(_plan.Actions, _situation, _steps);
         _rules.BeginBatch();
         _plan.Actions.RemoveAll(_mustWait);
+        _model.Restarts.Delay(_plan.Actions, _model, _situation);
     }
 
     private bool MayOrder(in PlannedAction step)

@@ -51,11 +51,14 @@ internal sealed class SchedulerModel
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
         Input = InputOf(configuration);
         Stale = new StalePolicy(configuration);
+        Restarts = new RestartOrder(configuration);
     }
 
     public SchedulerInput Input { get; }
 
     public StalePolicy Stale { get; }
+
+    public RestartOrder Restarts { get; }
 
     public ResourceGroup[] Groups { get; }
 

@@ -1,0 +1,179 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What a cluster of Ocf would do after supposed events, until it is at rest (<c>ocf simulate</c>, paper 4.4.5). The
+/// <see cref="Planner"/> decides, as on a coordinator. Every action and every fencing succeeds, and no time passes.
+/// </summary>
+/// <remarks>
+/// Two rules of the executor are repeated here: what the result of an action means, and what a node without quorum
+/// stops. Differential tests hold them equal to the running code.
+/// </remarks>
+internal sealed class Forecast(Situation initial)
+{
+    private readonly ClusterConfiguration _configuration = initial.Configuration;
+    private readonly ForecastSteps _steps = new(initial);
+    private Situation _now = initial with { Table = Foresight.Settled(initial) };
+
+    public void Join(NodeSet nodes)
+    {
+        var members = _now.Members | nodes;
+        _now = _now with
+        {
+            Members = members, Reported = members, Seen = _now.Seen | nodes, KnownOff = _now.KnownOff - nodes,
+        };
+    }
+
+    public void Leave(NodeSet nodes) => _now = _now with { Leaving = _now.Leaving | (nodes & _now.Members) };
+
+    public void Lose(NodeSet nodes)
+    {
+        var (members, missed) = (_now.Members - nodes, _configuration.AllNodes - (_now.Members - nodes));
+        _now = _now with { Members = members, Reported = members, Leaving = _now.Leaving - nodes, Missed = missed };
+        _now = _now with { Table = Foresight.Settled(_now) };
+    }
+
+    /// <summary>Supposes that an action has ended so. A node that is no member reports nothing.</summary>
+    public void Report(int resource, NodeId node, AgentAction action, bool isProbe, int exitCode)
+    {
+        if (!_now.Members.Contains(node)) return;
+        var reply = new AgentReply(0, AgentOutcome.Exited, exitCode, "");
+        var status = _now.Table[node, resource];
+        if (isProbe) status = status with { State = ResourceState.Unknown };
+        _now.Table.Set(node, resource, StatusAfter(_configuration, resource, status, action, reply));
+    }
+
+    /// <param name="hasQuorum">Null if the votes of the members decide.</param>
+    public Schedule Run(bool? hasQuorum = null)
+    {
+        Probe();
+        IReadOnlyList<PlacementScore>? scores = null;
+        // Each round but the last one takes nodes out.
+        while (true)
+        {
+            var isQuorate = hasQuorum ?? NodeQuorum.WouldLast(_configuration, _now.Members);
+            if (!_now.Members.Overlaps(_configuration.MemberNodes)
+                || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
+            {
+                StopWithoutQuorum();
+                break;
+            }
+
+            var (model, plan) = (SchedulerModel.Of(_configuration), Planner.Make(_now));
+            var gone = isQuorate ? WithDevices(plan.Fence) : NodeSet.Empty;
+            if (gone.IsEmpty) scores ??= Scheduler.Plan(SchedulerStatus.Describe(model, _now, plan)).Scores;
+            // The coordinator goes on while the fence devices work.
+            _steps.NotifyOfLost(_now, plan.NotKnownOff);
+            _now = Foresight.Play(_now, _steps.Add);
+            _steps.Fence(gone, node => FencingNeed.Describe(_now, NodeSet.Of(node)));
+            if (gone.IsEmpty)
+            {
+                gone = Drained(_now.Leaving);
+                if (gone.IsEmpty) break;
+                _steps.Shutdown(gone);
+            }
+
+            Lose(gone);
+            _now = _now with { KnownOff = _now.KnownOff | gone };
+        }
+
+        return _steps.ToSchedule(_now, scores ?? []);
+    }
+
+    /// <summary>What an executor reports after that result. A failed monitor counts at once.</summary>
+    internal static ResourceStatus StatusAfter(
+        ClusterConfiguration configuration, int index, ResourceStatus status, AgentAction action, AgentReply reply)
+    {
+        var (resource, ban) = (configuration.Resources[index], AgentVerdict.BanFor(reply));
+        if (action == AgentAction.Monitor && AgentVerdict.IsRunning(reply))
+            return status with
+            {
+                State = resource.IsPromotable && AgentVerdict.IsPromoted(reply)
+                    ? ResourceState.Promoted
+                    : ResourceState.Started,
+            };
+        if (AgentVerdict.Exited(reply, AgentVerdict.Success)) return Foresight.AfterSuccess(status, action);
+        status = status with { Reason = AgentVerdict.Describe(action, reply) };
+        if (action == AgentAction.Monitor && !status.State.IsRunning())
+            return Banned(AgentVerdict.IsAbsent(reply) ? ResourceState.Stopped : ResourceState.Failed);
+        var onFail = AgentVerdict.After(action, resource.OnFail);
+        if (onFail == OnFail.Ignore && action == AgentAction.Monitor) return status;
+        if (onFail == OnFail.Ignore && action == AgentAction.Start) return Foresight.AfterSuccess(status, action);
+        var isFatal = action == AgentAction.Start && configuration.Properties.StartFailureIsFatal;
+        if (action == AgentAction.Promote || (isFatal && ban == ResourceBan.None)) ban = ResourceBan.Here;
+        var state = (action, onFail, status.State) switch
+        {
+            (AgentAction.Stop, _, _) => ResourceState.StopFailed,
+            (AgentAction.Monitor, OnFail.Demote, ResourceState.Promoted) => ResourceState.Promoted,
+            _ => ResourceState.Failed,
+        };
+        return Banned(state) with
+        {
+            FailCount = status.FailCount + 1,
+            Demands = onFail > status.Demands && onFail != OnFail.Restart ? onFail : status.Demands,
+        };
+
+        ResourceStatus Banned(ResourceState next) =>
+            status with { State = next, Ban = ban > status.Ban ? ban : status.Ban };
+    }
+
+    private void Probe()
+    {
+        foreach (var group in _configuration.Groups)
+        foreach (var member in group.Members)
+        foreach (var node in _now.Members)
+        {
+            if (_now.Table[node, member.Index] is not { State: ResourceState.Unknown } status) continue;
+            _now.Table.Set(node, member.Index, status with { State = ResourceState.Stopped });
+            if (!_configuration.UnprobedBy(group).Contains(node))
+                _steps.Add(new PlannedAction(member.Index, node, AgentAction.Monitor), "its state is unknown");
+        }
+    }
+
+    private NodeSet WithDevices(NodeSet nodes)
+    {
+        foreach (var node in nodes)
+            if (!_configuration.LevelsOf(node).Any())
+                nodes -= node;
+        return nodes;
+    }
+
+    private NodeSet Drained(NodeSet nodes) => _configuration.Resources.Aggregate(
+        nodes, (drained, resource) => drained & _now.Table.In(resource.Index, ResourceState.Stopped));
+
+    private void StopWithoutQuorum()
+    {
+        const string reason = "the partition has no quorum";
+        var properties = _configuration.Properties;
+        foreach (var node in properties.MaintenanceMode ? NodeSet.Empty : _now.Members - _now.Maintenance)
+        {
+            var policy = _now.Leaving.Contains(node) ? NoQuorumPolicy.Stop : properties.NoQuorumPolicy;
+            if (policy == NoQuorumPolicy.Freeze) continue;
+            foreach (var group in _configuration.Groups.Where(each => _now.IsManaged[each.Index]))
+            foreach (var member in group.Members.Reverse())
+            {
+                var status = _now.Table[node, member.Index];
+                if (status.State == ResourceState.Promoted) Do(new(member.Index, node, AgentAction.Demote), reason);
+                var stays = policy == NoQuorumPolicy.Demote && group.IsPromotable && status.State.IsRunning();
+                if (!stays && status.State != ResourceState.Stopped)
+                    Do(new(member.Index, node, AgentAction.Stop), reason);
+            }
+        }
+
+        if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
+        _steps.Fence(WithDevices(_now.Members), _ => reason);
+        Lose(WithDevices(_now.Members));
+    }
+
+    private void Do(PlannedAction action, string reason)
+    {
+        var (resource, node, kind) = action;
+        _steps.Add(action, reason);
+        _now.Table.Set(node, resource, Foresight.AfterSuccess(_now.Table[node, resource], kind));
+    }
+}

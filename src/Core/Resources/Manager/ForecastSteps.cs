@@ -1,0 +1,119 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Records the steps of a <see cref="Forecast"/> as a <see cref="Schedule"/>, with the notifications that
+/// <see cref="PeerRounds"/> would add, and the monitors that the nodes would begin.
+/// </summary>
+internal sealed class ForecastSteps(Situation initial)
+{
+    private readonly ClusterConfiguration _configuration = initial.Configuration;
+    private readonly int[] _related = SchedulerModel.Of(initial.Configuration).Related;
+    private readonly List<Scheduling.PlannedAction> _steps = [];
+
+    // By the first of related resources: the steps for which their next ones wait.
+    private readonly int[][] _last = [.. initial.Configuration.Resources.Select(_ => Array.Empty<int>())];
+    private NodeSet _knownGone = initial.KnownOff;
+
+    public void Fence(NodeSet nodes, Func<NodeId, string> reason)
+    {
+        var fences = nodes.Select(node => Add("off", null, node, reason(node), []));
+        for (var i = 0; i < _last.Length; i++) _last[i] = [.. _last[i], .. fences];
+    }
+
+    public void Shutdown(NodeSet nodes)
+    {
+        foreach (var node in nodes)
+        {
+            var own = Enumerable.Range(0, _steps.Count).Where(i => _steps[i].Node == _configuration.NameOf(node));
+            Add("do_shutdown", null, node, "the node leaves", [.. own]);
+        }
+    }
+
+    public void NotifyOfLost(in Situation now, NodeSet notKnownOff)
+    {
+        var gone = _configuration.AllNodes - now.Members - notKnownOff;
+        if (_knownGone.Contains(gone)) return;
+        _knownGone |= gone;
+        for (var i = 0; i < _related.Length; i++) Notify(i, now.Table.RunningOn(i), "a node is gone");
+    }
+
+    /// <summary>An action that a node takes by itself.</summary>
+    public void Add(PlannedAction action, string reason) => AddTogether([action], _ => reason);
+
+    /// <summary>The actions that a coordinator orders at once.</summary>
+    public void Add(Situation now, Plan plan)
+    {
+        var actions = plan.Actions.FindAll(each => each.Action is not (AgentAction.Expect or AgentAction.Monitor));
+        var rounds = actions.ToLookup(each => each.Resource);
+        foreach (var round in rounds) Notify(round.Key, now.Table.RunningOn(round.Key), "peers change");
+        AddTogether(actions, action => OrderReasons.Of(action, now, plan));
+        foreach (var round in rounds)
+        {
+            var active = round.Aggregate(
+                now.Table.RunningOn(round.Key),
+                (nodes, each) => each.Action == AgentAction.Stop ? nodes - each.Node : nodes + each.Node);
+            Notify(round.Key, active, "peers have changed");
+        }
+    }
+
+    public Schedule ToSchedule(Situation end, IReadOnlyList<PlacementScore> scores) =>
+        new([.. _configuration.Resources.SelectMany(resource => Places(resource, end))], _steps, scores);
+
+    private IEnumerable<PlacedResource> Places(Resource resource, Situation end)
+    {
+        // What a lost node ran may run until the node is fenced.
+        var unfenced = _configuration.Properties.FencingEnabled ? initial.Members - end.KnownOff : NodeSet.Empty;
+        var before = initial.Table.RunningOn(resource.Index);
+        var active = (end.Members - end.Table.In(resource.Index, ResourceState.Stopped))
+            | (before & (unfenced - end.Members));
+        if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, null, active)];
+        // An instance that stays keeps its number.
+        List<NodeSet> places = [.. before.Select(node => NodeSet.Of(node) & active)];
+        while (places.Count < Math.Max(clone.Max, active.Count)) places.Add(NodeSet.Empty);
+        foreach (var node in active - before) places[places.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
+        var id = SchedulerModel.Of(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneEnding;
+        return places.Select((nodes, number) => Placed($"{resource.Id}:{number}", id, nodes));
+
+        PlacedResource Placed(string name, string? cloneId, NodeSet nodes)
+        {
+            var table = end.Members.Overlaps(nodes) ? end.Table : initial.Table;
+            var role = nodes.IsEmpty ? Role.Stopped
+                : table.In(resource.Index, ResourceState.Promoted).Overlaps(nodes) ? Role.Promoted
+                : resource.IsPromotable ? Role.Unpromoted : Role.Started;
+            return new PlacedResource(name, resource.Id, cloneId, role, nodes.Select(_configuration.NameOf));
+        }
+    }
+
+    private void Notify(int resource, NodeSet nodes, string reason)
+    {
+        if (_configuration.Resources[resource].CloneOptions is { Notifies: true })
+            AddTogether(nodes.Select(node => new PlannedAction(resource, node, AgentAction.Notify)), _ => reason);
+    }
+
+    private void AddTogether(IEnumerable<PlannedAction> actions, Func<PlannedAction, string> reason)
+    {
+        foreach (var related in actions.GroupBy(action => _related[action.Resource]))
+            _last[related.Key] = [.. related.Select(action => Add(action, reason(action), _last[related.Key]))];
+    }
+
+    private int Add(PlannedAction action, string reason, int[] after)
+    {
+        var resource = _configuration.Resources[action.Resource];
+        var place = Add(action.Action.Word(), resource.Id, action.Node, reason, after);
+        var interval = resource.Monitor.Ticks / TimeSpan.TicksPerMillisecond;
+        if (interval > 0 && action.Action is AgentAction.Start or AgentAction.MigrateFrom)
+            _steps.Add(_steps[place] with { Task = "monitor", IntervalMs = interval, Reason = "", After = [place] });
+        return place;
+    }
+
+    private int Add(string task, string? resource, NodeId node, string reason, int[] after)
+    {
+        _steps.Add(new Scheduling.PlannedAction(task, resource, _configuration.NameOf(node), 0, false, reason, after));
+        return _steps.Count - 1;
+    }
+}

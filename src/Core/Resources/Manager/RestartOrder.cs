@@ -1,0 +1,54 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A resource that is gone starts again only when what is ordered after it has stopped (paper 4.4.5). The scheduler
+/// derives that from the stop of the resource, and there is none on a lost node. An earlier start would also hide from
+/// the next plan that the dependents need a restart (dependents-stop-before-a-lost-resource-starts-again).
+/// </summary>
+/// <remarks>Only stops that are under way or about to be ordered delay a start, so this cannot deadlock.</remarks>
+internal sealed class RestartOrder
+{
+    // By group: the starts and promotions that it needs.
+    private readonly ILookup<int, (int Group, AgentAction Action)> _needs;
+
+    public RestartOrder(ClusterConfiguration configuration) => _needs = (
+        from order in configuration.Orders
+        where order is { Kind: OrderKind.Mandatory, Symmetrical: true, Sets: [] }
+            and { FirstAction: "start" or "promote", ThenAction: "start" or "promote" }
+        select order).ToLookup(
+        order => configuration.FindGroupWith(order.Then),
+        order => (configuration.FindGroupWith(order.First),
+            order.FirstAction == "start" ? AgentAction.Start : AgentAction.Promote));
+
+    /// <summary>Removes the starts and promotions that must wait from the actions that could be ordered now.</summary>
+    public void Delay(List<PlannedAction> actions, SchedulerModel model, in Situation situation)
+    {
+        if (_needs.Count == 0 || !actions.Exists(each => each.Action is AgentAction.Start or AgentAction.Promote))
+            return;
+        var delayed = new SortedSet<(int Group, AgentAction Action)>();
+        var open = new Queue<int>();
+        foreach (var action in actions)
+            if (IsStop(action.Action))
+                open.Enqueue(model.GroupOf(action.Resource).Index);
+        for (var i = 0; i < model.Related.Length; i++)
+            if (_needs.Contains(model.GroupOf(i).Index))
+                foreach (var node in situation.Members)
+                    if (IsStop(situation.UnderWay(i, node)))
+                        open.Enqueue(model.GroupOf(i).Index);
+        while (open.TryDequeue(out var group))
+            foreach (var need in _needs[group])
+                if (delayed.Add(need))
+                    open.Enqueue(need.Group);
+        var table = situation.Table;
+        actions.RemoveAll(each => delayed.Contains((model.GroupOf(each.Resource).Index, each.Action))
+            && (each.Action == AgentAction.Start
+                ? table.RunningOn(each.Resource)
+                : table.In(each.Resource, ResourceState.Promoted)).IsEmpty);
+    }
+
+    private static bool IsStop(AgentAction? action) => action is AgentAction.Stop or AgentAction.Demote;
+}

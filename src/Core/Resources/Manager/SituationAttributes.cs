@@ -1,0 +1,121 @@
+using System.Globalization;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// A <see cref="Situation"/> as properties of a <see cref="ClusterDescription"/>, so that a client can make the
+/// <see cref="Forecast"/> that the coordinator would make. The rest of a CIB cannot tell an operator's ban from a
+/// failure, or a disabled group from one that is kept down. Actions under way count as done.
+/// </summary>
+/// <remarks>Each value is a list of numbers. A later release may append to it.</remarks>
+internal static class SituationAttributes
+{
+    private const string Cluster = "ocf-situation";
+    private const long None = long.MinValue;
+
+    public static AttributeBlock Write(Situation now)
+    {
+        var (configuration, table, values) = (now.Configuration, Foresight.Settled(now), new List<(string, string)>());
+        Add(
+            Cluster, Of(now.Members), Of(now.KnownOff), Of(now.Seen), Of(now.Standby), Of(now.Locked), Of(now.Unsteady),
+            Of(now.Flapping), Of(now.Maintenance), Of(now.Leaving), Of(now.MayMigrate), (long)now.Currency);
+        foreach (var (i, group) in configuration.Groups.Index())
+            Add(
+                NameOf(group), Of(now.IsWanted[i]), Of(now.IsManaged[i]), Of(now.Preferred[i]), Of(now.Banned[i]),
+                Of(now.LastTargets[i]), Of(now.LockOn(group) is not null), Of(now.LockOn(group)?.Node));
+        foreach (var node in now.Members)
+        {
+            values.AddRange((now.Facts?[node.Index] ?? []).Select(fact => (FactsOf(node) + fact.Name, fact.Value)));
+            foreach (var (i, resource) in configuration.Resources.Index())
+            {
+                var (status, score) = (table[node, i], now.PromotionScores?[i, node.Index]);
+                if (status is { State: ResourceState.Stopped, FailCount: 0, Ban: ResourceBan.None } && score is null)
+                    continue;
+                Add(
+                    NameOf(resource, node), (long)status.State, status.FailCount, (long)status.Ban,
+                    (long)status.Demands, score ?? None);
+            }
+        }
+
+        return SchedulerModel.Block(values);
+
+        void Add(string name, params long[] numbers) =>
+            values.Add((name, string.Join(' ', numbers.Select(each => each.ToString(CultureInfo.InvariantCulture)))));
+    }
+
+    /// <summary>False for a CIB of Pacemaker, or of a node of an earlier release.</summary>
+    public static bool AreIn(SchedulerInput input) =>
+        !input.IsOfPacemaker && input.Options.Any(block => block.Values.Any(each => each.Key == Cluster));
+
+    public static Situation Read(ClusterConfiguration configuration, SchedulerInput input)
+    {
+        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (name, value) in input.Options.SelectMany(block => block.Values)) values.TryAdd(name, value);
+        if (Find(Cluster) is not [var members, var off, var seen, var standby, var locked, var unsteady, var flapping,
+            var maintenance, var leaving, var mayMigrate, var currency, ..])
+            throw new InvariantViolation($"the description lacks '{Cluster}'");
+        var idle = ClusterDescription.Idle(configuration, Nodes(members));
+        var scores = new int?[configuration.Resources.Count, configuration.Nodes.Count];
+        foreach (var node in idle.Members)
+        foreach (var (i, resource) in configuration.Resources.Index())
+        {
+            if (Find(NameOf(resource, node)) is not [var state, var count, var ban, var demands, var score, ..])
+                continue;
+            idle.Table.Set(node, i, new((ResourceState)state, (int)count, (ResourceBan)ban, 0, "", (OnFail)demands));
+            scores[i, node.Index] = score == None ? null : (int)score;
+        }
+
+        // A group may have been created between the client's two requests.
+        var groups = configuration.Groups.Select(
+            group => Find(NameOf(group)) ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0]).ToList();
+        return idle with
+        {
+            KnownOff = Nodes(off), Seen = Nodes(seen), Standby = Nodes(standby), Locked = Nodes(locked),
+            Unsteady = Nodes(unsteady), Flapping = Nodes(flapping), Maintenance = Nodes(maintenance),
+            Leaving = Nodes(leaving), MayMigrate = mayMigrate != 0, Currency = (StateCurrency)currency,
+            IsWanted = groups.ConvertAll(each => each[0] != 0),
+            IsManaged = groups.ConvertAll(each => each[1] != 0),
+            Preferred = groups.ConvertAll(each => NodeOf(each[2])),
+            Banned = groups.ConvertAll(each => Nodes(each[3])),
+            LastTargets = groups.ConvertAll(each => NodeOf(each[4])),
+            Locks =
+            [
+                .. from each in groups.Index()
+                   where each.Item[5] != 0
+                   select new PlacementLock(each.Index, NodeOf(each.Item[6])),
+            ],
+            Facts = NodeSet.FirstNodes(configuration.Nodes.Count).Select(node => Facts(FactsOf(node))),
+            PromotionScores = scores, Tickets = [.. input.Tickets.Where(each => each.Granted)], Date = input.Now,
+        };
+
+        long[]? Find(string name) => values.TryGetValue(name, out var text)
+            ? [.. text.Split(' ').Select(each => long.Parse(each, CultureInfo.InvariantCulture))]
+            : null;
+
+        NodeSet Nodes(long bits) => new NodeSet(unchecked((ulong)bits)) & configuration.AllNodes;
+
+        IReadOnlyList<(string Name, string Value)> Facts(string prefix) =>
+        [
+            .. from each in values
+               where each.Key.StartsWith(prefix, StringComparison.Ordinal)
+               select (each.Key[prefix.Length..], each.Value),
+        ];
+    }
+
+    private static string NameOf(ResourceGroup group) => $"ocf-group-{group.Id}";
+
+    private static string NameOf(Resource resource, NodeId node) => $"ocf-instance-{node.Index}-{resource.Id}";
+
+    private static string FactsOf(NodeId node) => $"ocf-attribute-{node.Index}-";
+
+    private static long Of(NodeSet nodes) => unchecked((long)nodes.Bits);
+
+    private static long Of(bool flag) => flag ? 1 : 0;
+
+    private static long Of(NodeId? node) => node?.Index ?? None;
+
+    private static NodeId? NodeOf(long number) => number == None ? null : new NodeId((byte)number);
+}
