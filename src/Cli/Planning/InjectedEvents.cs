@@ -1,3 +1,6 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Cli;
@@ -22,6 +25,23 @@ internal sealed class InjectedEvents
     public IReadOnlyList<string> Active { get; init; } = [];
 
     public bool? HasQuorum { get; init; }
+
+    /// <summary>A cluster of Ocf is planned as its manager would, and a CIB as Pacemaker would.</summary>
+    public Schedule Plan(SchedulerInput input, Func<ClusterConfiguration> configuration)
+    {
+        var supposed = Apply(input);
+        if (!SituationAttributes.AreIn(input)) return Scheduler.Plan(supposed);
+        var cluster = configuration();
+        var forecast = new Forecast(SituationAttributes.Read(cluster, supposed));
+        forecast.Join(Nodes(Up));
+        foreach (var result in Results) result.Apply(forecast, cluster);
+        forecast.Leave(Nodes(Down));
+        forecast.Lose(Nodes(Failed));
+        return forecast.Run(HasQuorum);
+
+        NodeSet Nodes(IEnumerable<string> names) =>
+            names.Select(cluster.FindNode).OfType<NodeId>().Aggregate(NodeSet.Empty, (nodes, node) => nodes + node);
+    }
 
     public SchedulerInput Apply(SchedulerInput input)
     {

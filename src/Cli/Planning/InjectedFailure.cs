@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Resources;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Cli;
@@ -38,6 +41,22 @@ internal sealed partial record InjectedFailure(string Resource, string Task, lon
             Attributes = [Counted(input.Now, record), .. record.Attributes],
         };
         return input with { Status = [.. input.Status.Select(each => each == record ? next : each)] };
+    }
+
+    public void Apply(Forecast forecast, ClusterConfiguration cluster)
+    {
+        var index = cluster.FindResource(Resource.Split(':')[0]);
+        if (index < 0)
+            throw new CommandFailure(Cli.ExitCode.Usage, $"'{Resource}' has no agent; name a resource inside it");
+        List<AgentAction> actions = [AgentAction.Monitor, AgentAction.Start, AgentAction.Stop];
+        if (cluster.Resources[index].IsPromotable) actions.AddRange(AgentAction.Promote, AgentAction.Demote);
+        if (cluster.Resources[index].AllowsMigration) actions.AddRange(AgentAction.MigrateTo, AgentAction.MigrateFrom);
+        var words = actions.ConvertAll(action => action.Word());
+        if (!words.Contains(Task))
+            throw new CommandFailure(
+                Cli.ExitCode.Usage, $"'{Task}' is no operation of {Resource}; it has {string.Join(", ", words)}");
+        if (cluster.FindNode(Node) is { } node)
+            forecast.Report(index, node, actions[words.IndexOf(Task)], (Task, IntervalMs) is ("monitor", 0), ExitCode);
     }
 
     private static IEnumerable<ResourceDefinition> All(ResourceDefinition definition) =>
