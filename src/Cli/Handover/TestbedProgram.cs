@@ -28,7 +28,8 @@ internal static partial class TestbedProgram
         }
 
         RemoveDiagnosticSocket();
-        _ = Exec(Location, [Location, .. args, null]);
+        // The generated marshaller for an array of strings can overflow in checked code.
+        _ = Exec(Location, [.. args.Prepend(Location).Select(Marshal.StringToCoTaskMemUTF8), 0]);
         terminal.Error.WriteLine($"ocf: cannot run {Location}: {Marshal.GetLastPInvokeErrorMessage()}");
         return ExitCode.Unavailable;
     }
@@ -48,5 +49,5 @@ internal static partial class TestbedProgram
     }
 
     [LibraryImport("libc", EntryPoint = "execv", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Exec(string path, string?[] arguments);
+    private static partial int Exec(string path, ReadOnlySpan<nint> arguments);
 }

@@ -20,6 +20,7 @@ public sealed class HandoverTests : IDisposable
 
     [Theory]
     [InlineData("--no-color", "sim", "run", "no such file: \u00e4.yaml")]
+    [InlineData("sim", "validate", "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p")]
     [InlineData("group", "bench", "--help")]
     [InlineData("completion", "--of", "ocf sim sh")]
     [InlineData("config", "check", Scenario)]
