@@ -92,7 +92,13 @@ public sealed partial class StyleTests
     {
         if (path.StartsWith("src/Core/Resources/Scheduling/")) return "Ocf.Resources.Scheduling";
         var folders = path.Split('/');
-        return "Ocf." + (folders[1] == "Core" ? folders[2] : folders[1]);
+        return "Ocf." + folders[1] switch
+        {
+            "Core" => folders[2],
+            "Config" => "Scenarios", // Its types were released there.
+            "Testbed" => "Cli", // A namespace of its own would hide the released class Testbed.
+            var project => project,
+        };
     }
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]

@@ -30,7 +30,7 @@ public sealed class UnusedCodeTests
     };
 
     /// <summary>Members that the language itself calls.</summary>
-    private static readonly string[] Patterns = ["GetEnumerator", "MoveNext", "Dispose", "Deconstruct"];
+    private static readonly string[] Patterns = ["GetEnumerator", "MoveNext", "Dispose", "Deconstruct", "Main"];
 
     [Fact]
     public void Everything_that_is_declared_is_used()

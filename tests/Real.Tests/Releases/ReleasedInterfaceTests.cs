@@ -39,7 +39,8 @@ public sealed class ReleasedInterfaceTests
 
     private static OcfProgram Compare(string old, string next, string libraries) => new(
         "dotnet", new DirectoryInfo(Releases.Root), "msbuild", Beside.Me("api-check.proj"), "-nologo",
-        "-nodeReuse:false", $"-p:Old={old}", $"-p:New={next}", $"-p:Libraries={libraries}");
+        "-nodeReuse:false", $"-p:Old={old}", $"-p:New={next}", $"-p:Libraries={libraries}",
+        $"-p:Runtime={Path.GetDirectoryName(typeof(object).Assembly.Location)}");
 
     private static void AssertKept(string release, string file, SortedSet<string> present)
     {

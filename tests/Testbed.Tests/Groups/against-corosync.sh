@@ -16,7 +16,7 @@ loads=${LOADS:-"64,1,4096,0 1024,1,1024,0 16384,1,128,0 65536,1,32,0 64,3,1024,0
     64,3,1024,4000 1024,3,256,4000 16384,3,32,400 65536,3,8,100"}
 nodes="1 2 3"
 # A sender that is compiled while it runs would spend its few seconds on that.
-export OCF_NATIVE=1
+export OCF_NATIVE=all
 ocf=${OCF:-$root/ocf}
 . "$here/../network.sh"
 
