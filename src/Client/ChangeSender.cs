@@ -34,6 +34,7 @@ internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentStack<SessionSequence> _idle = new();
+    private readonly IdleConnections _connections = new(cluster.Time);
 
     public async Task<StateResult> SendAsync(ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -69,8 +70,25 @@ internal sealed class ChangeSender(Cluster cluster, SessionScope scope)
     private async Task<StateResult?> AttemptAsync(
         ChangeRetry retry, ChangeRequest request, TimeSpan timeout, CancellationToken cancellation)
     {
-        using var connection = await cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
+        // The node may close an idle connection just as it is used again. Only a session makes the retry safe.
+        var connection = (retry.NeedsSession ? null : _connections.Take())
+            ?? await cluster.TryConnectAsync(cancellation).ConfigureAwait(false);
         if (connection is null) return null;
+        try
+        {
+            return await ExchangeAsync(connection, retry, request, timeout, cancellation).ConfigureAwait(false);
+        }
+        finally
+        {
+            // An idle session has had its last answer, so no call is open. Many clients make only one change.
+            if (retry.Idle is not { Sequence: > 1 } || !_connections.TryKeep(connection)) connection.Dispose();
+        }
+    }
+
+    private async Task<StateResult?> ExchangeAsync(
+        Connection connection, ChangeRetry retry, ChangeRequest request, TimeSpan timeout,
+        CancellationToken cancellation)
+    {
         if (retry.NeedsSession && scope != SessionScope.None)
         {
             var open = new OpenClientSession(IsLocal: scope == SessionScope.Node);

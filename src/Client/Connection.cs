@@ -30,6 +30,9 @@ internal sealed class Connection : IDisposable
     public bool HasAnswer => _end - _begin >= ClientFrames.HeaderLength
         && ClientFrames.LengthOf(_bytes.AsSpan(_begin), _end - _begin - ClientFrames.HeaderLength) is not null;
 
+    /// <summary>Nothing waits to be read, not even the end of the connection.</summary>
+    public bool IsQuiet => _begin == _end && !_stream.Socket.Poll(0, SelectMode.SelectRead);
+
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
     public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation)
     {

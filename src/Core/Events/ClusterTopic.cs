@@ -13,7 +13,8 @@ public sealed record ClusterTopic(
     private const string Entries =
         """change=(?<change>set|removed) key="(?<key>[^"]*)"( value="(?<value>[^"]*)")?""";
 
-    public static IReadOnlyList<ClusterTopic> All { get; } =
+    /// <summary>An array, because each applied command searches it several times.</summary>
+    internal static readonly ClusterTopic[] Known =
     [
         new(
             Topics.Membership, "each view with quorum",
@@ -53,6 +54,8 @@ public sealed record ClusterTopic(
         new("cluster/queues", "workers and lengths", Entries, Follows: WorkQueue.Prefix),
     ];
 
+    public static IReadOnlyList<ClusterTopic> All { get; } = [.. Known];
+
     /// <summary>Under which the replicated state keeps the topic.</summary>
     internal string Key { get; } = IsSecret ? Name : Topics.Prefix + Name;
 
@@ -63,9 +66,9 @@ public sealed record ClusterTopic(
     internal static ClusterTopic? Find(ReadOnlySpan<char> name)
     {
         if (!name.StartsWith(ClusterEntry.Prefix)) return null;
-        for (var i = 0; i < All.Count; i++)
-            if (name.SequenceEqual(All[i].Name))
-                return All[i];
+        foreach (var topic in Known)
+            if (name.SequenceEqual(topic.Name))
+                return topic;
         return null;
     }
 

@@ -159,8 +159,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         Invariant.That(_common is null || _readers is not null);
         var wasOpen = IsOpen(Topics.Nodes);
         Readers.OnChanged(changed, effects);
-        if (wasOpen != IsOpen(Topics.Nodes)) effects.Raise(new NodeNewsWanted(!wasOpen));
-        if (!IsOpen(Topics.Nodes)) _own?.Clear();
+        var isOpen = IsOpen(Topics.Nodes);
+        if (wasOpen != isOpen) effects.Raise(new NodeNewsWanted(isOpen));
+        if (!isOpen) _own?.Clear();
         if (_common is null && CoordinatorNews.IsWanted(Readers)) _common = new(node, Readers, _nodes);
         if (_common is null) return;
         foreach (var entry in changed.Written) _common.OnWritten(entry);

@@ -19,9 +19,9 @@ internal static class StateChronicle
         var count = state.Changes.Count;
         Invariant.That(count > 0);
         if (author is not null) Audit(state, author);
-        for (var i = 0; i < ClusterTopic.All.Count; i++)
+        foreach (var topic in ClusterTopic.Known)
         {
-            if (ClusterTopic.All[i] is not { Follows: { } prefix } topic || !Concerns(state, prefix, count)) continue;
+            if (topic.Follows is not { } prefix || !Concerns(state, prefix, count)) continue;
             if (state.Find(topic.Key)?.Data.Unpack<TopicHead>() is not { IsRemoved: false }) continue;
             if (topic.Name == Topics.Configuration) FollowFile(state, topic.Key, count, author?.At ?? 0);
             else Follow(state, topic.Key, prefix, count);
@@ -40,10 +40,16 @@ internal static class StateChronicle
     private static void Audit(StateEditor state, StateAuthor author)
     {
         Invariant.That(state.Caller.Life > 0);
-        // No flood of writes by other users pushes out those of administrators.
-        var priority = state.Changes.Any(change => ClusterEntry.IsMeant(change.Key)) ? 0 : Topics.LowestPriority;
+        var (lines, priority) = (new string[state.Changes.Count], Topics.LowestPriority);
         var revision = state.Revision.ToString(CultureInfo.InvariantCulture);
-        var lines = state.Changes.Select(change => $"revision={revision} {LineOf(change)}");
+        for (var i = 0; i < lines.Length; i++)
+        {
+            var change = state.Changes[i];
+            lines[i] = $"revision={revision} {LineOf(change)}";
+            // No flood of writes by other users pushes out those of administrators.
+            if (ClusterEntry.IsMeant(change.Key)) priority = 0;
+        }
+
         Publish(state, Topics.KeyOf(Topics.Audit), lines, new EventHeader("state", author.User, priority, author.At));
     }
 
@@ -56,7 +62,7 @@ internal static class StateChronicle
             where change.Key.StartsWith(prefix, StringComparison.Ordinal)
             where change.Before is null || change.After is not { Value: "", Holder: not null, IsExclusive: false }
             select LineOf(change) + (change.After is { } after ? $" value={ClusterTopic.Quote(after.Value)}" : "");
-        Publish(state, key, lines, new EventHeader("state", "", 0, 0));
+        Publish(state, key, [.. lines], new EventHeader("state", "", 0, 0));
     }
 
     /// <summary>The file is left out, as it can have passwords. Number zero is the file before any change.</summary>
@@ -68,17 +74,17 @@ internal static class StateChronicle
             let number = ConfigurationChanges.NumberOf(change.Key)
             where number > 0 && change.Before is null
             select $"change={number}";
-        Publish(state, key, lines, new EventHeader("change", "", 0, date));
+        Publish(state, key, [.. lines], new EventHeader("change", "", 0, date));
     }
 
     private static string LineOf(StateChange change) =>
         $"change={(change.After is null ? "removed" : "set")} key={ClusterTopic.Quote(change.Key)}";
 
-    private static void Publish(StateEditor state, string key, IEnumerable<string> lines, EventHeader header)
+    private static void Publish(StateEditor state, string key, string[] lines, EventHeader header)
     {
-        foreach (var part in lines.Chunk(MaxLines).ToArray())
+        for (var first = 0; first < lines.Length; first += MaxLines)
         {
-            var text = string.Join('\n', part);
+            var text = string.Join('\n', lines, first, Math.Min(MaxLines, lines.Length - first));
             // A snapshot would cut a longer text, and its receiver would have another state.
             Invariant.That(Encoding.UTF8.GetByteCount(text) <= StateLimits.Value);
             new TopicLog(state, key).Publish(text, header, isChronicle: true);

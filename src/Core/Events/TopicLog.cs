@@ -49,7 +49,8 @@ internal sealed class TopicLog
             if (header.IsLasting && count < LastingEvent.Kept) break;
             var lowest = Array.FindLastIndex(_kept, kept => kept > 0);
             if (isChronicle && lowest < header.Priority && count < Topics.MaxEvents) break;
-            Drop(Events.First(entry => HeaderOf(entry).Priority == lowest));
+            // Mostly all events have one priority, and no header has to be decoded.
+            Drop(Events.First(entry => _kept[lowest] == count || HeaderOf(entry).Priority == lowest), lowest);
         }
 
         _kept[header.Priority]++;
@@ -129,9 +130,9 @@ internal sealed class TopicLog
         foreach (var entry in _state.Below(_key + Topics.Cursor).ToArray()) _state.Remove(entry.Key);
     }
 
-    private void Drop(StateEntry entry)
+    private void Drop(StateEntry entry, int? priority = null)
     {
-        var left = --_kept[HeaderOf(entry).Priority];
+        var left = --_kept[priority ?? HeaderOf(entry).Priority];
         Invariant.That(left >= 0);
         _state.Remove(entry.Key);
     }

@@ -122,16 +122,16 @@ internal sealed class TopicReaders(ComponentContext context)
             return;
         }
 
-        var (number, until) = (StateTopic.NumberOf(entry.Key), entry.Data.Unpack<EventHeader>().Until);
+        var number = StateTopic.NumberOf(entry.Key);
         if (isThere)
         {
             topic.Events[number] = entry;
-            if (until > 0) _retained.Add((until, entry.Created), key);
+            if (entry.Data.Unpack<EventHeader>().Until is > 0 and var until) _retained.Add((until, entry.Created), key);
         }
         else
         {
             topic.Events.Remove(number);
-            _retained.Remove((until, entry.Created));
+            if (_retained.Count > 0) _retained.Remove((entry.Data.Unpack<EventHeader>().Until, entry.Created));
         }
     }
 

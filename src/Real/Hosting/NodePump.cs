@@ -42,6 +42,9 @@ internal sealed class NodePump : IDisposable
     /// </summary>
     public event Action? Ended;
 
+    /// <summary>Called on the node's thread before it waits again.</summary>
+    public event Action? TurnEnded;
+
     /// <summary>The sockets that this thread serves.</summary>
     public Poller Poller { get; } = new();
 
@@ -134,6 +137,7 @@ internal sealed class NodePump : IDisposable
         Flush();
         _clock.Fire(host);
         Flush();
+        TurnEnded?.Invoke();
         return true;
     }
 

@@ -85,6 +85,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         if (events is not null) Network.Refused.Told += events.OnPacketsRefused;
         Migration = new StoreMigration(configuration, self);
         _disk = new FileDisk(place.DataDirectory, Codec, Pump.PostDurable, Migration);
+        Pump.TurnEnded += _disk.Submit;
         var notes = new ChildNotes(place.DataDirectory);
         EndedLeftovers = notes.EndLeft();
         _children = new ChildRunner(place.AdoptsOrphans, notes);

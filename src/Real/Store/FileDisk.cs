@@ -25,6 +25,7 @@ public sealed class FileDisk : IDisk, IDisposable
     private List<StoreChange> _writing = [];
     private long _waitingBytes;
     private long _sequence;
+    private bool _isSubmitted;
     private bool _stopping;
     private bool _failed;
 
@@ -66,6 +67,17 @@ public sealed class FileDisk : IDisk, IDisposable
     }
 
     public void Delete(long sequence, RecordRange range) => Queue(sequence, StoreChange.Delete(range));
+
+    /// <summary>
+    /// Starts to write what was queued. If the first record of a message did that, the others would wait for a second
+    /// fsync.
+    /// </summary>
+    public void Submit()
+    {
+        using var hold = new GateHold(_gate);
+        _isSubmitted = _waiting.Count > 0;
+        if (_isSubmitted) _gate.Pulse();
+    }
 
     /// <summary>Writes what waits, then closes.</summary>
     public void Dispose()
@@ -120,11 +132,7 @@ public sealed class FileDisk : IDisk, IDisposable
             _waiting.Add(change);
             _waitingBytes += change.Length;
             _sequence = sequence;
-            if (_waitingBytes <= MaxWaiting)
-            {
-                _gate.Pulse();
-                return;
-            }
+            if (_waitingBytes <= MaxWaiting) return;
         }
 
         Fail($"{MaxWaiting >> 20} MiB wait for a disk that does not answer");
@@ -137,10 +145,10 @@ public sealed class FileDisk : IDisk, IDisposable
             long sequence;
             using (new GateHold(_gate))
             {
-                while (_waiting.Count == 0 && !_stopping) _gate.Wait(Timeout.Infinite);
+                while (!_isSubmitted && !_stopping) _gate.Wait(Timeout.Infinite);
                 if (_waiting.Count == 0 || _failed) return;
                 (_waiting, _writing) = (_writing, _waiting);
-                _waitingBytes = 0;
+                (_waitingBytes, _isSubmitted) = (0, false);
                 sequence = _sequence;
             }
 

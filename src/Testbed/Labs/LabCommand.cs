@@ -14,6 +14,7 @@ internal static class LabCommand
         RecoverySpeedCommand.Create(terminal),
         RequestsCommand.Create(terminal),
         LockSpeedCommand.Create(terminal),
+        WritesCommand.Create(terminal),
         Inside(terminal),
         Clean(terminal),
     };

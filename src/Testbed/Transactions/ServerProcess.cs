@@ -11,6 +11,8 @@ internal sealed class ServerProcess(string log, string[] command) : IDisposable
     /// <summary>The end of the log, for an error message.</summary>
     public string LastWords => string.Join(' ', File.Exists(log) ? File.ReadLines(log).TakeLast(3) : []);
 
+    public TimeSpan ProcessorTime => _process is { HasExited: false } ? _process.TotalProcessorTime : TimeSpan.Zero;
+
     /// <summary>Starts the process, unless it runs.</summary>
     public void Start()
     {

@@ -59,11 +59,11 @@ internal sealed class StateEditor(StateMachine machine, ComponentContext context
     }
 
     /// <summary>A command has changed entries.</summary>
-    public void TellChanged(IReadOnlyList<StateProcedure> procedures, LogEntry entry)
+    public void TellChanged(StateProcedure[] procedures, LogEntry entry)
     {
         Invariant.That(entry.At.Position == Revision);
         Caller = entry.Caller ?? default;
-        for (var i = 0; i < procedures.Count; i++) procedures[i].OnChanged(this, entry.Command.Author);
+        foreach (var procedure in procedures) procedure.OnChanged(this, entry.Command.Author);
     }
 
     /// <summary>The leader has taken back what the programs of lost nodes held.</summary>

@@ -13,6 +13,9 @@ internal sealed class StateEntries
     // A page is empty only if it is the only one.
     private readonly List<List<StateEntry>> _pages = new() { new() };
 
+    // A command looks up the same key several times in a row. This is only a hint, which is checked before its use.
+    private (int Page, int Index) _found;
+
     public int Count { get; private set; }
 
     public IEnumerable<StateEntry> All => Below("");
@@ -75,20 +78,27 @@ internal sealed class StateEntries
     /// <summary>The page for a key, and its index there or the complement of the index where it belongs.</summary>
     private (int Page, int Index) PlaceOf(string key)
     {
-        var first = Search(_pages, key, static page => page is [var entry, ..] ? entry.Key : "");
-        // The first page also takes the keys before its own.
-        var page = first >= 0 ? first : Math.Max(0, ~first - 1);
+        if (_found is (var at, >= 0 and var index) && at < _pages.Count && index < _pages[at].Count
+            && _pages[at][index].Key == key) return _found;
+        // The last page that does not begin after the key. The first page also takes the keys before its own.
+        var (page, last) = (0, _pages.Count - 1);
+        while (page < last)
+        {
+            var middle = (page + last + 1) / 2;
+            (page, last) = string.CompareOrdinal(_pages[middle][0].Key, key) <= 0 ? (middle, last) : (page, middle - 1);
+        }
+
         Invariant.That(_pages[page].Count is > 0 and < MaxPage || Count == 0);
-        return (page, Search(_pages[page], key, static entry => entry.Key));
+        return _found = (page, Search(_pages[page], key));
     }
 
-    private static int Search<T>(List<T> sorted, string key, Func<T, string> keyOf)
+    private static int Search(List<StateEntry> sorted, string key)
     {
         var (low, high) = (0, sorted.Count - 1);
         while (low <= high)
         {
             var middle = (low + high) / 2;
-            var order = string.CompareOrdinal(keyOf(sorted[middle]), key);
+            var order = string.CompareOrdinal(sorted[middle].Key, key);
             if (order == 0) return middle;
             (low, high) = order < 0 ? (middle + 1, high) : (low, middle - 1);
         }

@@ -28,8 +28,8 @@ public sealed partial record StateEntry(
     public int CountBytes()
     {
         var bytes = StateLimits.Overhead + Encoding.UTF8.GetByteCount(Key) + Encoding.UTF8.GetByteCount(Value);
-        foreach (var waiter in Waiting)
-            bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(waiter.Value);
+        for (var i = 0; i < Waiting.Count; i++)
+            bytes += StateLimits.Overhead + Encoding.UTF8.GetByteCount(Waiting[i].Value);
         return bytes + Data.Bytes.Length;
     }
 }

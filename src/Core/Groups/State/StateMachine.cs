@@ -16,6 +16,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     /// <summary>The other pieces of a snapshot are for results and sessions.</summary>
     private const int MaxEntryPieces = SnapshotHead.MaxPieces - 1024;
 
+    private readonly StateProcedure[] _procedures = [.. procedures];
     private readonly ClientSessions _sessions = new();
     private readonly StateEntries _entries = new();
     private readonly SortedDictionary<string, StateResult> _results = new(StringComparer.Ordinal);
@@ -28,6 +29,9 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
     // How many entries have a holder. Each change of the view asks for the holders, and most states have none.
     private int _held;
     private ulong _digest;
+
+    // Each write asks for the owner of its key several times in a row.
+    private (string? Key, StateProcedure? Owner) _lastOwned;
 
     /// <summary>The last entry of the log that it has applied.</summary>
     public LogPoint At { get; private set; }
@@ -54,9 +58,11 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
 
     public StateProcedure? OwnerOf(string key)
     {
-        for (var i = 0; i < procedures.Count; i++)
-            if (procedures[i].Owns(key))
-                return procedures[i];
+        if (key == _lastOwned.Key) return _lastOwned.Owner;
+        _lastOwned = (key, null);
+        foreach (var procedure in _procedures)
+            if (procedure.Owns(key))
+                return _lastOwned.Owner = procedure;
         return null;
     }
 
@@ -124,7 +130,7 @@ internal sealed class StateMachine(IReadOnlyList<StateProcedure> procedures)
         if (result.Outcome == StateOutcome.Done && command.Actions is [.., { Kind: StateActionKind.Add } added])
             result = result with { Sum = StateValue.IntegerOf(Find(added.Key)?.Value ?? "") };
         if (entry.Caller is null && _changes.Count > 0) editor.EndLostSessions();
-        if (_changes.Count > 0) editor.TellChanged(procedures, entry);
+        if (_changes.Count > 0) editor.TellChanged(_procedures, entry);
         Remember(command, result);
         Invariant.That(Bytes >= 0 && Bytes <= StateLimits.Ceiling);
         Invariant.That(_held <= Count);

@@ -1,0 +1,58 @@
+using System.Net;
+using System.Text;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Three members of etcd with their default settings, written to by gRPC. The clients of a member share a connection,
+/// as those of one process do with etcd's own library.
+/// </summary>
+internal sealed class EtcdStore : MeasuredStore
+{
+    private const int ClientPort = 21379;
+    private const int PeerPort = 21380;
+
+    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false })
+    {
+        DefaultRequestVersion = HttpVersion.Version20,
+        DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
+    };
+
+    public EtcdStore(string program)
+        : base("etcd")
+    {
+        var peers = string.Join(',', Enumerable.Range(0, Members).Select(i => $"n{i}={Url(i, PeerPort)}"));
+        for (var i = 0; i < Members; i++)
+            Start(
+                program, "--name", $"n{i}", "--data-dir", At($"d{i}"), "--initial-cluster", peers,
+                "--listen-peer-urls", Url(i, PeerPort), "--initial-advertise-peer-urls", Url(i, PeerPort),
+                "--listen-client-urls", Url(i, ClientPort), "--advertise-client-urls", Url(i, ClientPort));
+    }
+
+    public override StoreWriter Connect(int number)
+    {
+        var put = new Uri($"{Url(number, ClientPort)}/etcdserverpb.KV/Put");
+        return async (key, value, stop) =>
+        {
+            // A frame of gRPC: not compressed, four bytes of length, and the PutRequest.
+            byte[] request = [.. Field(1, key), .. Field(2, value)];
+            using var content = new ByteArrayContent([0, 0, 0, 0, (byte)request.Length, .. request]);
+            content.Headers.TryAddWithoutValidation("content-type", "application/grpc");
+            using var response = await _http.PostAsync(put, content, stop);
+            if (!response.TrailingHeaders.TryGetValues("grpc-status", out var status) || status.Single() != "0")
+                throw new HttpRequestException($"refused: {response.Headers}{response.TrailingHeaders}");
+        };
+    }
+
+    public override void Dispose()
+    {
+        _http.Dispose();
+        base.Dispose();
+    }
+
+    private static string Url(int member, int port) => $"http://{AddressOf(member)}:{port}";
+
+    /// <summary>A field of Protocol Buffers with fewer than 128 ASCII characters.</summary>
+    private static byte[] Field(int number, string text) =>
+        [(byte)(number << 3 | 2), (byte)text.Length, .. Encoding.ASCII.GetBytes(text)];
+}

@@ -1,0 +1,38 @@
+namespace Ocf.Cli;
+
+/// <summary>One client: returns when the value is durable on a majority.</summary>
+internal delegate Task StoreWriter(string key, string value, CancellationToken stop);
+
+/// <summary>A replicated store of three processes on this machine.</summary>
+internal abstract class MeasuredStore(string name) : IDisposable
+{
+    public const int Members = 3;
+
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("ocf-writes-");
+    private readonly List<ServerProcess> _servers = [];
+
+    public string Name => name;
+
+    public TimeSpan ProcessorTime => new(_servers.Sum(server => server.ProcessorTime.Ticks));
+
+    public string LastWords => string.Join('\n', _servers.Select(server => server.LastWords));
+
+    /// <summary>Client <paramref name="number"/> uses the member with that number modulo three.</summary>
+    public abstract StoreWriter Connect(int number);
+
+    public virtual void Dispose()
+    {
+        foreach (var server in _servers) server.Dispose();
+        _folder.Delete(recursive: true);
+    }
+
+    protected static string AddressOf(int member) => $"127.63.1.{member % Members + 1}";
+
+    protected string At(string file) => Path.Combine(_folder.FullName, file);
+
+    protected void Start(params string[] command)
+    {
+        _servers.Add(new ServerProcess(At($"{_servers.Count}.log"), command));
+        _servers[^1].Start();
+    }
+}

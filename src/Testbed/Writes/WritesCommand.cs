@@ -1,0 +1,69 @@
+using System.CommandLine;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf real writes</c>: the rate of durable writes to the replicated state, beside etcd.</summary>
+internal static class WritesCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var folder = new Option<string>("--to")
+        {
+            Description = "Where writes.md goes",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "reports",
+        };
+        var etcd = new Option<FileInfo>("--etcd")
+        {
+            Description = "The program etcd to compare with, such as /usr/bin/etcd of Debian's etcd-server",
+            HelpName = "FILE",
+        }.AcceptExistingOnly();
+        var clients = NumberOption.Create("--clients", "N", "How many clients write at once", 64, most: 1000);
+        var rounds = NumberOption.Create("--rounds", "N", "How often each store is measured", 5, most: 100);
+        var seconds = NumberOption.Create("--seconds", "SECONDS", "How long a round lasts", 5, most: 60);
+        var command = new Command("writes", "Measure durable writes to the replicated state, beside etcd")
+        {
+            folder, etcd, clients, rounds, seconds,
+        };
+        command.SetAction(async parsed =>
+        {
+            var (count, span) = (parsed.GetValue(clients), TimeSpan.FromSeconds(parsed.GetValue(seconds)));
+            using var signals = new HeldSignals(terminal, "stopping the servers");
+            var stop = signals.First;
+            using var ours = new OcfStore();
+            using var theirs = parsed.GetValue(etcd) is { } program ? new EtcdStore(program.FullName) : null;
+            WriteLoad[] loads = theirs is null ? [new(ours, count)] : [new(ours, count), new(theirs, count)];
+            foreach (var load in loads) await load.WarmUpAsync(2 * span, stop);
+            // In turns, so that other work on the machine slows both alike.
+            for (var round = 0; round < parsed.GetValue(rounds); round++)
+                foreach (var load in loads)
+                    await load.MeasureAsync(span, stop);
+            WriteResults(loads, terminal.Output);
+            TextFile.Save(Path.Combine(parsed.GetValue(folder) ?? ".", "writes.md"), page =>
+            {
+                page.WriteLine(Introduction(count, parsed.GetValue(rounds), span));
+                WriteResults(loads, page);
+            });
+        });
+        return command;
+    }
+
+    private static string Introduction(int clients, int rounds, TimeSpan span) => $"""
+        # Durable writes to the replicated state
+
+        Made by `ocf real writes`, in {rounds} rounds of {span.TotalSeconds} s; the rate is that of the median round.
+        Three members and {clients} clients share {Environment.ProcessorCount} processors and one disk. The clients are
+        spread over the members. Each writes {WriteLoad.ValueBytes} bytes to one of its {WriteLoad.KeysOfClient} keys,
+        and waits until a majority has synced them. Ocf encrypts between nodes and audits each write. etcd has its
+        default settings: no TLS, and a history of all revisions. Its clients use gRPC over .NET's `HttpClient`.
+
+        """;
+
+    private static void WriteResults(WriteLoad[] loads, TextWriter writer)
+    {
+        writer.WriteLine(WriteLoad.Header);
+        foreach (var load in loads) writer.WriteLine(load.Row());
+        if (loads is [var ours, var theirs])
+            writer.WriteLine($"\nOcf has {(double)ours.Rate / theirs.Rate:F2} times the rate of etcd.");
+    }
+}

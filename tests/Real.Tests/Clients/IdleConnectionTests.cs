@@ -1,0 +1,48 @@
+using Microsoft.Extensions.Time.Testing;
+using Ocf.Client;
+
+namespace Ocf.Tests;
+
+/// <summary>A client keeps its connection between changes. The test moves its clock.</summary>
+public sealed class IdleConnectionTests : IDisposable
+{
+    private readonly LocalNode _node = new LocalNode().Start();
+    private readonly FakeTimeProvider _time = new();
+
+    public void Dispose() => _node.Dispose();
+
+    [Fact]
+    public async Task Further_changes_need_no_new_connection()
+    {
+        var state = new Cluster(_node.Socket) { Time = _time }.State;
+        for (var i = 0; i < 2; i++) await state.AddAsync("counter");
+        File.Delete(_node.Socket);
+        Assert.Equal(3, await state.AddAsync("counter"));
+    }
+
+    [Fact]
+    public async Task A_connection_that_the_node_has_closed_is_not_used()
+    {
+        var (idle, connection) = await KeepOneAsync();
+        _node.Crash();
+        await Patience.UntilAsync(() => !connection.IsQuiet, "the node has closed the connection");
+        Assert.Null(idle.Take());
+    }
+
+    [Fact]
+    public async Task An_idle_connection_is_closed()
+    {
+        var (idle, connection) = await KeepOneAsync();
+        _time.Advance(TimeSpan.FromSeconds(1));
+        await Patience.UntilAsync(
+            () => Xunit.Record.Exception(() => connection.IsQuiet) is ObjectDisposedException, "it is closed");
+        Assert.Null(idle.Take());
+    }
+
+    private async Task<(IdleConnections, Connection)> KeepOneAsync()
+    {
+        var (idle, connection) = (new IdleConnections(_time), await Connection.OpenAsync(_node.Socket, default));
+        Assert.True(connection.IsQuiet && idle.TryKeep(connection));
+        return (idle, connection);
+    }
+}

@@ -1,0 +1,15 @@
+namespace Ocf.Tests;
+
+[Slow]
+public sealed class WriteSpeedTests
+{
+    [Fact]
+    public async Task The_command_measures_three_nodes_and_writes_the_page()
+    {
+        using var folder = new TemporaryFolder();
+        using var ocf = await OcfProgram.RunAsync(
+            120, "real", "writes", "--clients", "3", "--rounds", "1", "--seconds", "1", "--to", folder.Path);
+        Assert.True(File.Exists(folder.At("writes.md")), $"{ocf}");
+        Assert.Single(File.ReadLines(folder.At("writes.md")), line => line.StartsWith("| Ocf |"));
+    }
+}
