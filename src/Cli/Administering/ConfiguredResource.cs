@@ -26,9 +26,12 @@ internal static class ConfiguredResource
             "create", "Add a resource to the cluster, and start it", [id, agent, settings], terminal, async parsed =>
             {
                 var (name, words) = (parsed.GetRequiredValue(agent), parsed.GetValue(settings) ?? []);
-                if (!parsed.GetValue(anyAgent)) name = await CheckAsync(name, words, parsed.GetValue(agents), terminal);
+                if (!parsed.GetValue(anyAgent))
+                    name = await CheckAsync(
+                        name, parsed.GetValue<bool>("--force") ? null : words, parsed.GetValue(agents), terminal);
                 return (new CreateResource(parsed.GetRequiredValue(id), name, words), parsed.GetValue(id));
-            });
+            },
+            anyAgent);
         create.Add(agents);
         create.Add(anyAgent);
         yield return create;
@@ -46,13 +49,14 @@ internal static class ConfiguredResource
     }
 
     /// <summary>Refuses what the agent would refuse when it is to start. Returns its whole name.</summary>
-    private static async Task<string> CheckAsync(string agent, string[] words, string? agents, Terminal terminal)
+    /// <param name="words">Null if only the name is wanted.</param>
+    private static async Task<string> CheckAsync(string agent, string[]? words, string? agents, Terminal terminal)
     {
-        if (AgentName.TryParse(agent) is { IsService: true }) return agent;
+        if (AgentName.TryParse(agent) is { } whole && (whole.IsService || words is null)) return agent;
         using var bench = new AgentBench(agents);
         var described = await AgentArguments.DescribeAsync(bench, agent);
-        var parameters = AgentArguments.Read([.. words.TakeWhile(each => each.Contains('='))]);
-        AgentArguments.Check(described, parameters, terminal);
+        if (words?.TakeWhile(each => each.Contains('=')) is { } parameters)
+            AgentArguments.Check(described, AgentArguments.Read([.. parameters]), terminal);
         return described.Agent.ToString();
     }
 }

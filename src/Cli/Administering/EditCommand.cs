@@ -1,45 +1,43 @@
 using System.CommandLine;
 using System.Text;
+using Ocf.Client;
 using Ocf.Scenarios;
 
 namespace Ocf.Cli;
 
 /// <summary>
-/// A command that changes the configuration of the running cluster in one place. It takes effect only if nobody has
-/// changed the configuration meanwhile, and ends when the cluster has carried it out.
+/// A command that changes the configuration of the running cluster in one place. It ends when the cluster has
+/// carried the change out.
 /// </summary>
 internal static class EditCommand
 {
     /// <param name="edit">What is ordered, and the resource or group that it is about, if it is about one.</param>
     public static Command Create(
         string name, string description, Argument[] arguments, Terminal terminal,
-        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> edit)
+        Func<ParseResult, ValueTask<(FileEdit Edit, string? Subject)>> edit, Option<bool>? skipsAgents = null)
     {
         var socket = LocalNode.SocketOption();
         var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
         var dryRun = ChangeCommand.DryRunOption();
-        var noWait = new Option<bool>("--no-wait")
-        {
-            Description = "End when the change is in force, not when it is carried out",
-        };
-        var force = new Option<bool>("--force") { Description = "Change it although something could be lost" };
+        var (noWait, force) = (ConfigCommand.NoWaitOption(), ConfigCommand.ForceOption());
         var command = new Command(name, description) { socket, timeout, dryRun, noWait, force };
         foreach (var argument in arguments) command.Add(argument);
-        command.SetAction((parsed, stop) => ClientCommand.RunAsync(
-            async () =>
+        command.SetAction((parsed, stop) => AppliedChange.RunAsync(
+            new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
+            async cluster =>
             {
-                var patience = TimeSpan.FromSeconds(parsed.GetValue(timeout));
-                var cluster = new RunningCluster(parsed.GetValue(socket), patience, stop);
                 var (order, subject) = await edit(parsed);
-                var isTrial = parsed.GetValue(dryRun);
-                await new ConfigurationApplier(cluster, terminal).ApplyAsync(
-                    file => Change(order, file), "the changed configuration", parsed.GetValue(force), isTrial);
-                if (isTrial || parsed.GetValue(noWait)) return ExitCode.Success;
-                var shortfall = await cluster.SettleAsync(subject);
+                var applier = new ConfigurationApplier(cluster, terminal, new ChangeOptions
+                {
+                    IsForced = parsed.GetValue(force),
+                    IsDryRun = parsed.GetValue(dryRun),
+                    SkipsAgents = skipsAgents is not null && parsed.GetValue(skipsAgents),
+                });
+                if (await applier.EditAsync(file => Change(order, file)) is not { } change) return;
+                if (parsed.GetValue(noWait)) return;
+                var shortfall = await change.AwaitCarriedOutAsync(subject);
                 terminal.Output.WriteLine(shortfall is null ? "done" : $"done, but {shortfall}");
-                return ExitCode.Success;
-            },
-            stop));
+            }));
         return command;
     }
 

@@ -12,7 +12,7 @@ internal static class ConfigCommand
     {
         var file = new Argument<string>("FILE") { Description = "The cluster file as it is to be" };
         var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' tells it" };
-        var force = new Option<bool>("--force") { Description = "Change it although something could be lost" };
+        var (force, noWait) = (ForceOption(), NoWaitOption());
         var dryRun = ChangeCommand.DryRunOption();
         var format = FormatOption.Create("yaml", "json", "xml");
         var check = new Command("check", "Find mistakes in a cluster file, without a cluster") { file };
@@ -21,36 +21,68 @@ internal static class ConfigCommand
         {
             check,
             Make("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
-                terminal.Output.Write(Show((await cluster.ReadAsync()).File, parsed.GetValue(format)))),
+                terminal.Output.Write(Show(await cluster.ReadAsync(), parsed.GetValue(format)))),
             Make("diff", "Say what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
-                ApplyAsync(cluster, parsed.GetRequiredValue(file), isForced: false, isTrial: true)),
-            Make("apply", "Have all nodes run by a cluster file, while the resources go on", [file, force, dryRun],
-                (parsed, cluster) => ApplyAsync(
-                    cluster, parsed.GetRequiredValue(file), parsed.GetValue(force), parsed.GetValue(dryRun))),
+                ApplyFileAsync(parsed, cluster, isDryRun: true)),
+            Make(
+                "apply", "Have all nodes run by a cluster file, while the resources go on",
+                [file, force, dryRun, noWait],
+                (parsed, cluster) => ApplyFileAsync(parsed, cluster, parsed.GetValue(dryRun))),
             Make("history", "List the last changes: when, by which user, and what", [], (_, cluster) =>
                 TellHistoryAsync(cluster, terminal)),
-            Make("rollback", "Go back to what the configuration was after a change", [number, force, dryRun],
+            Make("rollback", "Go back to what the configuration was after a change", [number, force, dryRun, noWait],
                 async (parsed, cluster) =>
                 {
                     var wanted = parsed.GetRequiredValue(number);
                     if (!(await cluster.ReadHistoryAsync()).TryGetValue(wanted, out var change) || change is null)
                         throw new CommandFailure(ExitCode.NoSuchObject, $"there is no change {wanted} any more");
-                    await new ConfigurationApplier(cluster, terminal).ApplyAsync(
-                        running => KeyChanges.KeepKeys(running, change.File, terminal), $"change {wanted}",
-                        parsed.GetValue(force), parsed.GetValue(dryRun));
+                    var earlier = RevisionHeader.Split(change.File, $"change {wanted}").File;
+                    await ApplyAsync(
+                        parsed, cluster, parsed.GetValue(dryRun), $"change {wanted}",
+                        running => KeyChanges.KeepKeys(running, earlier, terminal));
                 }),
         };
 
-        Task ApplyAsync(RunningCluster cluster, string path, bool isForced, bool isTrial) =>
-            new ConfigurationApplier(cluster, terminal).ApplyAsync(
-                _ => InputFiles.ReadBytes(path), path, isForced, isTrial);
+        Task ApplyFileAsync(ParseResult parsed, RunningCluster cluster, bool isDryRun)
+        {
+            var path = parsed.GetRequiredValue(file);
+            return ApplyAsync(parsed, cluster, isDryRun, path, _ => InputFiles.ReadBytes(path));
+        }
+
+        async Task ApplyAsync(
+            ParseResult parsed, RunningCluster cluster, bool isDryRun, string name, Func<byte[], byte[]> write)
+        {
+            var options = new ChangeOptions { IsForced = parsed.GetValue(force), IsDryRun = isDryRun };
+            var change = await new ConfigurationApplier(cluster, terminal, options).ReplaceAsync(write, name);
+            if (change is { ConcernsResources: true } && !parsed.GetValue(noWait)) await AwaitAsync(change, terminal);
+        }
     }
 
-    private static string Show(byte[] file, string? format) => format switch
+    public static Option<bool> ForceOption() =>
+        new("--force") { Description = "Change it although something could be lost" };
+
+    public static Option<bool> NoWaitOption() =>
+        new("--no-wait") { Description = "End when the change is in force, not when it is carried out" };
+
+    /// <summary>Scripts rely on success once a file is in force, however long its resources take to start.</summary>
+    private static async Task AwaitAsync(AppliedChange change, Terminal terminal)
     {
-        "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(file)) + "\n",
-        "xml" => Pacemaker.CibWriter.Write(ConfigurationApplier.Read(file, "the running configuration").Cluster) + "\n",
-        _ => Encoding.UTF8.GetString(file),
+        try
+        {
+            await change.AwaitCarriedOutAsync(null);
+        }
+        catch (CommandFailure fault) when (fault.ExitCode == ExitCode.Indeterminate)
+        {
+            terminal.Error.WriteLine($"warning: {fault.Message}");
+        }
+    }
+
+    private static string Show(ConfigurationRevision runs, string? format) => format switch
+    {
+        "json" => Scenarios.ClusterList.AsJson(Encoding.UTF8.GetString(runs.File)) + "\n",
+        "xml" =>
+            Pacemaker.CibWriter.Write(ConfigurationApplier.Read(runs.File, "the running configuration").Cluster) + "\n",
+        _ => RevisionHeader.Add(runs.Revision, runs.File),
     };
 
     private static Command Make(
@@ -65,20 +97,15 @@ internal static class ConfigCommand
             else if (part is Option option) command.Add(option);
         }
 
-        command.SetAction((parsed, stop) => ClientCommand.RunAsync(
-            async () =>
-            {
-                var patience = TimeSpan.FromSeconds(parsed.GetValue(timeout));
-                await run(parsed, new RunningCluster(parsed.GetValue(socket), patience, stop));
-                return ExitCode.Success;
-            },
-            stop));
+        command.SetAction((parsed, stop) => AppliedChange.RunAsync(
+            new RunningCluster(parsed.GetValue(socket), TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop),
+            cluster => run(parsed, cluster)));
         return command;
     }
 
     private static async Task TellHistoryAsync(RunningCluster cluster, Terminal terminal)
     {
-        var running = (await cluster.ReadAsync()).Change;
+        var running = (await cluster.ReadAsync()).Revision;
         var last = default(Scenarios.ClusterFile);
         foreach (var (number, change) in await cluster.ReadHistoryAsync())
         {

@@ -15,6 +15,9 @@ internal static class ExitCode
     /// <summary>The same scenario and seed gave two different runs.</summary>
     public const int Nondeterministic = 3;
 
+    /// <summary>A change is in force, and a resource has failed by it.</summary>
+    public const int NotRunning = 7;
+
     /// <summary>Wrong arguments, or a scenario with errors.</summary>
     public const int Usage = 64;
 

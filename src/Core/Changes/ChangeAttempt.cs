@@ -126,8 +126,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {
         if (_inspected is not null) return _inspected;
-        var asksAgents = request is { SkipsAgents: false, IsForced: false };
-        var resources = asksAgents ? ChangeRules.Redefined(context.Configuration, file.Cluster) : [];
+        var resources = request.SkipsAgents ? [] : ChangeRules.Redefined(context.Configuration, file.Cluster);
         var key = ChangeRules.KeyToProve(running, file);
         if (resources.Count == 0 && key is null) return new ChangeInspected(0, [], NodeSet.Empty);
         Ask(new InspectChange(context.NextId(), resources, key), effects);
@@ -152,7 +151,7 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
             Refuse(ChangeOutcome.Unavailable, context is { IsQuorate: true, Level: < StateLevel }
                 ? "changes need protocol level 2; upgrade all nodes"
                 : "this node has no quorum, so nothing can be agreed on");
-        else if (inspected.ParameterErrors.Count > 0) Decide(ChangeOutcome.Invalid);
+        else if (inspected.ParameterErrors.Count > 0 && !request.IsForced) Decide(ChangeOutcome.Invalid);
         else if (_objections.Exists(each => !request.IsForced || !each.CanBeForced)) Decide(ChangeOutcome.Refused);
         else if (request.IsDryRun) Decide(ChangeOutcome.Acceptable);
     }
@@ -192,5 +191,6 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
     private void Decide(ChangeOutcome outcome, ulong? revision = null) => Answer = new ChangeDecided(
         outcome, revision ?? context.Revision,
         [.. _objections.OrderBy(each => each.CanBeForced).Take(ChangeDecided.MaxListed)],
-        [.. _restartsFor.Take(ChangeDecided.MaxListed)]);
+        [.. _restartsFor.Take(ChangeDecided.MaxListed)],
+        [.. _inspected?.Reloadable.Take(ChangeDecided.MaxReloadable) ?? []]);
 }

@@ -71,15 +71,19 @@ public sealed partial record Objection([Max(2000)] string Why, bool CanBeForced 
 /// <param name="Revision">The revision that has the file; else the one that the node runs.</param>
 /// <param name="Objections">Also those that were overridden.</param>
 /// <param name="RestartsFor">The settings for which all nodes restart; none if they apply the change live.</param>
+/// <param name="Reloadable">The resources whose agents can apply the new parameters without a stop.</param>
 [Wire(40, 1), Since(3)]
 public sealed partial record ChangeDecided(
     ChangeOutcome Outcome,
     ulong Revision,
     [Max(ChangeDecided.MaxListed)] IReadOnlyList<Objection> Objections,
-    [Max(ChangeDecided.MaxListed, 800)] IReadOnlyList<string> RestartsFor) : ClientAnswer
+    [Max(ChangeDecided.MaxListed, 800)] IReadOnlyList<string> RestartsFor,
+    [Max(ChangeDecided.MaxReloadable, 255)] IReadOnlyList<string> Reloadable) : ClientAnswer
 {
     /// <summary>Longer lists are cut.</summary>
     public const int MaxListed = 20;
+
+    public const int MaxReloadable = 1000;
 }
 
 /// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>

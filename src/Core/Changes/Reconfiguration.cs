@@ -171,7 +171,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
     }
 
     private void Reject(ChangeConfiguration change, ChangeOutcome outcome, string why, Effects effects) =>
-        effects.Answer(change.Call, new ChangeDecided(outcome, _context.Revision, [new Objection(why)], []));
+        effects.Answer(change.Call, new ChangeDecided(outcome, _context.Revision, [new Objection(why)], [], []));
 
     private void ServeReads(Effects effects)
     {

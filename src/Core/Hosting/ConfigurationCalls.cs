@@ -36,7 +36,11 @@ internal sealed record FileParsed(long Id, ParsedFile? File, IReadOnlyList<strin
 internal sealed record InspectChange(long Id, IReadOnlyList<(Resource? Now, Resource Next)> Resources, int? Key)
     : ConfigurationCall(Id);
 
-internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterErrors, NodeSet WithoutKey) : Reply(Id);
+internal sealed record ChangeInspected(long Id, IReadOnlyList<string> ParameterErrors, NodeSet WithoutKey) : Reply(Id)
+{
+    /// <summary>The resources whose agents can apply the new parameters without a stop.</summary>
+    public IReadOnlyList<string> Reloadable { get; init; } = [];
+}
 
 /// <summary>Loads the keys of a revision and tries its addresses.</summary>
 /// <param name="IsLive">The incarnation is to go on, so it sends with the key that stays from now on.</param>

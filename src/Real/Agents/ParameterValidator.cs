@@ -1,3 +1,5 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
 using Ocf.Resources;
 
 namespace Ocf.Real;
@@ -17,10 +19,10 @@ internal sealed class ParameterValidator(AgentHost host)
     private const int InvalidArguments = 2;
     private const int NotConfigured = 6;
 
-    public async Task<IReadOnlyList<string>> FindErrorsAsync(IReadOnlyList<(Resource? Now, Resource Next)> changes)
+    public async Task<ChangeInspected> InspectAsync(InspectChange inspect)
     {
-        var (errors, calls) = (new List<string>(), new List<AgentInvocation>());
-        foreach (var users in changes.GroupBy(change => change.Next.Agent))
+        var (errors, reloadable, calls) = (new List<string>(), new List<string>(), new List<AgentInvocation>());
+        foreach (var users in inspect.Resources.GroupBy(change => change.Next.Agent))
         {
             if (AgentName.TryParse(users.Key) is not { IsService: false } name) continue;
             if ((await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is not { } agent) continue;
@@ -28,6 +30,7 @@ internal sealed class ParameterValidator(AgentHost host)
             {
                 string[] found = [.. NewFaults(agent, now?.Agent == next.Agent ? now : null, next)];
                 errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent describe {name}"));
+                if (now is not null && AgentRunner.CanReload(agent, now, next)) reloadable.Add(next.Id);
                 if (found.Length == 0 && agent.Offers(Action)) calls.Add(InvocationOf(name, next));
             }
         }
@@ -37,7 +40,7 @@ internal sealed class ParameterValidator(AgentHost host)
                 // Other failures are about this node, such as a volume that is mounted elsewhere.
                 if (run.HasExited(InvalidArguments) || run.HasExited(NotConfigured))
                     errors.Add($"{call.Instance}: its agent rejects the parameters: {run}");
-        return errors;
+        return new ChangeInspected(inspect.Id, errors, NodeSet.Empty) { Reloadable = reloadable };
     }
 
     /// <summary>

@@ -109,10 +109,13 @@ internal sealed class ClusterFilePort(
         return ReplyOf(call.Id, change, text, read(change.File, $"change {number}"));
     }
 
-    private async Task<ChangeInspected> InspectAsync(InspectChange call) => new(
-        call.Id,
-        await node.Parameters.FindErrorsAsync(call.Resources).ConfigureAwait(false),
-        call.Key is { } key ? await node.Network.FindWithoutKeyAsync(key > 0).ConfigureAwait(false) : NodeSet.Empty);
+    private async Task<ChangeInspected> InspectAsync(InspectChange call)
+    {
+        var inspected = await node.Parameters.InspectAsync(call).ConfigureAwait(false);
+        return call.Key is { } key
+            ? inspected with { WithoutKey = await node.Network.FindWithoutKeyAsync(key > 0).ConfigureAwait(false) }
+            : inspected;
+    }
 
     private Reply? Change(ConfigurationCall call)
     {

@@ -33,10 +33,6 @@ internal sealed class OperatorOrders(World world, WorldFacts facts, Script scrip
         Give(order);
     }
 
-    /// <summary>Whether the last order to disable or enable the group is known to be done.</summary>
-    public bool IsSwitched(int group) =>
-        _matters[(OperatorAction.Disable, group)].Open is [.., { Outcome: OperatorOutcome.Done }];
-
     /// <summary>Bans add up, and only <c>unmove</c> ends them: a move does not do the work of either.</summary>
     private static bool Supersedes(OperatorCommand later, OperatorCommand earlier) => later.Action switch
     {

@@ -35,8 +35,8 @@ public sealed class ReconfigurationTests
         var request = _nodes.Request(Next, 0);
         Assert.Equal(ChangeOutcome.Acceptable, _nodes.Decide(request with { IsDryRun = true }).Outcome);
         Assert.Empty(History().Numbers);
-        Assert.Equal(new(ChangeOutcome.Committed, 1, [], []), _nodes.Decide(request));
-        Assert.Equal(new(ChangeOutcome.Unchanged, 1, [], []), _nodes.Decide(request, node: 2));
+        Assert.Equal(new(ChangeOutcome.Committed, 1, [], [], []), _nodes.Decide(request));
+        Assert.Equal(new(ChangeOutcome.Unchanged, 1, [], [], []), _nodes.Decide(request, node: 2));
         Assert.Equal(ChangeOutcome.Outdated, _nodes.Decide(_nodes.Request(First, 0) with { IsForced = true }).Outcome);
         Assert.Equal([0, 1], History().Numbers);
     }

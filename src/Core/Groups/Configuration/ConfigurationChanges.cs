@@ -68,6 +68,13 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
             ? number
             : 0;
 
+    /// <summary>The revisions in the entries under <see cref="Prefix"/>, oldest first.</summary>
+    public static IEnumerable<AgreedText> HistoryOf(IEnumerable<ClusterEntry> entries)
+    {
+        var revisions = RevisionEntries.Of(entries);
+        return revisions.Numbers.Select(revisions.Read);
+    }
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)

@@ -1,0 +1,79 @@
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary>Watches the cluster carry out a committed change. The change does not depend on the watching.</summary>
+internal sealed class AppliedChange(RunningCluster cluster, ulong revision, ConfigurationDifference difference)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
+
+    public bool ConcernsResources => difference.Outdated.Count + difference.Created.Count > 0;
+
+    /// <summary>Runs a command that changes the configuration. To be interrupted is no success.</summary>
+    public static Task<int> RunAsync(RunningCluster cluster, Func<RunningCluster, Task> command)
+    {
+        return ClientCommand.RunAsync(RunOrFailAsync, cluster.Stop);
+
+        async Task<int> RunOrFailAsync()
+        {
+            try
+            {
+                await command(cluster);
+                return ExitCode.Success;
+            }
+            catch (Exception) when (cluster.Stop.IsCancellationRequested)
+            {
+                throw new CommandFailure(
+                    ExitCode.Interrupted, "interrupted; a change that was sent goes on: see 'ocf config history'");
+            }
+        }
+    }
+
+    /// <summary>Returns when this node runs the revision, in a quorate view whose members agree on it.</summary>
+    public async Task AwaitInForceAsync()
+    {
+        var runs = await cluster.Client.Configuration.WaitForAsync(revision, cluster.Rest, cluster.Stop);
+        if (runs.Obstacle is { } why)
+            throw new CommandFailure(
+                runs.HasFailed ? ExitCode.Unsatisfied : ExitCode.Timeout, $"the change is committed, but {why}");
+        while (await cluster.StatusAsync() is not { IsQuorate: true, IsComplete: true })
+        {
+            if (cluster.IsOverdue)
+                throw new CommandFailure(
+                    ExitCode.Timeout, $"change {revision} is committed, but not all members run it; see 'ocf status'");
+            await Task.Delay(PollInterval, cluster.Stop);
+        }
+    }
+
+    /// <summary>Waits until the cluster has done all that it can, and fails if a changed resource has failed.</summary>
+    /// <param name="subject">The resource or group that the command names; null for none.</param>
+    /// <returns>What else keeps the subject from being as it is wanted; null for nothing.</returns>
+    public async Task<string?> AwaitCarriedOutAsync(string? subject)
+    {
+        try
+        {
+            await cluster.Client.Orders.SettleAsync(cluster.Rest, cluster.Stop);
+        }
+        catch (Exception fault) when (fault is OutcomeUnknownException or RequestRefusedException)
+        {
+            throw new CommandFailure(
+                ExitCode.Indeterminate,
+                $"the change is in force, and not known to be carried out: {fault.Message}; see 'ocf status'");
+        }
+
+        var status = await cluster.StatusAsync();
+        var changed = difference.Outdated.Concat(difference.Created).ToHashSet();
+        string[] failures =
+        [
+            .. from each in status.Resources
+               where changed.Contains(each.Id) || (subject is not null && each.IsPartOf(subject))
+               where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
+               from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
+               select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
+            .. changed.Except(status.Resources.Select(each => each.Id)).Select(status.ShortfallOf).OfType<string>(),
+        ];
+        if (failures.Length > 0)
+            throw new CommandFailure(ExitCode.NotRunning, $"the change is in force, but {string.Join("; ", failures)}");
+        return subject is null ? null : status.ShortfallOf(subject);
+    }
+}

@@ -1,0 +1,38 @@
+using System.Globalization;
+using System.Text;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// The first line of <c>ocf config show</c>. It is a comment, so every release reads the output as a cluster file.
+/// </summary>
+internal static class RevisionHeader
+{
+    private const string Prefix = "# ocf-revision:";
+
+    public static string Add(ulong revision, byte[] file) =>
+        $"{Prefix} {revision}\n{Encoding.UTF8.GetString(Remove(file).File).TrimStart('\uFEFF')}";
+
+    /// <summary>The line counts anywhere, because an editor may have put others above it.</summary>
+    public static (ulong? Revision, byte[] File) Split(byte[] file, string name) => Remove(file) switch
+    {
+        (null, _) => (null, file),
+        var (word, rest) when ulong.TryParse(word, CultureInfo.InvariantCulture, out var number) => (number, rest),
+        _ => throw new CommandFailure(
+            ExitCode.Usage, $"{name}: '{Prefix}' needs the number that 'ocf config show' has printed there"),
+    };
+
+    private static (string? Word, byte[] File) Remove(byte[] file)
+    {
+        var prefix = Encoding.ASCII.GetBytes(Prefix);
+        var start = file.AsSpan().StartsWith(Encoding.UTF8.Preamble) ? Encoding.UTF8.Preamble.Length : 0;
+        for (int end; start < file.Length; start = end)
+        {
+            end = Array.IndexOf(file, (byte)'\n', start) is >= 0 and var last ? last + 1 : file.Length;
+            if (file.AsSpan(start).StartsWith(prefix))
+                return (Encoding.UTF8.GetString(file[(start + prefix.Length)..end]), [.. file[..start], .. file[end..]]);
+        }
+
+        return (null, file);
+    }
+}
