@@ -70,7 +70,9 @@ internal sealed class AppliedChange(RunningCluster cluster, ulong revision, Conf
                where each is { IsDisabled: false, IsManaged: true } && !each.RunsOn.Any()
                from failed in each.Instances.Where(instance => instance.FailCount > 0).Take(1)
                select $"'{each.Id}' does not run: it has failed on {failed.Node} ({failed.Reason})",
-            .. changed.Except(status.Resources.Select(each => each.Id)).Select(status.ShortfallOf).OfType<string>(),
+            .. from warning in status.Warnings
+               where changed.Any(id => warning.Contains($"the deleted {id} could not", StringComparison.Ordinal))
+               select warning,
         ];
         if (failures.Length > 0)
             throw new CommandFailure(ExitCode.NotRunning, $"the change is in force, but {string.Join("; ", failures)}");

@@ -65,7 +65,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         {
             if (isUnchanged) return null;
             var steps = await cluster.Client.Preview.ChangeAsync(sent.File, sent.Stopped, cluster.Stop);
-            FORETELL("with this change", steps, terminal);
+            ChangeCommand.Foretell("with this change", [.. steps.Select(step => $"{step}")], terminal);
             return null;
         }
 

@@ -81,16 +81,6 @@ public sealed class PlacementOptionsTests
         Assert.Contains(imported.Remarks, each => each.What.Contains("Ocf probes every node that may run"));
     }
 
-    /// <summary>S1: the node would report the resource as stopped, although it runs there.</summary>
-    [Fact]
-    public void A_resource_stops_before_a_node_ceases_to_look_for_it()
-    {
-        var looks = Read("").Value!.Cluster;
-        var blind = Read("{location: site on n3, score: -INFINITY, resource-discovery: never}").Value!.Cluster;
-        Assert.Equal("site", Assert.Single(new ConfigurationDifference(looks, blind).ToStop([])).Id);
-        Assert.Empty(new ConfigurationDifference(blind, looks).ToStop([]));
-    }
-
     private static ReadResult<Scenario> Read(string constraint) =>
         ScenarioReader.Read(Plain.Replace("CONSTRAINT", constraint), "a.yaml");
 

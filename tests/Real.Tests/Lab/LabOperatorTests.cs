@@ -8,6 +8,7 @@ public sealed class LabOperatorTests(ITestOutputHelper output)
     [Theory]
     [InlineData("an-operator-fences-a-node-and-confirms-another", "'fence confirm n1' is done")]
     [InlineData("an-edit-outlives-a-new-cluster-file", "change 3 is in force")]
+    [InlineData("an-update-outlives-its-client", "the client that changes the configuration is killed")]
     [InlineData("bans-tickets-and-reports-place-a-resource", "'ticket grant site' has no effect yet")]
     public async Task The_claims_hold_for_real(string name, string line)
     {

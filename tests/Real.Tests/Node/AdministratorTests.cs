@@ -67,16 +67,15 @@ public sealed class AdministratorTests : ChangingCluster
         await UntilStatusSaysAsync("Started bob");
     }
 
-    /// <summary>S1: web could start on bob before the change is in force, and no node would find it there.</summary>
+    /// <summary>S1: bob would report web as stopped, although it runs there.</summary>
     [Fact]
-    public async Task What_only_waits_is_also_held_while_a_node_ceases_to_look_for_it()
+    public async Task A_resource_stops_on_a_node_that_ceases_to_probe_it()
     {
         await StartAsync("alice bob");
-        await RunAsync("resource", "ban", "web", "alice");
-        await RunAsync("resource", "ban", "web", "bob");
-        Assert.Contains(
-            "stops while it changes: web\n",
-            await RunAsync("constraint", "add", "location web on bob score=-INFINITY resource-discovery=never"));
+        await RunAsync("resource", "move", "web", "bob");
+        await RunAsync("constraint", "add", "location web on bob score=-INFINITY resource-discovery=never");
+        Assert.False(File.Exists(Folder.At("bob/running-web")));
+        Assert.True(File.Exists(Folder.At("alice/running-web")));
     }
 
     [Fact]

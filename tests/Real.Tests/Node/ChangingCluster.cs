@@ -109,12 +109,12 @@ public abstract class ChangingCluster : IDisposable
         return program.Output;
     }
 
-    /// <summary>Applies the file "next", and returns the error.</summary>
+    /// <summary>Applies the file "next", and returns the objections and the error.</summary>
     private protected async Task<string> FailToApplyAsync(params string[] options)
     {
         using var refused = await OcfProgram.RunAsync(
             90, ["config", "apply", .. options, Folder.At("next"), "--socket", Socket]);
-        return refused.Error;
+        return refused.Output + refused.Error;
     }
 
     /// <summary>One program counts until the change is over, and the other one must hear each number.</summary>

@@ -86,7 +86,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         File.Delete(Folder.At("key"));
         await UntilMembersAsync("a b c");
         Assert.EndsWith("change 3 is in force\n", await RunAsync("config", "rollback", "0"));
-        Assert.Equal(text.Replace("../key", "key2"), await RunAsync("config", "show"));
+        Assert.Equal("# ocf-revision: 3\n" + text.Replace("../key", "key2"), await RunAsync("config", "show"));
         await UntilMembersAsync("a b c");
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
         Assert.False(File.Exists(Folder.At("fenced")));
@@ -104,7 +104,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await using var said = await new Cluster(Folder.At("a.sock")).JoinAsync("counting", cancellation: stop);
         var replaced = ReplaceKeyAsync(text);
         await CountAsync(said, heard, replaced, stop);
-        Assert.Equal(await replaced, await RunAsync("config", "show"));
+        Assert.Equal("# ocf-revision: 2\n" + await replaced, await RunAsync("config", "show"));
     }
 
     [Fact]
@@ -171,20 +171,9 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await UntilStartedAsync("db");
 
         var random = new Random(1);
-        var noise = string.Concat(Enumerable.Range(0, 50_000).Select(_ => (char)random.Next('a', 'z')));
+        var noise = string.Concat(Enumerable.Range(0, 800_000).Select(_ => (char)random.Next('a', 'z')));
         await File.WriteAllTextAsync(Folder.At("next"), $"{both.Replace("state: db", "state: db2")}# {noise}\n");
         Assert.Contains("the cluster file is too long", await FailToApplyAsync());
-        await UntilStartedAsync("db");
-
-        await File.WriteAllTextAsync(Folder.At("next"), both.Replace("state: db", "state: db2"));
-        var stops = Count("stop", "db");
-        using (var interrupted = new OcfProgram("config", "apply", Folder.At("next"), "--socket", Socket))
-        {
-            await Patience.UntilAsync(() => Count("stop", "db") > stops, "db is stopped");
-            interrupted.Interrupt();
-            Assert.Equal(0, await interrupted.EndAsync(60));
-        }
-
         await UntilStartedAsync("db");
     }
 
@@ -228,7 +217,7 @@ public sealed class ConfigurationChangeTests : ChangingCluster
         await StartNodeAsync("a", Text("a", "web"));
         await UntilStartedAsync("db");
         Assert.DoesNotContain("starts again", Nodes["a"].Error);
-        Assert.Equal(Text("a", "web db"), await RunAsync("config", "show"));
+        Assert.Equal("# ocf-revision: 1\n" + Text("a", "web db"), await RunAsync("config", "show"));
     }
 
     [Fact]

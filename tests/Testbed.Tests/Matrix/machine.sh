@@ -11,7 +11,8 @@ mount --bind "$(dirname "$0")/fence.sh" /usr/sbin/fence_dummy
 mkdir /run/resource-agents
 mount --bind "$run/$node/state" /run/resource-agents
 if [ "$stack" = Ocf ]; then
-    "$ocf" node run --config "$run/cluster.yaml" --node "$node" --data /run/data &
+    cp -p "$run/cluster.yaml" "$run/key" /run
+    "$ocf" node run --config /run/cluster.yaml --node "$node" --data /run/data &
 else
     mount --bind "$run/corosync" /etc/corosync
     install -d -o hacluster -g haclient /var/log/pacemaker /var/lib/pacemaker/cib /var/lib/pacemaker/pengine

@@ -1,0 +1,158 @@
+using System.Text;
+using Ocf.Changes;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Tests;
+
+/// <summary>RM7, CF4: a change of resources is one request, and the command says what became of it.</summary>
+[Slow]
+public sealed class ResourceUpdateTests : ChangingCluster
+{
+    private const int Network = 210;
+
+    [Fact]
+    public async Task A_killed_update_is_carried_out()
+    {
+        await StartGatedAsync("a", "web");
+        File.WriteAllText(Folder.At("hold"), "");
+        using (var update = new OcfProgram("resource", "update", "web", "state=new", "--socket", Socket))
+        {
+            await Patience.UntilAsync(() => Count("stopping", "web") == 1, "the stop has begun");
+            update.Kill();
+        }
+
+        File.Delete(Folder.At("hold"));
+        await Patience.UntilAsync(() => Running() is ["new"], "only the new instance runs");
+        Assert.Equal("no difference\ndone\n", await RunAsync("resource", "update", "web", "state=new"));
+    }
+
+    [Fact]
+    public async Task Eight_resources_stop_side_by_side()
+    {
+        string[] ids = [.. Enumerable.Range(1, 8).Select(i => $"vm{i}")];
+        var text = await StartGatedAsync("a", string.Join(' ', ids));
+        await Patience.UntilAsync(() => Running().Length == 8, "all run");
+        File.WriteAllText(Folder.At("hold"), "");
+        File.WriteAllText(Folder.At("next"), text.Replace("state: vm", "state: new-vm"));
+        var applied = RunAsync("config", "apply", Folder.At("next"));
+        await Patience.UntilAsync(() => ids.All(id => Count("stopping", id) == 1), "all stops have begun");
+        File.Delete(Folder.At("hold"));
+        await applied;
+        Assert.Equal(ids.Select(id => $"new-{id}"), Running());
+    }
+
+    [Fact]
+    public async Task An_outdated_file_is_refused_and_simultaneous_edits_add_up()
+    {
+        await StartGatedAsync("a", "web");
+        var shown = await RunAsync("config", "show");
+        Assert.StartsWith("# ocf-revision: 0\n", shown);
+        await Task.WhenAll(((string[])["db", "mail"]).Select(
+            id => RunAsync("resource", "create", id, "ocf:test:gated", $"state={id}", "--unchecked")));
+        File.WriteAllText(Folder.At("next"), "# mine\n" + shown);
+        await FailsAsync(113, "made from revision 0, and this node runs revision 2", $"config apply {Folder.At("next")}");
+        Assert.Equal(["db", "mail", "web"], Running());
+        await RunAsync("config", "apply", "--force", Folder.At("next"));
+        Assert.Equal(["web"], Running());
+        Assert.DoesNotContain("ocf-revision", File.ReadAllText(Folder.At("a/cluster.yaml")));
+    }
+
+    [Fact]
+    public async Task Wrong_parameters_are_refused_and_a_forced_one_is_reported_and_can_be_corrected()
+    {
+        await StartGatedAsync("a", "web");
+        await FailsAsync(64, "web: there is no parameter 'stat'", "resource update web stat=x");
+        await FailsAsync(64, "that state is bad", "resource update web state=bad");
+        Assert.Equal(0, Count("stopping", "web"));
+        await FailsAsync(7, "'web' does not run: it has failed on a", "resource update web state=bad --force");
+        Assert.EndsWith("done\n", await RunAsync("resource", "update", "web", "state=good"));
+        Assert.Equal(["good"], Running());
+    }
+
+    [Theory]
+    [InlineData("resource unmanage web")]
+    [InlineData("property set maintenance-mode=true")]
+    public async Task What_the_cluster_leaves_alone_is_updated_and_deleted_without_a_stop(string command)
+    {
+        await StartGatedAsync("a", "web");
+        await RunAsync(command.Split(' '));
+        Assert.DoesNotContain("stops", await RunAsync("resource", "update", "web", "state=new"));
+        await RunAsync("resource", "delete", "web");
+        Assert.DoesNotContain("web", File.ReadAllText(Folder.At("a/cluster.yaml")));
+        Assert.Equal(["web"], Running());
+    }
+
+    [Fact]
+    [Needs(Need.Root)]
+    public void The_cluster_file_keeps_owner_group_and_mode_and_its_revision_outlives_the_data()
+    {
+        const UnixFileMode mode = UnixFileMode.UserRead | UnixFileMode.GroupRead;
+        var (path, data) = (Folder.At("cluster.yaml"), Directory.CreateDirectory(Folder.At("data")));
+        using (var file = File.Create(path))
+            Assert.Equal(0, Libc.SetOwner((int)file.SafeFileHandle.DangerousGetHandle(), 12, 34));
+        if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(path, mode);
+        var (files, change) = (new ConfigurationFiles(path, data.FullName), new ConfigurationChange(default, "x", [1]));
+        Assert.Null(files.Write(3, $"{change}", change.File));
+        Assert.Equal((12u, 34u), Libc.OwnerOf(path));
+        Assert.Equal(mode, new FileInfo(path).UnixFileMode);
+        data.Delete(recursive: true);
+        Assert.Equal(new(3, $"{change}"), files.Read(File.ReadAllBytes(path)));
+        Assert.Equal(new(0, ""), files.Read("edited by hand"u8));
+    }
+
+    /// <summary>Their agent is not installed, so the probes cost no processes.</summary>
+    [Fact]
+    public async Task Five_thousand_resources_fit_and_reach_a_node_that_was_away()
+    {
+        var text = await StartGatedAsync("a b c", "web");
+        await LeaveAsync("c");
+        var (client, random) = (new Cluster(Socket).Configuration, new Random(1));
+        var options = new ChangeOptions { Timeout = TimeSpan.FromMinutes(5) };
+        var refused = await client.ChangeAsync(With(ChangeConfiguration.MaxResources), 0, options);
+        Assert.Contains("10001 resources, and 10000 is the most", Assert.Single(refused.Objections).Why);
+        var file = With(5000);
+        Assert.Equal(ChangeOutcome.Committed, (await client.ChangeAsync(file, 0, options)).Outcome);
+        await StartNodeAsync("c", text);
+        var away = await new Cluster(Folder.At("c.sock")).Configuration.WaitForAsync(1, options.Timeout);
+        Assert.True(file.AsSpan().SequenceEqual(away.File), away.Obstacle);
+        await UntilMembersAsync("a b c");
+        Assert.EndsWith("change 2 is in force\ndone\n", await RunAsync("resource", "update", "web", "state=new"));
+        Assert.Contains("+ resources.vm4999.agent", await RunAsync("config", "history"));
+
+        byte[] With(int count) => Encoding.UTF8.GetBytes(text + string.Concat(Enumerable.Range(0, count).Select(i =>
+            $"  - {{id: vm{i}, agent: \"ocf:test:absent\", params: {{uuid: u{random.GetHexString(32)}}}}}\n")));
+    }
+
+    private string[] Running() =>
+        [.. Directory.GetFiles(Folder.At("a"), "running-*").Select(file => file.Split("running-")[^1]).Order()];
+
+    private async Task FailsAsync(int code, string why, string command)
+    {
+        using var program = await OcfProgram.RunAsync(90, [.. command.Split(' '), "--socket", Socket]);
+        Assert.True(program.ToString().Contains(why), $"{program}");
+        Assert.Equal(code, await program.EndAsync(1));
+    }
+
+    /// <summary>With an agent whose stop lasts while the file "hold" exists. Returns the cluster file.</summary>
+    private async Task<string> StartGatedAsync(string nodes, string resources)
+    {
+        foreach (var node in nodes.Split(' '))
+            Folder.Script($"{node}/ocf/resource.d/test/gated", $"""
+                case $1-$OCF_RESKEY_state in
+                    meta-data-*) exec echo '<resource-agent name="gated"><version>1.0</version><parameters>
+                        <parameter name="state"><content type="string"/></parameter></parameters>
+                        <actions><action name="validate-all" timeout="9s"/></actions></resource-agent>' ;;
+                    validate-all-bad | start-bad) echo 'ocf-exit-reason:that state is bad' >&2; exit 6 ;;
+                    stop-*)
+                        echo "stopping $OCF_RESOURCE_INSTANCE" >> {Folder.At("agents.log")}
+                        while [ -e {Folder.At("hold")} ]; do sleep 0.1; done ;;
+                esac
+                exec {Folder.At(node)}/ocf/resource.d/test/still "$1"
+                """);
+        var text = Text(nodes, resources, Network).Replace(":still", ":gated")
+            .Replace("properties: {", "timing: {token: 10s}\nproperties: {node-action-limit: 8, ");
+        await StartAsync(nodes, text);
+        return text;
+    }
+}
