@@ -60,6 +60,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             if (AgentName.TryParse(resources.Key) is not { } name || host.WhyNotRunnable(name) is not null) continue;
             var agent = await host.DescribeAsync(name, AgentHost.UsualTimeout);
             if (agent.Description is not { } description) continue;
+            var firstWith = new Dictionary<(string Names, string Values), string>();
             foreach (var resource in resources)
             {
                 var subject = $"resource agent {resource.Agent}, of {resource.Id}";
@@ -67,17 +68,19 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
                     faults.Add($"{subject}: {fault}");
                 foreach (var each in ParameterCheck.DeprecatedOf(description, resource.Parameters))
                     doubt($"{subject}: {each}");
-                if (resources.TakeWhile(other => other.Index < resource.Index)
-                        .SelectMany(other => ClashesOf(description, resource, other)).FirstOrDefault() is { } clash)
-                    doubt($"{subject}: {clash}");
+                foreach (var unique in UniqueValuesOf(description, resource))
+                    if (!firstWith.TryAdd(unique, resource.Id))
+                        doubt($"{subject}: {firstWith[unique]} has the same {unique.Names}, "
+                            + "which the agent wants unique");
             }
         }
 
         return faults;
 
-        static IEnumerable<string> ClashesOf(AgentDescription agent, Resource one, Resource other) =>
-            ParameterCheck.ClashesOf(agent, one.Parameters, other.Parameters)
-                .Select(names => $"{other.Id} has the same {names}, which the agent wants unique");
+        static IEnumerable<(string Names, string Values)> UniqueValuesOf(AgentDescription agent, Resource resource) =>
+            from names in ParameterCheck.ClashesOf(agent, resource.Parameters, resource.Parameters)
+            let given = names.Split(" and ").Select(name => resource.Parameters.FirstOrDefault(one => one.Key == name))
+            select (names, string.Join('\0', given));
     }
 
     /// <summary>
@@ -105,12 +108,16 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
         else answer(component, new AgentReply(call.Id, AgentOutcome.Exited, Unimplemented, ""));
     }
 
-    private async Task<bool> CanReloadAsync(Resource now, Resource next)
+    private async Task<bool> CanReloadAsync(Resource now, Resource next) =>
+        !now.HasSameDefinition(next) && AgentName.TryParse(now.Agent) is { } name && host.WhyNotRunnable(name) is null
+        && (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is { } agent
+        && CanReload(agent, now, next);
+
+    /// <summary>Whether the agent can apply all changed parameters while the resource runs.</summary>
+    public static bool CanReload(AgentDescription agent, Resource now, Resource next)
     {
         string[] changed = [.. NamesOf(now, next).Union(NamesOf(next, now))];
-        if (changed.Length == 0 || next.Agent != now.Agent || AgentName.TryParse(now.Agent) is not { } name
-            || host.WhyNotRunnable(name) is not null) return false;
-        return (await host.DescribeAsync(name, AgentHost.UsualTimeout)).Description is { } agent
+        return changed.Length > 0 && next.HasSameAgent(now)
             && (agent.Offers(AgentAction.Reload.Word()) || agent.Offers(OldReload))
             && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
