@@ -29,8 +29,8 @@ internal static class RevisionHeader
         for (int end; start < file.Length; start = end)
         {
             end = Array.IndexOf(file, (byte)'\n', start) is >= 0 and var last ? last + 1 : file.Length;
-            if (file.AsSpan(start).StartsWith(prefix))
-                return (Encoding.UTF8.GetString(file[(start + prefix.Length)..end]), [.. file[..start], .. file[end..]]);
+            if (!file.AsSpan(start).StartsWith(prefix)) continue;
+            return (Encoding.UTF8.GetString(file[(start + prefix.Length)..end]), [.. file[..start], .. file[end..]]);
         }
 
         return (null, file);

@@ -61,7 +61,7 @@ public sealed class ReconfigurationTests
         var seen = new SortedSet<int>();
         for (var milliseconds = 0; milliseconds < 90; milliseconds += 4)
         {
-            var nodes = new ChangingCluster(First with { Properties = First.Properties with { FencingEnabled = false } });
+            var nodes = new ChangingCluster(TestConfiguration.Of(3, new()));
             var next = nodes.Files[0] with { Revision = 1 };
             var client = nodes.Begin(nodes.Request(next, 0, 70_000));
             nodes.Cluster.Run(TimeSpan.FromMilliseconds(milliseconds));

@@ -51,7 +51,7 @@ public sealed class ResourceUpdateTests : ChangingCluster
         await Task.WhenAll(((string[])["db", "mail"]).Select(
             id => RunAsync("resource", "create", id, "ocf:test:gated", $"state={id}", "--unchecked")));
         File.WriteAllText(Folder.At("next"), "# mine\n" + shown);
-        await FailsAsync(113, "made from revision 0, and this node runs revision 2", $"config apply {Folder.At("next")}");
+        await FailsAsync(113, "revision 0, and this node runs revision 2", $"config apply {Folder.At("next")}");
         Assert.Equal(["db", "mail", "web"], Running());
         await RunAsync("config", "apply", "--force", Folder.At("next"));
         Assert.Equal(["web"], Running());
