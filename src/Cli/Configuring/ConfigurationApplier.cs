@@ -64,7 +64,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (options.IsDryRun)
         {
             if (isUnchanged) return null;
-            var steps = await cluster.Client.Preview.ChangeAsync(sent.File, sent.Stopped, cluster.Stop);
+            var steps = await cluster.Client.Configuration.PreviewAsync(sent.File, sent.Decided, cluster.Stop);
             ChangeCommand.Foretell("with this change", [.. steps.Select(step => $"{step}")], terminal);
             return null;
         }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Ocf.Changes;
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Client;
 
@@ -37,11 +38,9 @@ public sealed class ConfigurationClient
         ReadOnlyMemory<byte> file, ulong? expected, ChangeOptions? options = null,
         CancellationToken cancellation = default)
     {
-        if (file.Length > ChangeConfiguration.MaxFile)
-            throw new RequestRefusedException($"a cluster file has at most {ChangeConfiguration.MaxFile >> 20} MiB");
         options ??= new ChangeOptions();
         var request = new ChangeConfiguration(
-            new Payload(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
+            PayloadOf(file), expected, options.Timeout, options.IsForced, options.IsDryRun, options.SkipsAgents,
             $"{Environment.UserName}@{Environment.MachineName}");
         var answers = await AskAsync<ChangeDecided>(request, options.Timeout, cancellation).ConfigureAwait(false);
         if (answers is [{ Outcome: not ChangeOutcome.Unknown } decided]) return decided;
@@ -68,6 +67,27 @@ public sealed class ConfigurationClient
             }
         }
     }
+
+    /// <summary>The steps that the cluster would take with that file, given the answer to its dry run.</summary>
+    /// <exception cref="OutcomeUnknownException">There is no quorum, or a member does not answer.</exception>
+    public async Task<IReadOnlyList<PreviewStep>> PreviewAsync(
+        ReadOnlyMemory<byte> file, ChangeDecided dryRun, CancellationToken cancellation = default)
+    {
+        var request = new PreviewChange(PayloadOf(file), dryRun.Reloadable);
+        var timeout = TimeSpan.FromMinutes(1);
+        await AskAsync<StatusTold>(new GetStatus(false, PreviewRequest.Timeout), timeout, cancellation)
+            .ConfigureAwait(false);
+        return await AskAsync<Previewed>(request, timeout, cancellation).ConfigureAwait(false) switch
+        {
+            [{ Outcome: OperatorOutcome.Done }, ..] parts => [.. parts.SelectMany(part => part.Steps)],
+            [{ Outcome: OperatorOutcome.Refused } refused] => throw new RequestRefusedException(refused.Why),
+            _ => throw new OutcomeUnknownException(Previewed.NotKnown),
+        };
+    }
+
+    private static Payload PayloadOf(ReadOnlyMemory<byte> file) => file.Length <= ChangeConfiguration.MaxFile
+        ? new Payload(file)
+        : throw new RequestRefusedException($"a cluster file has at most {ChangeConfiguration.MaxFile >> 20} MiB");
 
     private async Task<ConfigurationRevision> ReadAsync(GetConfiguration request, CancellationToken cancellation)
     {

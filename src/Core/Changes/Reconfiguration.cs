@@ -13,7 +13,7 @@ namespace Ocf.Changes;
 /// </summary>
 internal sealed class Reconfiguration : IComponent, IDescribed
 {
-    /// <summary>The most changes, and the most reads, that wait at one node.</summary>
+    /// <summary>The most requests of each kind that wait at one node.</summary>
     private const int MaxWaiting = 64;
 
     private readonly ChangeContext _context;
@@ -21,6 +21,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
     private readonly RevisionFollower _follower;
     private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
+    private readonly List<(long Call, PreviewChange Request)> _previews = [];
 
     // Both are of the first of the changes.
     private ChangeAttempt? _attempt;
@@ -43,7 +44,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         Messages =
         [
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
-            RemovalProofWanted.Wire, RemovalProof.Wire,
+            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire,
         ],
         Records = [RemovalRecord.Wire],
         Hears =
@@ -53,7 +54,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced)],
         Tells = [typeof(RevisionProgress)],
-        Commands = [typeof(ChangeConfiguration), typeof(GetConfiguration)],
+        Commands = [typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange)],
     };
 
     public void Step(in Input input, Effects effects)
@@ -92,12 +93,16 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             case GetConfiguration read:
                 _reads.Add((_reads.Count < MaxWaiting ? TrySetTimer(read.Timeout, effects) : null, read));
                 break;
+            case PreviewChange preview:
+                OnPreview(preview, effects);
+                break;
             case ChangeTimer timer:
                 OnTimer(timer.Id, effects);
                 break;
             case Reply reply:
                 _follower.OnReply(reply, effects);
                 _attempt?.OnReply(reply);
+                if (reply is FileParsed parsed) AnswerPreview(parsed, effects);
                 break;
         }
 
@@ -129,6 +134,27 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             Reject(change, ChangeOutcome.Unavailable, $"{MaxWaiting} changes wait at this node; try again", effects);
         else if (TrySetTimer(change.Timeout, effects) is { } timer) _changes.Add((timer, change));
         else Reject(change, ChangeOutcome.Invalid, "the timeout must be above zero, and at most an hour", effects);
+    }
+
+    private void OnPreview(PreviewChange preview, Effects effects)
+    {
+        if (_previews.Count >= MaxWaiting)
+        {
+            effects.Answer(preview.Call, Previewed.Refusal($"{MaxWaiting} previews wait at this node; try again")[0]);
+            return;
+        }
+
+        _previews.Add((_context.NextId(), preview));
+        effects.Ask(new ParseFile(_previews[^1].Call, preview.File, ""));
+    }
+
+    private void AnswerPreview(FileParsed parsed, Effects effects)
+    {
+        if (_previews.FindIndex(each => each.Call == parsed.Id) is not (>= 0 and var index)) return;
+        var preview = _previews[index].Request with { Next = parsed.File?.Cluster };
+        _previews.RemoveAt(index);
+        var parts = preview.Answer(_context.Configuration);
+        for (var i = 0; i < parts.Count; i++) effects.Answer(preview.Call, parts[i], isLast: i == parts.Count - 1);
     }
 
     private void OnTimer(long id, Effects effects)

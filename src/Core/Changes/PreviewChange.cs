@@ -1,0 +1,36 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// What would the cluster do with another cluster file? The node plans by the reports that it has gathered for its last
+/// status, so a client sends <see cref="GetStatus"/> first.
+/// </summary>
+/// <param name="Reloadable">As in the answer to a dry run of that file.</param>
+[Wire(40, 4), Since(3)]
+public sealed partial record PreviewChange(
+    [Max(ChangeConfiguration.MaxFile)] Payload File,
+    [Max(ChangeDecided.MaxReloadable, 255)] IReadOnlyList<string> Reloadable) : PreviewRequest
+{
+    /// <summary>What the file says; null if it has errors.</summary>
+    internal ClusterConfiguration? Next { get; init; }
+
+    internal override IReadOnlyList<ClientAnswer> Answer(ClusterConfiguration cluster)
+    {
+        if (Next is not { } next) return Previewed.Refusal("that is no cluster file");
+        if (Host.Stack.Of<IMembership>().View?.Nodes.Overlaps(next.MemberNodes) != true) return Previewed.Of(null);
+        var outdated =
+            from each in cluster.Resources
+            let index = next.FindResource(each.Id, each.Index)
+            where index < 0 || !each.HasSameDefinition(next.Resources[index])
+            select each.Id;
+        var attributes = Host.Stack.Of<IAttributes>().All;
+        var change = Manager.Foresee(next, attributes, Host.Date, [.. outdated.Except(Reloadable)]);
+        return Previewed.Of(change?.Before.Select(step => PreviewStep.Of(step, cluster))
+            .Concat(change.After.Select(step => PreviewStep.Of(step, next))));
+    }
+}
