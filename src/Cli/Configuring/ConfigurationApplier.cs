@@ -41,12 +41,16 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     private static string Describe(AccessOptions access) =>
         $"{{read: '{access.Read}', use: '{access.Use}', administer: '{access.Administer}'}}";
 
+    private static IEnumerable<string> ManagedAndRunning(ClusterStatus status) =>
+        from each in status.Resources
+        where each.IsManaged && status.Nodes.Any(node => !node.IsInMaintenance && each.RunsOn.Contains(node.Name))
+        select each.Id;
+
     private async Task<Sent> SendAsync(ConfigurationRevision running, byte[] file, ClusterFile next, ulong expected)
     {
         var now = Read(running.File, "the running configuration");
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
-        var before = difference.Outdated.Count == 0 ? [] : (await cluster.StatusAsync()).Resources;
-        var active = before.Where(each => each.IsManaged && each.RunsOn.Any()).Select(each => each.Id);
+        var active = difference.Outdated.Count == 0 ? [] : ManagedAndRunning(await cluster.StatusAsync());
         var decided = await cluster.Client.Configuration.ChangeAsync(
             file, expected, options with { Timeout = cluster.Rest }, cluster.Stop);
         return new Sent(file, now, next, difference, [.. difference.Outdated.Intersect(active)], decided);

@@ -92,8 +92,10 @@ public sealed class ChangeRulesTests
     public void Two_nodes_remove_a_remote_node_only_together()
     {
         var pair = WithVotes(1, 1) with { Quorum = new QuorumOptions(TwoNode: true) };
-        var nodes = new ChangingCluster(
-            WithVotes(1, 1, 0) with { Quorum = pair.Quorum, Nodes = [.. pair.Nodes, new("n2", 0) { IsRemote = true }] });
+        var nodes = new ChangingCluster(WithVotes(1, 1, 0) with
+        {
+            Quorum = pair.Quorum, Nodes = [.. pair.Nodes, new("n2", 0) { IsRemote = true }],
+        });
         Lose(nodes, 2);
         AssertJudged(nodes, pair, null);
         Lose(nodes, 1);

@@ -101,11 +101,11 @@ public sealed class ResourceUpdateTests : ChangingCluster
         Assert.Equal(new(0, ""), files.Read("edited by hand"u8));
     }
 
-    /// <summary>Their agent is not installed, so the probes cost no processes.</summary>
     [Fact]
     public async Task Five_thousand_resources_fit_and_reach_a_node_that_was_away()
     {
         var text = await StartGatedAsync("a b c", "web");
+        foreach (var node in Nodes.Keys) Folder.Script($"{node}/ocf/resource.d/test/off", "exit 7");
         await LeaveAsync("c");
         var (client, random) = (new Cluster(Socket).Configuration, new Random(1));
         var options = new ChangeOptions { Timeout = TimeSpan.FromMinutes(5) };
@@ -117,11 +117,13 @@ public sealed class ResourceUpdateTests : ChangingCluster
         var away = await new Cluster(Folder.At("c.sock")).Configuration.WaitForAsync(1, options.Timeout);
         Assert.True(file.AsSpan().SequenceEqual(away.File), away.Obstacle);
         await UntilMembersAsync("a b c");
+        await new Cluster(Socket).Orders.SettleAsync(options.Timeout);
         Assert.EndsWith("change 2 is in force\ndone\n", await RunAsync("resource", "update", "web", "state=new"));
         Assert.Contains("+ resources.vm4999.agent", await RunAsync("config", "history"));
 
         byte[] With(int count) => Encoding.UTF8.GetBytes(text + string.Concat(Enumerable.Range(0, count).Select(i =>
-            $"  - {{id: vm{i}, agent: \"ocf:test:absent\", params: {{uuid: u{random.GetHexString(32)}}}}}\n")));
+            $"  - {{id: vm{i}, agent: \"ocf:test:off\", meta: {{target-role: Stopped}}, "
+            + $"params: {{uuid: u{random.GetHexString(32)}}}}}\n")));
     }
 
     private string[] Running() =>
