@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.Json;
 using Ocf.Client;
 using Ocf.Groups;
 using Ocf.Real;
@@ -41,10 +42,22 @@ internal sealed class RunningCluster(string? socket, TimeSpan timeout, Cancellat
         }
         catch (RequestRefusedException refused) when (!refused.IsForbidden)
         {
-            // The program has been upgraded, and its node not restarted yet.
-            var answer = await LocalNode.AskAsync(socket, new ControlRequest("configuration"), Rest, limit);
-            if (answer.Configuration is not { } running) throw;
+            if (await ReadFromEarlierReleaseAsync(limit) is not { } running) throw;
             return new ConfigurationRevision(running.Change, running.File);
+        }
+    }
+
+    /// <summary>Between an upgrade of the program and the restart of its node, only a JSON line reads it.</summary>
+    private async Task<RunningConfiguration?> ReadFromEarlierReleaseAsync(CancellationToken limit)
+    {
+        try
+        {
+            using var node = await ControlClient.ConnectAsync(LocalNode.PathOf(socket), limit);
+            return node is null ? null : (await node.AskAsync(new("configuration"), limit)).Configuration;
+        }
+        catch (Exception fault) when (fault is IOException or JsonException)
+        {
+            return null;
         }
     }
 }

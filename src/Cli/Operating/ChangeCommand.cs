@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Ocf.Client;
-using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -63,17 +62,6 @@ internal static class ChangeCommand
 
     public static Option<bool> DryRunOption() =>
         new("--dry-run") { Description = "Say what the cluster would do, and do nothing" };
-
-    /// <summary>Says what a node has answered that was asked what would follow.</summary>
-    /// <param name="what">The command, such as "move vip bob".</param>
-    public static int Foretell(string what, ControlAnswer answer, Terminal terminal)
-    {
-        if (answer.Steps is not { } steps)
-            throw new CommandFailure(
-                answer.Outcome == OperatorOutcome.Unknown ? ExitCode.Indeterminate : ExitCode.NoSuchObject,
-                $"{what}: {answer.Error}");
-        return Foretell(what, steps, terminal);
-    }
 
     /// <param name="what">The command, with which the message of a failure begins.</param>
     public static async Task<string[]> StepsOfAsync(string what, Task<IReadOnlyList<PreviewStep>> preview)

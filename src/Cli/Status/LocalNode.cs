@@ -1,8 +1,6 @@
 using System.CommandLine;
-using System.Text.Json;
 using Ocf.Client;
 using Ocf.Hosting;
-using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -60,25 +58,6 @@ internal static class LocalNode
         _ => null,
     };
 
-    /// <summary>Gives an order, which may take long.</summary>
-    /// <param name="wait">How long the answer may take.</param>
-    public static async Task<ControlAnswer> AskAsync(
-        string? socket, ControlRequest request, TimeSpan wait, CancellationToken stop)
-    {
-        var path = PathOf(socket);
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        patience.CancelAfter(wait);
-        try
-        {
-            using var client = await ControlClient.ConnectAsync(path, patience.Token) ?? throw NoNode(path);
-            return await client.AskAsync(request, patience.Token);
-        }
-        catch (Exception fault) when (fault is IOException or JsonException or OperationCanceledException)
-        {
-            throw NoAnswer(path, fault);
-        }
-    }
-
     /// <summary>The socket of the node that is meant; <c>OCF_SOCKET</c> names it as it does for programs.</summary>
     public static string PathOf(string? socket)
     {
@@ -93,9 +72,6 @@ internal static class LocalNode
     }
 
     public static CommandFailure NoNode(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");
-
-    private static CommandFailure NoAnswer(string path, Exception fault) =>
-        new(ExitCode.NotConnected, $"the node at {path} does not answer: {fault.Message}");
 
     /// <summary>Who gives the order: behind <c>sudo</c> stands a person.</summary>
     public static string Operator()

@@ -101,7 +101,9 @@ public sealed class ConfigurationClient
     }
 
     /// <returns>All answers; none if the node ends or hangs before the last one.</returns>
-    private async Task<List<T>> AskAsync<T>(ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
+    private async Task<IReadOnlyList<T>> AskAsync<T>(
+        ClientRequest request, TimeSpan timeout, CancellationToken cancellation)
+        where T : ClientAnswer
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(timeout, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(timeout, ChangeState.MaxPatience);
@@ -109,16 +111,7 @@ public sealed class ConfigurationClient
         limit.CancelAfter(timeout + Grace);
         try
         {
-            using var connection = await _cluster.ConnectAsync(limit.Token).ConfigureAwait(false);
-            await connection.AskAsync(request, limit.Token).ConfigureAwait(false);
-            var answers = new List<T>();
-            while (await connection.ReadAsync(limit.Token).ConfigureAwait(false) is { Answer: T answer } told)
-            {
-                answers.Add(answer);
-                if (told.IsLast) return answers;
-            }
-
-            return [];
+            return (await _cluster.TryCallAsync<T>(request, limit.Token).ConfigureAwait(false))?.Parts ?? [];
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
