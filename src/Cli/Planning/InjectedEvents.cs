@@ -43,7 +43,7 @@ internal sealed class InjectedEvents
             names.Select(cluster.FindNode).OfType<NodeId>().Aggregate(NodeSet.Empty, (nodes, node) => nodes + node);
     }
 
-    public SchedulerInput Apply(SchedulerInput input)
+    private SchedulerInput Apply(SchedulerInput input)
     {
         foreach (var node in Up.Concat(Down).Concat(Failed))
             if (!input.Nodes.Any(known => known.Name == node))

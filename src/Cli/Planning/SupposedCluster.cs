@@ -14,6 +14,9 @@ internal sealed record SupposedCluster(
 {
     private const string CloneEnding = "-clone";
 
+    /// <summary>The cluster without the commands of its operators, which a forecast gets from the manager.</summary>
+    public ClusterConfiguration Configured { get; private init; } = Cluster;
+
     public static SupposedCluster Of(ClusterConfiguration cluster)
     {
         var names = cluster.Names.ToDictionary(name => name);
@@ -47,21 +50,23 @@ internal sealed record SupposedCluster(
                    $"{word}{order.Resource} on {order.Node}", [order.Resource], order.Node, order.Score,
                    word == "" ? Role.Unknown : Role.Promoted, LocationConstraint.Always, []),
         ],
-    });
+    }) with { Configured = cluster };
 
     /// <summary>Adds constraints to the cluster, and to the same cluster as the scheduler has it.</summary>
     public (SupposedCluster Cluster, SchedulerInput Input) With(IEnumerable<string> constraints, SchedulerInput input)
     {
         var read = AddedConstraints.Read(Cluster, constraints.Select(WordsOf));
         var own = read.Value ?? throw new CommandFailure(ExitCode.Usage, $"--constraint: {read.FirstError}");
-        var next = Cluster with
+        var next = this with { Cluster = Extended(Cluster), Configured = Extended(Configured) };
+        return (next, Add(ClusterDescription.Of(own), input));
+
+        ClusterConfiguration Extended(ClusterConfiguration cluster) => cluster with
         {
-            Locations = [.. Cluster.Locations, .. own.Locations],
-            Colocations = [.. Cluster.Colocations, .. own.Colocations],
-            Orders = [.. Cluster.Orders, .. own.Orders],
-            Tickets = [.. Cluster.Tickets, .. own.Tickets],
+            Locations = [.. cluster.Locations, .. own.Locations],
+            Colocations = [.. cluster.Colocations, .. own.Colocations],
+            Orders = [.. cluster.Orders, .. own.Orders],
+            Tickets = [.. cluster.Tickets, .. own.Tickets],
         };
-        return (this with { Cluster = next }, Add(ClusterDescription.Of(own), input));
     }
 
     private SchedulerInput Add(SchedulerInput added, SchedulerInput input)

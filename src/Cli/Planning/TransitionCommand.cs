@@ -72,7 +72,7 @@ internal static class TransitionCommand
     {
         var (events, cluster) = (options.Events(parsed), default(SupposedCluster));
         if (parsed.GetValue(options.Constraints) is [_, ..] added) (cluster, input) = make().With(added, input);
-        var schedule = Scheduler.Plan(events.Apply(input));
+        var schedule = events.Plan(input, () => (cluster ??= make()).Configured);
         return (schedule, overTime?.Invoke(cluster ?? make(), input, events));
     }
 

@@ -33,6 +33,14 @@ public sealed class ExportTests
     }
 
     [Fact]
+    public async Task A_cluster_file_that_loses_its_quorum_fences_and_promotes_nothing()
+    {
+        var run = await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "-f", "db1", "-f", "db2");
+        Assert.Contains("stop on db3", run.Output);
+        Assert.DoesNotMatch("Fencing|promote on", run.Output);
+    }
+
+    [Fact]
     public async Task A_cluster_file_loses_its_primary() =>
         await Verify($"{await ProgramRun.Of("simulate", "samples/clusters/postgresql.yaml", "--node-fail", "db1")}");
 }

@@ -42,10 +42,10 @@ internal sealed class SchedulerModel
             .. configuration.Nodes.Select(
                 at => new NodeRecord(at.Name, at.Name, false, false, "down", "down", false, false, false, [], [])),
         ];
-        Related = Relations.Relate(configuration);
+        Related = Relate(configuration);
         var related = Groups.ToLookup(group => Related[group.Members[0].Index]);
         RelatedGroups = [.. configuration.Resources.Select(each => related[each.Index].ToArray())];
-        KeptApart = Relations.KeepApart(configuration);
+        KeptApart = KeepApart(configuration);
         HasMigratingRivals = configuration.Resources.Any(each => each.AllowsMigration)
             && KeptApart.Any(rivals => rivals.Count > 0);
         _groupOf = [.. configuration.Groups.SelectMany(group => group.Members.Select(_ => group))];
@@ -274,4 +274,56 @@ internal sealed class SchedulerModel
         amounts.Count == 0 ? [] : [Block([.. amounts.Select(each => (each.Key, Text(each.Value)))])];
 
     private static string Text(bool value) => value ? "true" : "false";
+
+    /// <summary>See <see cref="Related"/>.</summary>
+    private static int[] Relate(ClusterConfiguration configuration)
+    {
+        var related = Enumerable.Range(0, configuration.Resources.Count).ToArray();
+        foreach (var group in configuration.Groups)
+            foreach (var member in group.Members)
+                related[member.Index] = group is { IsPromotable: true, Instance.Number: > 0 }
+                    ? related[group.Members[0].Index - 1]
+                    : group.Members[0].Index;
+        foreach (var each in configuration.Colocations) Join(each.Dependent, each.Primary);
+        foreach (var each in configuration.Orders)
+            foreach (var first in each.Firsts)
+                Join(first, each.Then);
+        Invariant.That(related.Index().All(each => each.Item <= each.Index));
+        return related;
+
+        void Join(string one, string other)
+        {
+            var (left, right) = (related[FirstOf(configuration, one)], related[FirstOf(configuration, other)]);
+            for (var i = 0; i < related.Length; i++)
+                if (related[i] == Math.Max(left, right))
+                    related[i] = Math.Min(left, right);
+        }
+    }
+
+    /// <summary>See <see cref="KeptApart"/>.</summary>
+    private static List<int>[] KeepApart(ClusterConfiguration configuration)
+    {
+        var apart = configuration.Resources.Select(_ => new List<int>()).ToArray();
+        foreach (var each in configuration.Colocations)
+        {
+            if (each is not { Score: <= Score.MinusInfinity, DependentRole: Role.Unknown, PrimaryRole: Role.Unknown })
+                continue;
+            foreach (var one in MembersOf(configuration, each.Dependent))
+            foreach (var other in MembersOf(configuration, each.Primary))
+            {
+                apart[one].Add(other);
+                apart[other].Add(one);
+            }
+        }
+
+        Invariant.That(apart.Length == configuration.Resources.Count);
+        return apart;
+    }
+
+    private static IEnumerable<int> MembersOf(ClusterConfiguration configuration, string id) =>
+        configuration.FindGroup(id) is >= 0 and var group
+            ? configuration.Groups[group].Members.Select(member => member.Index)
+            : [configuration.FindResource(id)];
+
+    private static int FirstOf(ClusterConfiguration configuration, string id) => MembersOf(configuration, id).First();
 }
