@@ -53,8 +53,15 @@ internal static class WhyCommand
     {
         var known = status.Resources.First(each => each.IsPartOf(subject));
         var (id, self) = (known.Group, status.Details.Node);
-        if (known.IsDisabled) writer.WriteLine($"{id} is disabled: 'ocf resource enable {id}' lets it run");
-        else if (known is { Obstacle: not "" }) writer.WriteLine($"{id}: {known.Obstacle}");
+        var members = status.Resources.Where(each => each.Group == id).ToList();
+        if (members.FindIndex(each => each.IsDisabled) is >= 0 and var first)
+        {
+            var name = first == 0 ? id : members[first].Id;
+            var unless = members[first].Id == name ? "" : $", unless its member {members[0].Id} is disabled";
+            writer.WriteLine($"{name} is disabled: 'ocf resource enable {name}' lets it run{unless}");
+        }
+
+        if (known is { IsDisabled: false, Obstacle: not "" }) writer.WriteLine($"{id}: {known.Obstacle}");
         if (status.Details.Places.Count == 0)
         {
             writer.WriteLine($"{self} does not know the other members, or is in a partition without quorum");

@@ -58,7 +58,9 @@ internal sealed record EditCluster(string Command) : DirectVerb
         return new EditCluster(group.Instance is not null ? $"property set {property}" : draw.OneOf(
             $"property set {property}",
             $"constraint add location {group.Id} on {node} score={draw.OneOf("-INFINITY", "200")}",
-            $"resource update {group.Members[0].Id} op monitor timeout=30s"));
+            group.Members is [_, .., var last]
+                ? $"resource update {last.Id} meta target-role=Stopped"
+                : $"resource update {group.Members[0].Id} op monitor timeout=30s"));
     }
 
     private static EditCluster DrawParameter(ChaosDraw draw) =>

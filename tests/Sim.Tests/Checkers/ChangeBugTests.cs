@@ -61,7 +61,7 @@ public sealed class ChangeBugTests
     public void An_executor_that_forgets_the_parameters_in_a_crash_is_caught() => PlantedBugTests.AssertCaught(
         With(
             "{at: 5s, for: 20s, unmanage: db}", "{at: 7s, edit: resource update db port=2}",
-            "{at: 15s, restart: {node: n3}}"),
+            "{at: 15s, kill: {node: n3, down-for: 100ms}}"),
         Planting.Hears<Started>("instantiation", started => started with { Records = [] }), "L1");
 
     private static string With(params string[] steps) =>

@@ -138,7 +138,7 @@ internal abstract class KnownResources
             Configuration.FindResource(member.Id) is not (>= 0 and var known) || Care.IsManaged[_groupOf[known]];
     }
 
-    /// <summary>The maintenance of one node only defers the stop: who deletes the resource may not know of it.</summary>
+    /// <summary>The maintenance of one node only defers the stop: the operator may not know of it.</summary>
     private bool StopsWhenDeleted(LocalResource resource) => resource.IsOrphan
         ? !resource.IsReleased
         : Care.IsManaged[_groupOf[resource.Definition.Index]] && !Configuration.Properties.MaintenanceMode;
@@ -149,8 +149,8 @@ internal abstract class KnownResources
     }
 
     /// <summary>The next incarnation probes whatever is stored, also where discovery has ended meanwhile.</summary>
-    private static bool IsToBeStored(LocalResource resource) => resource is not
-        ({ IsReleased: true } or { IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
+    private static bool IsToBeStored(LocalResource resource) => resource is not ({ IsReleased: true }
+        or { IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
 
     private DefinitionRecord RecordOf(LocalResource resource) => DefinitionRecord.Of(
         resource.Applied, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),

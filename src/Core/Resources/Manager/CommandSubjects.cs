@@ -5,13 +5,16 @@ namespace Ocf.Resources;
 /// <summary>Resolves the id in a client's command.</summary>
 internal static class CommandSubjects
 {
-    /// <summary>The index of the resource or group; -1 if the id is none that the command takes.</summary>
+    /// <summary>The index of the resource or group; -1 if the id is of no such subject.</summary>
     public static int IndexOf(OperatorActionKind kind, string id, ClusterConfiguration cluster) => kind.Subject switch
     {
         OperatorSubject.Node => 0,
         OperatorSubject.Resource => cluster.FindResource(id),
         _ => cluster.FindGroup(id),
     };
+
+    public static bool Takes(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
+        IndexOf(kind, id, cluster) >= 0 || kind.AlsoTakes(id, cluster);
 
     /// <summary>The subjects for which the id of a globally unique clone or a bundle stands.</summary>
     public static IEnumerable<string> InstancesOf(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
@@ -21,5 +24,9 @@ internal static class CommandSubjects
     public static string WhyNotFound(OperatorActionKind kind, string id, ClusterConfiguration cluster) =>
         cluster.InstancesOf(id) is [var first, ..]
             ? $"'{id}' has several instances; name one, such as '{first.Id}'"
-            : $"there is no {(kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group")} '{id}'";
+        : cluster.FindGroupWith(id) is >= 0 and var index && cluster.Groups[index] is var group
+            ? kind.Subject == OperatorSubject.Resource
+                ? $"'{kind.Word}' takes no group; name a member, such as '{group.Members[0].Id}'"
+                : $"'{kind.Word}' takes no member of a group; name the group '{group.Id}'"
+        : $"there is no {(kind.Subject == OperatorSubject.Resource ? "resource" : "resource or group")} '{id}'";
 }

@@ -19,7 +19,7 @@ internal sealed class ConfigurationForesight(
 {
     private readonly ClusterConfiguration _present = now.Configuration;
 
-    /// <param name="toStop">Groups of the present configuration that have to stop for the change.</param>
+    /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
     public ForeseenChange Foresee(IReadOnlyList<string> toStop)
     {
         Invariant.That(now.Quorate && now.Reported.Contains(now.Members));
@@ -28,15 +28,33 @@ internal sealed class ConfigurationForesight(
         var before = Foresight.Play(
             now with
             {
-                IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !toStop.Contains(group.Id))],
+                IsWanted = [.. _present.Groups.Select((group, i) => now.IsWanted[i] && !IsDisabled(group))],
             },
             settled);
-        var table = Carry(settled);
-        return new ForeseenChange(before, Foresight.Play(Describe(table), table));
+        var table = Carry(settled, toStop);
+        return new ForeseenChange([.. before, .. StopsOfDeleted(settled)], Foresight.Play(Describe(table), table));
+
+        bool IsDisabled(ResourceGroup group) => toStop.Contains(group.Id) && _present.FindResource(group.Id) < 0;
     }
 
+    private IEnumerable<PlannedAction> StopsOfDeleted(ResourceTable settled) =>
+        from resource in _present.Resources.Reverse()
+        where next.FindResource(resource.Id) < 0 && !_present.Properties.MaintenanceMode
+        orderby Dependencies.Of(resource, _present).Dependents.Count
+        let nodes = ManagedOn(resource)
+        from step in (nodes & settled.In(resource.Index, ResourceState.Promoted))
+            .Select(node => new PlannedAction(resource.Index, node, AgentAction.Demote))
+            .Concat((nodes - settled.In(resource.Index, ResourceState.Stopped))
+                .Select(node => new PlannedAction(resource.Index, node, AgentAction.Stop)))
+        select step;
+
+    private NodeSet ManagedOn(Resource resource) =>
+        now.IsManaged[SchedulerModel.Of(_present).GroupOf(resource.Index).Index] && !next.Properties.MaintenanceMode
+            ? now.Members - now.Maintenance
+            : NodeSet.Empty;
+
     /// <summary>What runs, by the numbers of the next configuration. What is new there runs nowhere.</summary>
-    private ResourceTable Carry(ResourceTable settled)
+    private ResourceTable Carry(ResourceTable settled, IReadOnlyList<string> toStop)
     {
         Invariant.That(!(now.Members & next.AllNodes).IsEmpty);
         var table = new ResourceTable(next);
@@ -45,9 +63,16 @@ internal sealed class ConfigurationForesight(
                 table.Set(
                     node, resource.Index,
                     _present.FindResource(resource.Id) is >= 0 and var known
-                        ? settled[node, known]
+                        ? Redefine(settled[node, known], node, _present.Resources[known], resource)
                         : ResourceStatus.Unknown with { State = ResourceState.Stopped });
         return table;
+
+        ResourceStatus Redefine(ResourceStatus status, NodeId node, Resource former, Resource resource)
+        {
+            if (resource.HasSameDefinition(former)) return status;
+            var restarts = status.State.IsRunning() && toStop.Contains(former.Id) && ManagedOn(former).Contains(node);
+            return ResourceStatus.Unknown with { State = status.State, Demands = restarts ? OnFail.Restart : default };
+        }
     }
 
     private Situation Describe(ResourceTable table)
@@ -66,7 +91,8 @@ internal sealed class ConfigurationForesight(
             KnownOff = now.KnownOff & next.AllNodes | added,
             Condemned = now.Condemned & next.AllNodes,
             Leaving = now.Leaving & next.AllNodes,
-            IsWanted = [.. next.Groups.Select(IsWanted)],
+            IsWanted = [.. next.Groups.Select(decisions.IsWanted)],
+            EnabledMembers = [.. next.Groups.Select(decisions.EnabledMembers)],
             IsManaged = [.. next.Groups.Select(decisions.IsManaged)],
             Preferred = [.. next.Groups.Select(decisions.PreferredNode)],
             Banned = [.. next.Groups.Select(each => decisions.WordOn(each.Id).Banned)],
@@ -81,12 +107,6 @@ internal sealed class ConfigurationForesight(
             Locks = known.Locks.All,
         };
     }
-
-    /// <summary>A change of the file overrides what an operator has said before.</summary>
-    private bool IsWanted(ResourceGroup group) =>
-        _present.FindGroup(group.Id) is >= 0 and var known && _present.Groups[known].Started == group.Started
-            ? now.IsWanted[known]
-            : group.Started;
 
     private NodeId? LastTargetOf(ResourceGroup group) =>
         _present.FindGroup(group.Id) is >= 0 and var known ? now.LastTargets[known] : null;

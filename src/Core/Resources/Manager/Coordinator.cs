@@ -311,7 +311,7 @@ internal sealed class Coordinator
         Maintenance = _decisions.State.Maintenance,
         IsManaged = _decisions.IsManaged,
         Leaving = reports.Leaving,
-        IsWanted = _decisions.IsWanted,
+        IsWanted = _decisions.IsWanted, EnabledMembers = _decisions.EnabledMembers,
         Preferred = _decisions.Preferred,
         Banned = _decisions.Banned,
         Pending = Actions.Pending,

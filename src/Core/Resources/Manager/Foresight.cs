@@ -17,30 +17,35 @@ internal static class Foresight
     /// <param name="decisions">What operators have decided until now.</param>
     /// <param name="subject">The group or resource that the command is about, if it is about one.</param>
     public static IReadOnlyList<PlannedAction> Of(
-        in Situation now, OperatorState decisions, OperatorActionKind command, NodeId node, int subject)
+        in Situation now, OperatorState decisions, OperatorActionKind command, NodeId node, string subject)
     {
         Invariant.That(now.Quorate && now.Reported.Contains(now.Members));
-        Invariant.That(subject >= 0 || command.Subject == OperatorSubject.Node);
+        Invariant.That(subject != "" || command.Subject == OperatorSubject.Node);
         var groups = now.Configuration.Groups;
-        var group = command.Subject is OperatorSubject.Group or OperatorSubject.GroupAndNode ? groups[subject].Id : "";
-        var decided = command.Change?.Invoke(decisions, node, group) ?? decisions;
-        var table = Settled(now);
-        if (command.Action is OperatorAction.Cleanup or OperatorAction.Refresh)
-            ForgetFailures(table, subject, now.Members);
-        if (command.Action == OperatorAction.Restart)
-            foreach (var each in now.Members)
-                if (table[each, subject].State.IsRunning())
-                    table.Set(each, subject, table[each, subject] with { Demands = OnFail.Restart });
+        var decided = command.Change?.Invoke(decisions, node, subject) ?? decisions;
+        var (table, bans) = (Settled(now), now.FailedBefore?.ToArray());
+        foreach (var resource in command.ResourcesOf(subject, now.Configuration).Select(each => each.Index))
+        {
+            if (command.Action == OperatorAction.Restart)
+                foreach (var each in table.RunningOn(resource))
+                    table.Set(each, resource, table[each, resource] with { Demands = OnFail.Restart });
+            if (command.Action is not (OperatorAction.Cleanup or OperatorAction.Refresh)) continue;
+            ForgetFailures(table, resource, now.Members);
+            bans?[resource] = NodeSet.Empty;
+        }
+
         return Play(now with
         {
             Standby = decided.Emptied,
             Locked = decided.Locked,
             Locks = command.Action is OperatorAction.Cleanup or OperatorAction.Refresh
-                ? [.. now.Locks.Where(each => groups[each.Group].Members.All(member => member.Index != subject))]
+                ? [.. now.Locks.Where(each => !groups[each.Group].Has(subject))]
                 : now.Locks,
             Leaving = command.Action == OperatorAction.Leave ? now.Leaving + node : now.Leaving,
             Maintenance = decided.Maintenance,
             IsWanted = [.. groups.Select(decided.IsWanted)],
+            EnabledMembers = [.. groups.Select(decided.EnabledMembers)],
+            FailedBefore = bans,
             IsManaged = [.. groups.Select(decided.IsManaged)],
             Preferred = [.. groups.Select(decided.PreferredNode)],
             Banned = [.. groups.Select(each => decided.WordOn(each.Id).Banned)],

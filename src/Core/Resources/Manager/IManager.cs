@@ -76,7 +76,7 @@ public interface IManager : IComponent
     /// <summary>The same for another configuration.</summary>
     /// <param name="said">Everything that agents and operators say of nodes and tickets.</param>
     /// <param name="date">In seconds since 1970.</param>
-    /// <param name="toStop">Groups of the present configuration that have to stop for the change.</param>
+    /// <param name="toStop">Resources that restart for the change, and groups that a client disables for it.</param>
     ForeseenChange? Foresee(
         ClusterConfiguration next, AttributesChanged said, long date, IReadOnlyList<string> toStop);
 }

@@ -70,6 +70,7 @@ internal sealed class LastSchedule(SchedulerModel model)
         foreach (var group in model.Groups)
         {
             facts.Add(situation.IsWanted[group.Index] && situation.KeptDownOn(group).IsEmpty ? 1UL : 0);
+            facts.Add((ulong)situation.EnabledMembersOf(group));
             facts.Add(situation.IsManaged[group.Index] ? 1UL : 0);
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);

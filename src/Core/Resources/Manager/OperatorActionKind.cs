@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Resources;
@@ -9,6 +10,9 @@ namespace Ocf.Resources;
 /// <param name="Summary">For the help of the command line.</param>
 public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject Subject, string Summary)
 {
+    /// <summary>Since this protocol level coordinators know what a command <see cref="AlsoTakes"/>.</summary>
+    internal const int MembersLevel = 3;
+
     public static IReadOnlyList<OperatorActionKind> All { get; } =
     [
         new(OperatorAction.Standby, OperatorSubject.Node, "Move everything off a node and start nothing there")
@@ -103,6 +107,27 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
 
     /// <summary>Of an action and the one that it undoes, the later order about the same thing counts.</summary>
     public OperatorAction Undoes { get; init; } = Action;
+
+    /// <summary>
+    /// Whether the id is that of a member for a command about groups, or of a group for one about resources, and the
+    /// command takes that too.
+    /// </summary>
+    internal bool AlsoTakes(string id, ClusterConfiguration cluster) => Action switch
+    {
+        OperatorAction.Disable or OperatorAction.Enable => cluster.FindResource(id) >= 0 && cluster.FindGroup(id) < 0,
+        OperatorAction.Cleanup or OperatorAction.Refresh or OperatorAction.Restart =>
+            cluster.FindResource(id) < 0 && cluster.FindGroup(id) >= 0,
+        _ => false,
+    };
+
+    /// <summary>The resources on which nodes carry the command out. A group restarts with its first member.</summary>
+    internal IReadOnlyList<Resource> ResourcesOf(string id, ClusterConfiguration cluster)
+    {
+        if (Subject != OperatorSubject.Resource) return [];
+        if (cluster.FindResource(id) is >= 0 and var resource) return [cluster.Resources[resource]];
+        var members = cluster.Groups[cluster.FindGroup(id)].Members;
+        return Action == OperatorAction.Restart ? [members[0]] : members;
+    }
 
     public static OperatorActionKind Of(OperatorAction action)
     {

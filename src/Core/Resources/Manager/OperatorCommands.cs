@@ -162,8 +162,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         var isNode = view.Configuration.AllNodes.Contains(node);
         return OperatorActionKind.Of(action).Subject switch
         {
-            OperatorSubject.Resource => view.Configuration.FindResource(subject) >= 0,
-            OperatorSubject.Group => IsGroup(subject),
+            OperatorSubject.Resource or OperatorSubject.Group =>
+                CommandSubjects.Takes(OperatorActionKind.Of(action), subject, view.Configuration),
             OperatorSubject.GroupAndNode => IsGroup(subject) && isNode,
             _ => isNode,
         };
@@ -180,7 +180,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         if (waiting.IsLeave) ForwardLeave(waiting, effects);
         else if (waiting.IsKept || !view.IsQuorate) return;
-        else if (view.Current?.Level < waiting.Command.Level)
+        else if (view.Current?.Level < LevelOf(waiting))
             GiveUp(waiting, "an earlier release does not know this order: have all nodes join with this one", effects);
         else if (waiting.Command.IsRetry && view.Current?.Level < OperatorRequest.RetryLevel)
             End(waiting, OperatorOutcome.Unknown, "a member runs an earlier release, which might repeat it", effects);
@@ -188,6 +188,11 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             Send(view.Coordinator, waiting, effects);
         else End(waiting, OperatorOutcome.TakesNoKey, "a member runs an earlier release, which keeps no keys", effects);
     }
+
+    private int LevelOf(WaitingCommand waiting) =>
+        OperatorActionKind.Of(waiting.Command.Action).AlsoTakes(waiting.Subject, view.Configuration)
+            ? OperatorActionKind.MembersLevel
+            : waiting.Command.Level;
 
     private bool IsGroup(string id) => view.Configuration.FindGroup(id) >= 0;
 

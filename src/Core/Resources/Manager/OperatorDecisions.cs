@@ -28,6 +28,7 @@ internal sealed class OperatorDecisions
     private bool _hasDecided;
     private CareChanged _care;
     private bool[] _isWanted = [];
+    private int[] _enabledMembers = [];
     private bool[] _isManaged = [];
     private NodeId?[] _preferred = [];
     private NodeSet[] _banned = [];
@@ -43,6 +44,9 @@ internal sealed class OperatorDecisions
 
     /// <summary>By group: whether it is to run, by the configuration or by an operator's word.</summary>
     public IReadOnlyList<bool> IsWanted => _isWanted;
+
+    /// <inheritdoc cref="Situation.EnabledMembers"/>
+    public IReadOnlyList<int> EnabledMembers => _enabledMembers;
 
     /// <summary>By group: whether it may be started and stopped.</summary>
     public IReadOnlyList<bool> IsManaged => _isManaged;
@@ -284,11 +288,12 @@ internal sealed class OperatorDecisions
     {
         var groups = _view.Configuration.Groups.Count;
         if (_isWanted.Length != groups)
-            (_isWanted, _isManaged, _preferred, _banned) =
-                (new bool[groups], new bool[groups], new NodeId?[groups], new NodeSet[groups]);
+            (_isWanted, _enabledMembers, _isManaged, _preferred, _banned) =
+                (new bool[groups], new int[groups], new bool[groups], new NodeId?[groups], new NodeSet[groups]);
         foreach (var group in _view.Configuration.Groups)
         {
             _isWanted[group.Index] = State.IsWanted(group);
+            _enabledMembers[group.Index] = State.EnabledMembers(group);
             _isManaged[group.Index] = State.IsManaged(group);
             _preferred[group.Index] = State.PreferredNode(group);
             _banned[group.Index] = State.WordOn(group.Id).Banned;

@@ -70,24 +70,27 @@ internal sealed class OperatorRequests(
             return false;
         if (isNew) _takenUpTo[from.Index] = request.Id;
         var before = decisions.State;
+        var resources = OperatorActionKind.Of(request.Action).ResourcesOf(request.Subject, view.Configuration);
         if (isToBeDone)
         {
             isDecision = isKept;
             if (isKept) decisions.Change(request, effects);
-            else effects.Send(view.Members, OrderFor(request, view.Id, view.Current.Level < Level ? 0 : ++_lastWish));
+            foreach (var each in resources)
+                effects.Send(view.Members, OrderFor(request, each.Id, view.Current.Level < Level ? 0 : ++_lastWish));
             if (request.Once != "") effects.Raise(new OrderTaken(request.Once, view.Id.Packed));
         }
 
         Invariant.That(!isDecision || request.Once == "" || decisions.HasTaken(request.Once));
         if (_unconfirmed.Exists(each => each.From == from && each.Id == request.Id)) return true;
-        var resource = view.Configuration.FindResource(request.Subject);
         var asked = !isToBeDone || isKept ? first?.Asked ?? NodeSet.Empty : request.Action switch
         {
-            OperatorAction.Restart => reports.Table.RunningOn(resource) & view.Members,
+            OperatorAction.Restart => reports.Table.RunningOn(resources[0].Index) & view.Members,
             OperatorAction.Refresh or OperatorAction.Reload => view.Members,
-            _ => reports.Table.FailedOn(resource),
+            _ => resources.Aggregate(NodeSet.Empty, (all, each) => all | reports.Table.FailedOn(each.Index)),
         };
-        _unconfirmed.Add(new Unconfirmed(from, request.Id, request.Subject, request.Action)
+        // Members take wishes in their order, so the last one stands for all.
+        var subject = resources is [.., var last] ? last.Id : request.Subject;
+        _unconfirmed.Add(new Unconfirmed(from, request.Id, subject, request.Action)
         {
             Asked = asked,
             Wish = isToBeDone ? _lastWish : first?.Wish ?? 0,
@@ -115,11 +118,11 @@ internal sealed class OperatorRequests(
         _ => status.FailCount == 0,
     };
 
-    private static Message OrderFor(OperatorRequest request, ViewId view, ulong number) => request.Action switch
+    private static Message OrderFor(OperatorRequest request, string id, ulong number) => request.Action switch
     {
-        OperatorAction.Restart => new RestartWanted(view, request.Subject, number),
-        OperatorAction.Reload => new ReloadWanted(view, request.Subject, number),
-        _ => new ForgetFailures(view, request.Subject, request.Action == OperatorAction.Refresh, number),
+        OperatorAction.Restart => new RestartWanted(request.View, id, number),
+        OperatorAction.Reload => new ReloadWanted(request.View, id, number),
+        _ => new ForgetFailures(request.View, id, request.Action == OperatorAction.Refresh, number),
     };
 
     /// <summary>Confirms what has been done, if no crash can undo it.</summary>

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Resources;
 
-/// <summary>An operator's word about one group.</summary>
+/// <summary>An operator's decisions about a group. Of a member of a group only the first counts.</summary>
 /// <param name="IsWanted">Overrides its configured <c>target-role</c>; null leaves that.</param>
 /// <param name="Preferred">Where the operator moved it: a score of plus infinity for that node; null for none.</param>
 /// <param name="Banned">The nodes on which it must not run.</param>
@@ -56,13 +56,15 @@ public sealed partial record OperatorState(
     public bool IsNewerThan(OperatorState other) =>
         Epoch != other.Epoch ? Epoch > other.Epoch : Change > other.Change;
 
-    public bool IsWanted(ResourceGroup group)
-    {
-        foreach (var entry in Overrides)
-            if (entry.Group == group.Id)
-                return entry.IsWanted ?? group.Started;
-        return group.Started;
-    }
+    public bool IsWanted(ResourceGroup group) =>
+        (WordOn(group.Id).IsWanted ?? group.Started) && IsWanted(group.Members[0]);
+
+    /// <summary>By its own <c>target-role</c>, whatever holds for its group and the members before it.</summary>
+    internal bool IsWanted(Resource member) => WordOn(member.Id).IsWanted ?? member.Started;
+
+    /// <summary>How many members come before the first disabled one.</summary>
+    internal int EnabledMembers(ResourceGroup group) =>
+        Overrides.Count == 0 ? group.StartedMembers : group.Members.TakeWhile(IsWanted).Count();
 
     public bool IsManaged(ResourceGroup group) =>
         !group.IsUnderMaintenance && (WordOn(group.Id).IsManaged ?? group.IsManaged);
@@ -151,23 +153,23 @@ public sealed partial record OperatorState(
             Standby = Standby & nodes,
             Maintenance = Maintenance & nodes,
             Locked = Locked & nodes,
-            Overrides =
-            [
-                .. from word in Overrides
-                   let index = configuration.FindGroup(word.Group)
-                   where index >= 0
-                   let configured = configuration.Groups[index]
-                   let left = new GroupOverride(
-                       word.Group, word.IsWanted == configured.Started ? null : word.IsWanted,
-                       word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
-                       word.IsManaged == configured.IsManaged ? null : word.IsManaged, word.Banned & nodes)
-                   where left != new GroupOverride(word.Group, null)
-                   select left,
-            ],
+            Overrides = [.. Overrides.Select(Prune).Where(word => word != new GroupOverride(word.Group, null))],
             Lifetimes = [.. Lifetimes.Where(each => configuration.FindGroup(each.Group) >= 0)],
         };
         Invariant.That(next.Overrides.Count <= Overrides.Count);
         return next == this ? null : next;
+
+        GroupOverride Prune(GroupOverride word)
+        {
+            if (configuration.FindGroup(word.Group) is >= 0 and var index && configuration.Groups[index] is var group)
+                return new GroupOverride(
+                    word.Group, word.IsWanted == group.Started ? null : word.IsWanted,
+                    word.Preferred is { } node && nodes.Contains(node) ? word.Preferred : null,
+                    word.IsManaged == group.IsManaged ? null : word.IsManaged, word.Banned & nodes);
+            var differs = configuration.FindResource(word.Group) is >= 0 and var member
+                && configuration.Resources[member].Started != word.IsWanted;
+            return new GroupOverride(word.Group, differs ? word.IsWanted : null);
+        }
     }
 
     /// <summary>What operators have said about a group.</summary>

@@ -22,11 +22,12 @@ internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effec
         var (kind, cluster) = (OperatorActionKind.Of(order.Action), view.Configuration);
         var node = order.Node == "" ? view.Self : cluster.FindNode(order.Node);
         var subject = CommandSubjects.IndexOf(kind, order.Subject, cluster);
+        var isKnown = CommandSubjects.Takes(kind, order.Subject, cluster);
         // One key cannot stand for many commands, and no node can take all instances.
-        var isBatch = subject < 0 && order.Once == "" && order.Action != OperatorAction.Move;
+        var isBatch = !isKnown && order.Once == "" && order.Action != OperatorAction.Move;
         var instances = new Queue<string>(isBatch ? CommandSubjects.InstancesOf(kind, order.Subject, cluster) : []);
         var notFound = node is null ? $"there is no node '{order.Node}'"
-            : subject < 0 && instances.Count == 0 ? CommandSubjects.WhyNotFound(kind, order.Subject, cluster)
+            : !isKnown && instances.Count == 0 ? CommandSubjects.WhyNotFound(kind, order.Subject, cluster)
             : null;
         if ((notFound ?? ObjectionTo(order, kind)) is { } why)
         {

@@ -46,6 +46,8 @@ internal static class OrderReasons
         Invariant.That(order.Action is AgentAction.Stop or AgentAction.Demote or AgentAction.MigrateTo);
         var names = situation.Configuration;
         if (!situation.IsWanted[group.Index]) return "it is disabled";
+        if (group.Members.ElementAtOrDefault(situation.EnabledMembersOf(group)) is { } disabled
+            && disabled.Index <= order.Resource) return $"{disabled.Id} is disabled";
         if (!situation.RunsTwiceOn(group).IsEmpty) return "it runs on several nodes";
         if (Refusals.Reason(situation, group, order.Node) is { } reason) return $"{names.NameOf(order.Node)} {reason}";
         var target = plan.Targets[group.Index];

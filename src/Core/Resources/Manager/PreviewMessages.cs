@@ -30,9 +30,14 @@ public sealed partial record PreviewCommand(
         var kind = OperatorActionKind.Of(Action);
         if ((Node == "" ? Host.Stack.Context.Self : cluster.FindNode(Node)) is not { } node)
             return Previewed.Refusal($"there is no node '{Node}'");
-        return CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
-            ? Previewed.Of(Manager.Foresee(kind, node, subject)?.Select(step => PreviewStep.Of(step, cluster)))
+        return CommandSubjects.Takes(kind, Subject, cluster)
+            ? Previewed.Of(Foresee()?.Select(step => PreviewStep.Of(step, cluster)))
             : Previewed.Refusal(CommandSubjects.WhyNotFound(kind, Subject, cluster));
+
+        IReadOnlyList<PlannedAction>? Foresee() =>
+            CommandSubjects.IndexOf(kind, Subject, cluster) is >= 0 and var subject
+                ? Manager.Foresee(kind, node, subject)
+                : (Manager as ResourceManager)?.Foresee(kind, node, Subject);
     }
 }
 

@@ -129,6 +129,14 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     public IReadOnlyList<PlaceVerdict> WeighPlaces(int group) => _picture.WeighPlaces(Configuration.Groups[group]);
 
     public IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, int subject) =>
+        Foresee(command, node, command.Subject switch
+        {
+            OperatorSubject.Node => "",
+            OperatorSubject.Resource => Configuration.Resources[subject].Id,
+            _ => Configuration.Groups[subject].Id,
+        });
+
+    internal IReadOnlyList<PlannedAction>? Foresee(OperatorActionKind command, NodeId node, string subject) =>
         _picture.Now is { } now ? Foresight.Of(now, _decisions.State, command, node, subject) : null;
 
     public (NodeSet CutOff, IReadOnlyList<PlannedAction> Steps)? Foresee(string id, Scheduling.TicketState? state) =>

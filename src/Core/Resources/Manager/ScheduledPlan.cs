@@ -185,7 +185,8 @@ internal sealed class ScheduledPlan
                     : obstacle;
         if (!_situation.IsManaged[group.Index] || _situation.Configuration.Properties.MaintenanceMode)
             return Obstacle.Of(RunsInFull(group) ? ObstacleKind.None : ObstacleKind.Unmanaged);
-        if (!_situation.IsWanted[group.Index] || group.StartedMembers == 0) return Obstacle.Of(ObstacleKind.Disabled);
+        var enabled = _situation.EnabledMembersOf(group);
+        if (!_situation.IsWanted[group.Index] || enabled == 0) return Obstacle.Of(ObstacleKind.Disabled);
         if (_situation.Configuration.Properties.StopAllResources) return Obstacle.Of(ObstacleKind.AllStopped);
         if (_situation.RunsTwiceOn(group) is { IsEmpty: false } twice)
             return Obstacle.Of(ObstacleKind.RunsTwice, twice);
@@ -196,11 +197,11 @@ internal sealed class ScheduledPlan
         for (var i = 0; i < members.Count; i++)
             if (Demanding(members[i].Index, OnFail.Stop) is { IsEmpty: false } down)
                 return After(ObstacleKind.KeptDown, down, members[i].Index);
-        for (var i = 0; i < members.Count; i++)
+        for (var i = 0; i < enabled; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
                 return After(ObstacleKind.Invalid, says, members[i].Index);
         if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
-        if (!_schedule.ActiveOn(members[group.StartedMembers - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
+        if (!_schedule.ActiveOn(members[enabled - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
         return Refusals.MissingTicket(_situation, group) is { } ticket
             ? Obstacle.Of(ObstacleKind.NoTicket, detail: ticket)
             : Obstacle.Of(ObstacleKind.NoNodeMayRunIt, _situation.Members);

@@ -47,6 +47,8 @@ internal static class SchedulerStatus
         foreach (var group in model.Groups)
         {
             var definition = model.Definitions[group.Index];
+            if (situation.EnabledMembersOf(group) is var enabled && enabled != group.StartedMembers)
+                definition = WithEnabled(definition, enabled);
             if (!situation.IsWanted[group.Index] || !situation.KeptDownOn(group).IsEmpty)
                 definition = SchedulerModel.With(definition, "target-role", "Stopped");
             if (!situation.IsManaged[group.Index]
@@ -84,12 +86,26 @@ internal static class SchedulerStatus
         return situation.IsStale ? model.Stale.Restrict(input, model, situation) : input;
     }
 
+    /// <summary>An enabled member has no role of its own, so that it inherits that of a disabled group.</summary>
+    private static ResourceDefinition WithEnabled(ResourceDefinition parent, int members) => parent with
+    {
+        Children =
+        [
+            .. parent.Children.Select((child, i) => parent.Kind == ResourceKind.Clone ? WithEnabled(child, members)
+                : i == members ? SchedulerModel.With(child, "target-role", "Stopped")
+                : child with { Meta = [.. child.Meta.Select(WithoutRole)] }),
+        ],
+    };
+
+    private static AttributeBlock WithoutRole(AttributeBlock block) =>
+        block with { Values = [.. block.Values.Where(each => each.Key != "target-role")] };
+
     private static OperationRecord Done(string task, int code, int expected, int call) => new(
         task, task, 0, code, expected, OperationStatus.Done, call, 0, null, null, null, null, null);
 
     /// <summary>
-    /// A group runs as a whole, so it keeps off each node that cannot run one of its members. Where no node can, none
-    /// of them runs.
+    /// A group runs as a whole, so it keeps off each node that cannot run one of its enabled members. Where no node
+    /// can, none of them runs.
     /// </summary>
     private static NodeSet BannedFor(SchedulerModel model, in Situation situation, ResourceGroup group)
     {
@@ -98,7 +114,7 @@ internal static class SchedulerStatus
         var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation)
             | LiveMigration.ThirdNodes(group, situation);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
-        for (var i = 0; i < group.Members.Count; i++)
+        for (int i = 0, enabled = situation.EnabledMembersOf(group); i < enabled; i++)
         {
             var member = group.Members[i].Index;
             nodes |= situation.Table.BannedOn(member) | StepRules.HeldByRivals(model, situation, member);

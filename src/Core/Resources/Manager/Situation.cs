@@ -48,7 +48,7 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes that are sick, or were cut off so often of late, that resources prefer others.</summary>
     public NodeSet Unsteady { get; init; }
 
-    /// <summary>Members whose links flap or lose large packets: the last choice among equally good new places.</summary>
+    /// <summary>Members whose links flap or lose large packets: the last choice among equally good places.</summary>
     public NodeSet Flapping { get; init; }
 
     /// <summary>Nodes on which everything is left alone.</summary>
@@ -58,6 +58,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
 
     /// <summary>By group: whether it is wanted up.</summary>
     public required IReadOnlyList<bool> IsWanted { get; init; }
+
+    /// <summary>By group: how many members come before the first disabled one; null for as configured.</summary>
+    internal IReadOnlyList<int>? EnabledMembers { get; init; }
 
     /// <summary>By group: whether it may be started and stopped.</summary>
     public required IReadOnlyList<bool> IsManaged { get; init; }
@@ -125,6 +128,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
             return nodes & Members;
         }
     }
+
+    internal int EnabledMembersOf(ResourceGroup group) => EnabledMembers?[group.Index] ?? group.StartedMembers;
 
     public PlacementLock? LockOn(ResourceGroup group)
     {

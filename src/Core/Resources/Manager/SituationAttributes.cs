@@ -25,7 +25,8 @@ internal static class SituationAttributes
         foreach (var (i, group) in configuration.Groups.Index())
             Add(
                 NameOf(group), Of(now.IsWanted[i]), Of(now.IsManaged[i]), Of(now.Preferred[i]), Of(now.Banned[i]),
-                Of(now.LastTargets[i]), Of(now.LockOn(group) is not null), Of(now.LockOn(group)?.Node));
+                Of(now.LastTargets[i]), Of(now.LockOn(group) is not null), Of(now.LockOn(group)?.Node),
+                now.EnabledMembersOf(group));
         foreach (var node in now.Members)
         {
             values.AddRange((now.Facts?[node.Index] ?? []).Select(fact => (FactsOf(node) + fact.Name, fact.Value)));
@@ -70,13 +71,16 @@ internal static class SituationAttributes
 
         // A group may have been created between the client's two requests.
         var groups = configuration.Groups.Select(
-            group => Find(NameOf(group)) ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0]).ToList();
+            group => Find(NameOf(group))
+                ?? [Of(group.Started), Of(group.IsLookedAfter), None, 0, None, 0, None, group.StartedMembers]).ToList();
         return idle with
         {
             KnownOff = Nodes(off), Seen = Nodes(seen), Standby = Nodes(standby), Locked = Nodes(locked),
             Unsteady = Nodes(unsteady), Flapping = Nodes(flapping), Maintenance = Nodes(maintenance),
             Leaving = Nodes(leaving), MayMigrate = mayMigrate != 0, Currency = (StateCurrency)currency,
             IsWanted = groups.ConvertAll(each => each[0] != 0),
+            EnabledMembers =
+                [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
             IsManaged = groups.ConvertAll(each => each[1] != 0),
             Preferred = groups.ConvertAll(each => NodeOf(each[2])),
             Banned = groups.ConvertAll(each => Nodes(each[3])),

@@ -43,8 +43,8 @@ internal sealed class StalePolicy
 
     /// <summary>Whether the group lacks a start or a promotion that only current state could allow.</summary>
     public bool HoldsBack(ResourceGroup group, in Situation situation) =>
-        (_isConfined[group.Index] && group.StartedMembers > 0
-            && situation.Table.RunningOn(group.Members[group.StartedMembers - 1].Index).IsEmpty)
+        (_isConfined[group.Index] && situation.EnabledMembersOf(group) is > 0 and var enabled
+            && situation.Table.RunningOn(group.Members[enabled - 1].Index).IsEmpty)
         || (group.IsPromotable && situation.HomesOf(group).IsEmpty);
 
     /// <summary>The promotion score with which an instance keeps its role.</summary>

@@ -59,7 +59,8 @@ public sealed class StatusBuilder
             : group.Instance is { Owner: var owner }
                 ? new CloneSummary(owner.IsBundle ? owner.Id : $"{owner.Id}-clone", true, group.IsPromotable)
             : null;
-        foreach (var resource in group.Members)
+        var enabled = _manager.IsDisabled(group.Index) ? 0 : _manager.Decisions.EnabledMembers(group);
+        foreach (var (place, resource) in group.Members.Index())
         {
             var instances = new List<InstanceSummary>();
             foreach (var node in _reported + Self)
@@ -67,7 +68,7 @@ public sealed class StatusBuilder
                     and not { State: ResourceState.Stopped, FailCount: 0 })
                     instances.Add(instance);
             yield return new ResourceSummary(
-                resource.Id, group.Id, _manager.IsDisabled(group.Index), _manager.IsManaged(group.Index), obstacle,
+                resource.Id, group.Id, IsDisabled: place >= enabled, _manager.IsManaged(group.Index), obstacle,
                 instances, resource.Agent, resource.MigrationThreshold, clone);
         }
     }

@@ -102,6 +102,8 @@ internal sealed class Converges(ITruth truth) : IChecker
                 ? $"{member.Id} is deleted, and still runs on {truth.Cluster.NamesOf(orphaned)}"
             : truth.IsWanted(group.Index) && (truth.OutdatedOn(member.Index) & left) is { IsEmpty: false } outdated
                 ? $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}"
+            : truth.IsWanted(group.Index) && !member.Started && truth.ActiveOn(member.Index).Overlaps(left)
+                ? $"{member.Id} runs, although its target-role is Stopped"
             : null;
     }
 
@@ -136,7 +138,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     {
         var first = group.Members[0];
         var (home, wanted) = (truth.ActiveOn(first.Index), Math.Min(nodes.Count, first.MaxActive));
-        var isWhole = group.Members.All(member => truth.ActiveOn(member.Index) == home);
+        var isWhole = group.Members.Take(group.StartedMembers).All(member => truth.ActiveOn(member.Index) == home);
         if (isWhole && home.Count >= wanted && home.Count <= first.MaxActive) return null;
         var where = wanted == 1 ? "exactly one node" : $"{wanted} nodes";
         return $"{group.Id} does not run as a whole on {where}, although it can";

@@ -16,7 +16,7 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     public NodeSet For(ResourceGroup group)
     {
         var isWanted = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
-        if (!isWanted || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
+        if (!isWanted || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
         var nodes = Colocated(group, Role.Started, core.Those(node => Admits(node, group)));
         foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
         {

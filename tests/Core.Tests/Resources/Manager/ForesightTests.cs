@@ -59,10 +59,10 @@ public sealed class ForesightTests
         var table = new PlannerTable(TestResources.Cluster(2, 1, 1), "..", "..").Demands(0, 0, OnFail.Stop);
         table.Situation = table.Situation with { IsManaged = [true, false] };
         var unmanaged = OperatorState.Initial.After(1, OperatorAction.Unmanage, default, "g1");
-        Assert.Equal([0], Started(OperatorAction.Cleanup, 0));
-        Assert.Equal([1], Started(OperatorAction.Manage, 1));
+        Assert.Equal([0], Started(OperatorAction.Cleanup, "r0"));
+        Assert.Equal([1], Started(OperatorAction.Manage, "g1"));
 
-        int[] Started(OperatorAction action, int subject) => [.. Foresight.Of(
+        int[] Started(OperatorAction action, string subject) => [.. Foresight.Of(
             table.Situation, unmanaged, OperatorActionKind.Of(action), default, subject).Select(step => step.Resource)];
     }
 
