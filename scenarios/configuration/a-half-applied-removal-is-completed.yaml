@@ -3,7 +3,7 @@ ocf: 1
 name: a-half-applied-removal-is-completed
 summary: n3 crashes before a view has the removal of n5, so quorum needs n4, which was away. n1 and n2 prove to n4 that n5 is off.
 tags: [configuration]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3, n4, n5]
@@ -23,3 +23,5 @@ expect:
     - {id: once, that: "active(db) <= 1"}
   eventually:
     - {id: together, that: "change(n4) == 1 and quorate(n4) and running(db)", after: back, within: 2m, hold: 5s}
+  sometimes:
+    - {id: half-applied, that: "change(n1) == 1 and change(n3) == 0 and not quorate(n1)", from: back}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-pair-meets-again-after-a-change-and-a-new-disk
 summary: n2 crashes around a change, and n1 later gets a new disk. Only the cluster file of n1 has the revision, and n2 fetches it.
 tags: [configuration]
-seeds: 1..20
+seeds: 1..50
 limit: 6m
 
 cluster:
@@ -21,6 +21,8 @@ steps:
   - {at: 25s, id: back, power-on: n2}
 
 expect:
+  always:
+    - {id: once, that: "active(vip) <= 1"}
   eventually:
     - {id: together, that: "change(n2) == 1 and members == all and running(vip)", after: back, within: 2m, hold: 10s}
   sometimes:

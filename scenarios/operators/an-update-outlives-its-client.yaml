@@ -27,3 +27,5 @@ expect:
   eventually:
     - {id: interrupted, that: done(killed) and outdated(db) == 1, after: second, within: 1m}
     - {id: updated, that: running(db) and running(web) and outdated(db) == 0, after: killed, within: 1m, hold: 3s}
+  sometimes:
+    - {id: half-stopped, that: done(killed) and active(web) == 0 and active(db) == 1}

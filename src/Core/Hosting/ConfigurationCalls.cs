@@ -6,7 +6,7 @@ namespace Ocf.Hosting;
 
 /// <summary>A cluster file that the world has parsed. The world gets the same object back in later calls.</summary>
 /// <param name="Text">The file with its date and author, packed into ASCII: the form that is replicated.</param>
-internal record ParsedFile(Payload Content, string Text, ClusterConfiguration Cluster)
+internal abstract record ParsedFile(Payload Content, string Text, ClusterConfiguration Cluster)
 {
     /// <summary><c>key-file</c>, and then <c>former-key-file</c> if there is one.</summary>
     public IReadOnlyList<string> KeyFiles { get; init; } = [];

@@ -12,6 +12,7 @@ internal sealed record KillClient : DirectVerb
           Kills the client that carries out an edit or a reconfigure, if one is at work. Its request is not repeated.
         type: string
         enum: [config]
+        enumDescriptions: [The client that changes the configuration.]
         examples:
           - config
         """,

@@ -40,7 +40,7 @@ internal sealed class ChangingCluster
     public ParsedFile Write(ClusterConfiguration cluster, int length = 0)
     {
         var text = $"{_files.Count:D4}".PadRight(length, (char)('a' + _files.Count % 26));
-        _files.Add(new ParsedFile(new Payload(Encoding.ASCII.GetBytes(text)), text, cluster));
+        _files.Add(new NamedFile(new Payload(Encoding.ASCII.GetBytes(text)), text, cluster));
         return _files[^1];
     }
 
@@ -84,4 +84,7 @@ internal sealed class ChangingCluster
 
         FileParsed Parsed(ParsedFile? file) => new(call.Id, file, file is null ? ["no cluster file"] : []);
     }
+
+    private sealed record NamedFile(Payload Content, string Text, ClusterConfiguration Cluster)
+        : ParsedFile(Content, Text, Cluster);
 }

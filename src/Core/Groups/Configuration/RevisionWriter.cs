@@ -14,7 +14,9 @@ internal sealed class RevisionWriter(AgreedText revision, RevisionEntries seen, 
     private const int MaxRemovals = 48;
 
     private readonly Queue<StateAction> _writes = new(RevisionEntries.WritesOf(revision));
-    private readonly List<StateCondition> _conditions = [seen.Unchanged(revision.Number), seen.Unchanged(seen.Newest)];
+    private readonly List<StateCondition> _conditions =
+        new() { seen.Unchanged(revision.Number), seen.Unchanged(seen.Newest) };
+
     private readonly string[] _expired = [.. seen.ExpiredBy(revision).Take(MaxRemovals)];
 
     public AgreedText Revision => revision;
