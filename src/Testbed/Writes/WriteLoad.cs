@@ -15,6 +15,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
         |---|---|---|---|---|---|---|
         """;
 
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly StoreWriter[] _writers = [.. Enumerable.Range(0, clients).Select(store.Connect)];
@@ -38,7 +39,7 @@ internal sealed class WriteLoad(MeasuredStore store, int clients)
     /// <summary>Waits until the store takes writes, and runs a round that does not count.</summary>
     public async Task WarmUpAsync(TimeSpan span, CancellationToken stop)
     {
-        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(TimeSpan.FromMilliseconds(200), CancellationToken.None))
+        for (var clock = Stopwatch.StartNew(); ; await Task.Delay(Pause, CancellationToken.None))
         {
             try
             {
