@@ -73,7 +73,7 @@ internal sealed class ForecastSteps(Situation initial)
             | (before & (unfenced - end.Members));
         if (resource.CloneOptions is not { } clone) return [Placed(resource.Id, null, active)];
         // An instance that stays keeps its number.
-        List<NodeSet> places = [.. before.Select(node => NodeSet.Of(node) & active)];
+        var places = before.Select(node => NodeSet.Of(node) & active).ToList();
         while (places.Count < Math.Max(clone.Max, active.Count)) places.Add(NodeSet.Empty);
         foreach (var node in active - before) places[places.IndexOf(NodeSet.Empty)] = NodeSet.Of(node);
         var id = SchedulerModel.Of(_configuration).GroupOf(resource.Index).Id + SchedulerModel.CloneEnding;

@@ -115,7 +115,7 @@ internal static class Foresight
             for (var i = 0; i < places.Length; i++) places[i] = plan.Targets[i] ?? places[i];
             if (plan.Actions.Count == 0) break;
             onOrdered(next, plan);
-            PlannedAction[] done = [.. plan.Actions];
+            var done = plan.Actions.ToArray();
             foreach (var step in done)
             {
                 Finish(next.Table, step.Node, step.Resource, step.Action);

@@ -17,7 +17,10 @@ public enum MultipleActivePolicy
 public static class MultipleActivePolicies
 {
     public static IReadOnlyList<(string Word, MultipleActivePolicy Policy)> All { get; } =
-        [.. ResourceOptions.Recoveries.Rows.Select(row => (row.Word, row.Value))];
+    [
+        ("stop_start", MultipleActivePolicy.StopStart), ("stop_only", MultipleActivePolicy.StopOnly),
+        ("block", MultipleActivePolicy.Block),
+    ];
 
     public static string Word(this MultipleActivePolicy policy) => All[(int)policy].Word;
 }

@@ -1,5 +1,3 @@
-using static Ocf.Resources.OptionTraits;
-
 namespace Ocf.Resources;
 
 /// <summary>
@@ -30,10 +28,10 @@ internal static class ResourceOptions
         Unsupported = ["nothing", "quorum"],
     };
 
-    public static ChoiceType<MultipleActivePolicy> Recoveries { get; } = new(
-        ("stop_start", MultipleActivePolicy.StopStart, "Stops all copies, and starts one."),
-        ("stop_only", MultipleActivePolicy.StopOnly, "Stops all copies until a cleanup."),
-        ("block", MultipleActivePolicy.Block, "Leaves all copies as they are."));
+    private static readonly ChoiceType<MultipleActivePolicy> Recoveries = new(
+        (MultipleActivePolicy.StopStart.Word(), MultipleActivePolicy.StopStart, "Stops all copies, and starts one."),
+        (MultipleActivePolicy.StopOnly.Word(), MultipleActivePolicy.StopOnly, "Stops all copies until a cleanup."),
+        (MultipleActivePolicy.Block.Word(), MultipleActivePolicy.Block, "Leaves all copies as they are."));
 
     /// <summary>The defaults include a monitor, as with <c>pcs</c>: without one a failure is never noticed.</summary>
     public static Resource Defaults { get; } =
@@ -42,19 +40,19 @@ internal static class ResourceOptions
     public static OptionTable<Resource> Operations { get; } = new OptionTable<Resource>("", Defaults)
         .Add(
             "monitor", Duration, it => it.Monitor, (it, value) => it with { Monitor = value },
-            "The interval of the monitor action; 0s turns it off.", AlwaysListed)
+            "The interval of the monitor action; 0s turns it off.", OptionTraits.AlwaysListed)
         .Add(
             "start-timeout", new DurationType("start", "promote"), it => it.StartTimeout,
             (it, value) => it with { StartTimeout = value },
-            "The timeout of the start action.", AlwaysListed)
+            "The timeout of the start action.", OptionTraits.AlwaysListed)
         .Add(
             "stop-timeout", new DurationType("stop", "demote"), it => it.StopTimeout,
             (it, value) => it with { StopTimeout = value },
-            "The timeout of the stop action. After a failed stop the node is fenced.", AlwaysListed)
+            "The timeout of the stop action. After a failed stop the node is fenced.", OptionTraits.AlwaysListed)
         .Add(
             "monitor-timeout", new DurationType("monitor"), it => it.MonitorTimeout,
             (it, value) => it with { MonitorTimeout = value },
-            "The timeout of the monitor action.", AlwaysListed)
+            "The timeout of the monitor action.", OptionTraits.AlwaysListed)
         .Add(
             "migrate-timeout", new DurationType("migrate_to", "migrate_from"), it => it.MigrateTimeout,
             (it, value) => it with { MigrateTimeout = value },
@@ -67,19 +65,19 @@ internal static class ResourceOptions
             "migration-threshold", new LimitType(), it => it.MigrationThreshold,
             (it, value) => it with { MigrationThreshold = value },
             "After this number of failures on a node the resource may not run there. 0 and INFINITY set no limit.",
-            AlwaysListed | Scheduled)
+            OptionTraits.AlwaysListed | OptionTraits.Scheduled)
         .Add(
             "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },
-            "Failures are cleared after this time without another failure; 0s keeps them.", AlwaysListed)
+            "Failures are cleared after this time without another failure; 0s keeps them.", OptionTraits.AlwaysListed)
         .Add(
             "allow-migrate", Flag, it => it.AllowsMigration, (it, value) => it with { AllowsMigration = value },
             "Whether the resource moves to another node while it runs, as a virtual machine can. Its agent needs "
             + "the actions migrate_to and migrate_from. In a group the members before it need it too.",
-            Vital)
+            OptionTraits.Vital)
         .Add(
             "requires", Requirements, it => it.Requires, (it, value) => it with { Requires = value },
             "What a lost node must have lost at least, before the resource is recovered from it.",
-            Vital | NotImported);
+            OptionTraits.Vital | OptionTraits.NotImported);
 
     /// <summary>Meta attributes of a whole group, or of a primitive that stands alone.</summary>
     public static OptionTable<ResourceGroup> Group { get; } = new OptionTable<ResourceGroup>(
@@ -88,31 +86,32 @@ internal static class ResourceOptions
             "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
             "The score by which the resource prefers the node on which it runs. The default is that of the "
             + "cluster.",
-            AlwaysListed | Summed | DerivedDefault)
+            OptionTraits.AlwaysListed | OptionTraits.Summed | OptionTraits.DerivedDefault)
         .Add(
             "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
-            "Whether the resource should run.", AlwaysListed)
+            "Whether the resource should run.", OptionTraits.AlwaysListed)
         .Add(
             "priority", AnyScore, it => it.Priority, (it, value) => it with { Priority = value },
-            "Where not all resources can run, those with the highest priority do.", Scheduled)
+            "Where not all resources can run, those with the highest priority do.", OptionTraits.Scheduled)
         .Add(
             "multiple-active", Recoveries, it => it.MultipleActive, (it, value) => it with { MultipleActive = value },
             "What follows when the resource is found running on several nodes.")
         .Add(
             "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },
-            "Whether the cluster starts and stops the resource. It watches the resource in any case.", Vital)
+            "Whether the cluster starts and stops the resource. It watches the resource in any case.",
+            OptionTraits.Vital)
         .Add(
             "maintenance", Flag, it => it.IsUnderMaintenance, (it, value) => it with { IsUnderMaintenance = value },
-            "Leaves the resource alone: it is neither started, stopped nor watched.", Vital);
+            "Leaves the resource alone: it is neither started, stopped nor watched.", OptionTraits.Vital);
 
     /// <summary>Those of <see cref="Group"/> that a member can have too. It does not inherit them.</summary>
     public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)
         .Add(
             "resource-stickiness", AnyScore, it => it.Stickiness, (it, value) => it with { Stickiness = value },
-            "That of a member adds to that of its group while the member runs.", Summed)
+            "That of a member adds to that of its group while the member runs.", OptionTraits.Summed)
         .Add(
             "target-role", Roles, it => it.Started, (it, value) => it with { Started = value },
-            "A member runs only if its group and the members before it do.", Scheduled);
+            "A member runs only if its group and the members before it do.", OptionTraits.Scheduled);
 
     /// <summary>Of an anonymous clone. Its counts are no rows, because the number of nodes bounds them.</summary>
     public static OptionTable<CloneOptions> Clone { get; } = new OptionTable<CloneOptions>(
@@ -120,20 +119,21 @@ internal static class ResourceOptions
         .Add(
             "interleave", Flag, it => it.IsInterleaved, (it, value) => it with { IsInterleaved = value },
             "Whether an instance waits only for the instances on its own node of the clones before it.",
-            Vital | AlwaysListed | Scheduled)
+            OptionTraits.Vital | OptionTraits.AlwaysListed | OptionTraits.Scheduled)
         .Add(
             "ordered", Flag, it => it.IsOrdered, (it, value) => it with { IsOrdered = value },
-            "Whether the instances start one after the other.", Vital | AlwaysListed | Scheduled)
+            "Whether the instances start one after the other.",
+            OptionTraits.Vital | OptionTraits.AlwaysListed | OptionTraits.Scheduled)
         .Add(
             "notify", Flag, it => it.Notifies, (it, value) => it with { Notifies = value },
             "Whether the agents are told before instances start, stop or change their role, and when they have.",
-            Vital);
+            OptionTraits.Vital);
 
     public static OptionTable<ProcessOptions> Process { get; } = new OptionTable<ProcessOptions>(
         "process", ProcessOptions.None)
         .Add(
             "user", Text, it => it.User, (it, value) => it with { User = value },
-            "The user that runs the agent. The default is the user of the node.", Vital)
+            "The user that runs the agent. The default is the user of the node.", OptionTraits.Vital)
         .Add(
             "cgroup", Flag, it => it.HasCgroup, (it, value) => it with { HasCgroup = value },
             "A timeout and a stop also end processes that have left the session of the agent.")
@@ -153,7 +153,7 @@ internal static class ResourceOptions
             "reports", Flag, it => it.TakesReports, (it, value) => it with { TakesReports = value },
             "Programs on the node may report the health of the resource. The default is true only with "
             + "heartbeat-timeout.",
-            DerivedDefault)
+            OptionTraits.DerivedDefault)
         .Add(
             "heartbeat-warning", Duration, it => it.HeartbeatWarning,
             (it, value) => it with { HeartbeatWarning = value },
