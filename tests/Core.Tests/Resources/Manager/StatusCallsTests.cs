@@ -67,14 +67,19 @@ public sealed class StatusCallsTests
     [Fact]
     public void The_status_of_5000_resources_fits_the_frames_and_the_queue_of_a_client()
     {
-        var node = new MiniCluster(TestResources.Cluster(
-            3, ClusterProperties.Default, each => each, group => group with { Scores = [0, -1, -1] },
-            [.. Enumerable.Repeat(1, 5000)])).Nodes[0];
-        node.Boot();
-        node.Raise(new GetStatus { IsDetailed = true });
+        // No node may run them, so each resource has an obstacle to describe and three bans.
+        var cluster = new MiniCluster(TestResources.Cluster(
+            3, ClusterProperties.Default, each => each, group => group with { Scores = [-1, -1, -1] },
+            [.. Enumerable.Repeat(1, 5000)])).BootAll();
+        cluster.RunSeconds(3);
+        var node = cluster.Nodes[1];
+        node.Raise(new GetStatus(IsDetailed: true, GetStatus.InteractiveTimeout));
+        cluster.Run(GetStatus.InteractiveTimeout);
         Assert.InRange(node.Answers.Count, 1, ProgramCalls.MaxWaiting);
         var status = StatusTold.Join([.. node.Answers.Select(each => OverTheSocket(each.Answer))]);
-        Assert.Equal((5000, 10_000), (status.Resources.Count, status.Details?.Bans.Count));
+        Assert.All(status.Nodes, each => Assert.True(each.HasReported));
+        Assert.All(status.Resources, each => Assert.NotEmpty(each.Obstacle));
+        Assert.Equal((5000, 15_000), (status.Resources.Count, status.Details?.Bans.Count));
     }
 
     [Fact]
