@@ -116,7 +116,7 @@ internal static class ChangeCommand
         // Other commands leave a decision that stays in force; a restart has no result but the running resource.
         if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
             && status.Resources.Any(each => each.IsPartOf(id) && !each.IsDisabled && !each.RunsOn.Any()))
-            throw new CommandFailure(ExitCode.Unsatisfied, $"{asked}: it does not run: {obstacle}");
+            throw new CommandFailure(ExitCode.NotRunning, $"{asked}: it does not run: {obstacle}");
         var end = !outcome.HasChanged ? "nothing to change" : asked.NoWait ? "accepted" : "done";
         terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
         return ExitCode.Success;

@@ -46,7 +46,7 @@ public sealed class ClusterStatusTests : ChangingCluster
         await File.WriteAllTextAsync(agent, (await File.ReadAllTextAsync(agent)).Replace("start) ", "start) exit 1; "));
         using var restart = await OcfProgram.RunAsync(90, "resource", "restart", "web", "--socket", Socket);
         Assert.Contains("restart web: it does not run: no node may run it", restart.Error);
-        Assert.Equal(113, await restart.EndAsync(1));
+        Assert.Equal(7, await restart.EndAsync(1));
     }
 
     /// <summary>LV2.</summary>

@@ -26,7 +26,8 @@ public sealed class ProgramOrderTests
         var cluster = Formed();
         Give(cluster, 0, action, node, subject);
         Assert.Equal(
-            new OrderAnswered(OperatorOutcome.Refused, why, false, true), Assert.Single(cluster.Nodes[0].Answers).Answer);
+            new OrderAnswered(OperatorOutcome.Refused, why, false, true),
+            Assert.Single(cluster.Nodes[0].Answers).Answer);
     }
 
     [Fact]
