@@ -62,6 +62,17 @@ public sealed class SettingList
         && one.Orders.Select(each => each.Id).SequenceEqual(other.Orders.Select(each => each.Id))
         && one.Colocations.Select(each => each.Id).SequenceEqual(other.Colocations.Select(each => each.Id));
 
+    /// <summary>The settings that the other list lacks, in one pass over both.</summary>
+    internal IEnumerable<Setting> Except(SettingList other)
+    {
+        var (theirs, at) = (other._settings, 0);
+        foreach (var setting in _settings)
+        {
+            while (at < theirs.Count && theirs[at].CompareTo(setting) < 0) at++;
+            if (at == theirs.Count || (theirs[at] != setting && !other.Has(setting))) yield return setting;
+        }
+    }
+
     public bool Has(Setting setting)
     {
         // Several constraints may have one path.

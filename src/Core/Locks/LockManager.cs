@@ -66,7 +66,6 @@ public sealed class LockManager : IComponent, IDescribed, IReported, IBacklog
             typeof(TakeLock), typeof(ConvertLock), typeof(CancelLock), typeof(ReleaseLock), typeof(OpenLockspace),
             typeof(PurgeLocks), typeof(ListLocks), typeof(CallEnded),
         ],
-        KeepsForLife = (_, path) => path == "properties.fencing-enabled",
     };
 
     /// <summary>How many locks programs on this node have or want.</summary>

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
+using Ocf.Kernel;
 
 namespace Ocf.Plugins;
 
@@ -9,8 +10,49 @@ namespace Ocf.Plugins;
 /// </summary>
 public static class LifeSettings
 {
-    /// <summary>The settings that differ and that a node keeps for its life; none if the life can go on.</summary>
-    public static IReadOnlyList<string> Between(ClusterConfiguration now, ClusterConfiguration next)
+    /// <summary>The settings that differ and need a restart, where all nodes have this release.</summary>
+    public static IReadOnlyList<string> Between(ClusterConfiguration now, ClusterConfiguration next) =>
+        AtLevel(now, next, Reconfigured.InViewLevel);
+
+    internal static IReadOnlyList<string> AtLevel(ClusterConfiguration now, ClusterConfiguration next, int level)
+    {
+        // An earlier release restarts for more, and a plug-in may rely on that.
+        var paths = AtLevelTwo(now, next);
+        return level < Reconfigured.InViewLevel || HasPlugin(now) || Renumbers(now, next) || LosesQuorum(now, next)
+            ? paths
+            : [.. paths.Where(path => !IsLive(path, now, next) && !IsLive(path, next, now))];
+    }
+
+    /// <summary>Whether the setting leaves the devices of each node that stays as they are.</summary>
+    private static bool IsLive(string path, ClusterConfiguration one, ClusterConfiguration other)
+    {
+        var staying = one.AllNodes & other.AllNodes;
+        return path.Split('.') is ["quorum", _] or ["properties", _] or ["nodes", .., "votes" or "number"]
+            || (one.AllNodes - staying).Select(one.NameOf).Any(name => path == $"nodes.{name}.remote")
+            || (path.StartsWith("fencing-topology.", StringComparison.Ordinal)
+                && staying.Select(node => one.WatchdogOf(node)?.Id == other.WatchdogOf(node)?.Id).All(same => same))
+            || one.Fencing.Any(device => device.Owns(path) && IsLiveIn(device));
+
+        bool IsLiveIn(FencingDevice device)
+        {
+            var theirs = other.Fencing.FirstOrDefault(each => each.Id == device.Id)?.Targets ?? NodeSet.Empty;
+            return (device.Targets & staying) == (theirs & staying) && (!theirs.Overlaps(staying)
+                || path[$"fencing.{device.Id}.".Length..].Split('.') is ["targets"] or ["delay", ..]);
+        }
+    }
+
+    /// <summary>A single node keeps its old votes until an added node is there. Several could not agree.</summary>
+    private static bool LosesQuorum(ClusterConfiguration now, ClusterConfiguration next) =>
+        now.MemberNodes.Count > 1 && !new Votes(next.Nodes).AreMostlyWith(now.MemberNodes);
+
+    private static bool HasPlugin(ClusterConfiguration cluster) =>
+        Composition.For(cluster).Any(kind => !Composition.Kinds.Contains(kind));
+
+    private static bool Renumbers(ClusterConfiguration one, ClusterConfiguration other) =>
+        one.Names.Any(name => one.FindNode(name) is { } node && other.FindNode(name) != node
+            && (other.AllNodes.Contains(node) || other.FindNode(name) is not null));
+
+    private static IReadOnlyList<string> AtLevelTwo(ClusterConfiguration now, ClusterConfiguration next)
     {
         var paths = new SortedSet<string>(StringComparer.Ordinal);
         var keepsNodes = KeepsNodes(now, next) || KeepsNodes(next, now);
@@ -24,13 +66,8 @@ public static class LifeSettings
 
     /// <summary>Whether nodes cannot be added to the one configuration, or removed from it, within a life.</summary>
     private static bool KeepsNodes(ClusterConfiguration one, ClusterConfiguration other) =>
-        one.Quorum.TwoNode || !one.RemoteNodes.IsEmpty
-        // A plug-in may have tables by node.
-        || Composition.For(one).Any(kind => !Composition.Kinds.Contains(kind))
-        // The nodes that stay would be in a view without quorum until the new ones have joined.
-        || !new Votes(one.Nodes).AreMostlyWith(other.MemberNodes)
-        || one.Names.Any(name => one.FindNode(name) is { } node && other.FindNode(name) != node
-            && (other.AllNodes.Contains(node) || other.FindNode(name) is not null));
+        one.Quorum.TwoNode || !one.RemoteNodes.IsEmpty || HasPlugin(one) || Renumbers(one, other)
+        || !new Votes(one.Nodes).AreMostlyWith(other.MemberNodes);
 
     private static void AddKept(
         ClusterConfiguration one, ClusterConfiguration other, bool keepsNodes, SortedSet<string> paths)
@@ -39,11 +76,9 @@ public static class LifeSettings
         // Nothing says which settings a plug-in has read.
         var keepsAll = kinds.Any(kind =>
             !Composition.Kinds.Contains(kind) && !kind.Hears.Contains(typeof(Reconfigured)));
-        var theirs = SettingList.Of(other);
-        foreach (var setting in SettingList.Of(one).All)
-            if (!theirs.Has(setting)
-                && (keepsAll || IsOfHost(setting.Path, keepsNodes)
-                    || kinds.Any(kind => kind.KeepsForLife(one, setting.Path))))
+        foreach (var setting in SettingList.Of(one).Except(SettingList.Of(other)))
+            if (keepsAll || IsOfHost(setting.Path, keepsNodes)
+                || kinds.Any(kind => kind.KeepsForLife(one, setting.Path)))
                 paths.Add(setting.Path);
     }
 
@@ -51,6 +86,7 @@ public static class LifeSettings
     private static bool IsOfHost(string path, bool keepsNodes) => path.Split('.') switch
     {
         ["name"] or ["components", ..] or ["quorum", "two-node"] or ["nodes", .., "remote"] => true,
+        ["properties", "fencing-enabled"] => true,
         ["nodes", .., "number"] => keepsNodes,
         _ => false,
     };

@@ -22,8 +22,8 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     private const int PageBytes = 24_000;
 
     private readonly SortedDictionary<string, RelayedEntry> _known = new(StringComparer.Ordinal);
-    private readonly ulong[] _sent = new ulong[configuration.Nodes.Count];
-    private readonly ulong[] _taken = new ulong[configuration.Nodes.Count];
+    private ulong[] _sent = new ulong[configuration.Nodes.Count];
+    private ulong[] _taken = new ulong[configuration.Nodes.Count];
     private NodeSet _readers;
     private View? _headed;
     private bool _isCurrent;
@@ -31,7 +31,6 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
     public static ComponentKind Kind { get; } = new("attribute-relay", "coordinator", 30)
     {
         RunsOnRemoteNodes = true,
-        IsOnlyForRemoteNodes = true,
         Create = node => node.IsRemote
             ? new RemoteAttributes(node.Configuration.Timing)
             : new AttributeRelay(node.Self, node.Configuration),
@@ -58,6 +57,11 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
                 _readers = NodeSet.Empty;
                 Array.Clear(_sent);
                 Array.Clear(_taken);
+                break;
+            case Reconfigured { Next: var next }:
+                configuration = next;
+                next.AllNodes.MakeRoomIn(ref _sent);
+                next.AllNodes.MakeRoomIn(ref _taken);
                 break;
             case ClusterEntriesChanged changed:
                 OnEntriesChanged(changed, effects);

@@ -23,7 +23,6 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
         Hears = [typeof(Reconfigured)],
         Raises = [typeof(SessionRequest), typeof(SessionWithdrawal)],
         Commands = [typeof(JoinBarrier), typeof(EnterBarrier), typeof(WithdrawFromBarrier)],
-        KeepsForLife = (_, path) => path == "properties.fencing-enabled",
     };
 
     public void Step(in Input input, Effects effects)

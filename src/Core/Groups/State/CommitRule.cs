@@ -19,11 +19,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     /// <summary>Whether one of two nodes may go on alone.</summary>
     public bool IsTwoNode => configuration.Quorum.TwoNode;
 
-    public void Take(ClusterConfiguration next)
-    {
-        Invariant.That(next.Quorum.TwoNode == IsTwoNode);
-        (configuration, _majority) = (next, new MajorityRule(next.Nodes));
-    }
+    public void Take(ClusterConfiguration next) => (configuration, _majority) = (next, new MajorityRule(next.Nodes));
 
     /// <summary>Whether what these members of a view hold is agreed on.</summary>
     public bool IsAgreed(NodeSet holders, View view)
@@ -39,6 +35,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     public bool KnowsPast(NodeSet asked, NodeSet behind, View view)
     {
         Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind));
+        if (!asked.Contains(view.Required)) return false;
         return asked == configuration.MemberNodes || _majority.IsQuorate(asked - behind)
             || (IsTwoNode && asked == view.Nodes && behind.IsEmpty && IsRestOff(view));
     }

@@ -25,6 +25,7 @@ internal sealed class LogMember(
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private ulong _agreed;
     private bool _hasCaughtUp;
+    private ViewId _reportedIn;
     private bool _hasHeardLeader;
 
     /// <summary>The view in which the log goes on; null while there is no quorum.</summary>
@@ -263,6 +264,8 @@ internal sealed class LogMember(
         Invariant.That(Leader is not null);
         _hasCaughtUp = true;
         SetBehind(false, effects);
+        if (View is { Required.IsEmpty: false } view && view.Id != _reportedIn)
+            effects.Raise(new PairCaughtUp(_reportedIn = view.Id));
     }
 
     private void SetBehind(bool isBehind, Effects effects)

@@ -75,7 +75,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         Raises =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged),
-            typeof(DecisionsLogged), typeof(StateCurrent),
+            typeof(DecisionsLogged), typeof(StateCurrent), typeof(PairCaughtUp),
         ],
         Tells = [typeof(StateApplied)],
         Commands =

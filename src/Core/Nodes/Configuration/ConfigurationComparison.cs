@@ -106,6 +106,8 @@ public sealed class ConfigurationComparison(ClusterConfiguration configuration) 
         if (there is null && compared < told.Total || here is null && there is null)
         {
             _comparisons[from.Index] = comparison with { Compared = compared };
+            // At a page for each heartbeat, 5,000 resources would take minutes.
+            if (at > 0 && compared < told.Total) effects.Send(from, new SettingsWanted(compared));
             return;
         }
 

@@ -11,7 +11,8 @@ namespace Ocf.Nodes;
 /// </summary>
 /// <remarks>
 /// The holder counts from its request, and a grantor counts a quarter more from its grant. That quarter covers clocks
-/// of different speed, and is the time that a client has to stop.
+/// of different speed, and is the time that a client has to stop. In other clusters a node asks for no lease, but
+/// grants them, because a change of fencing reaches the nodes at different moments.
 /// </remarks>
 internal sealed class ClientLease(NodeId self, ClusterConfiguration configuration) : IComponent
 {
@@ -28,19 +29,30 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     // The last view in which a majority has renewed the lease.
     private ViewId _confirmedIn;
+    private bool _isNeeded = IsNeededIn(configuration);
+
+    // It outlasts the need until a majority waits for fencing instead.
+    private bool _isInUse;
+    private NodeSet _waitingForFencing;
+    private bool _isTimerSet;
 
     public static ComponentKind Kind { get; } = new("client-lease", "majority", 37)
     {
-        IsNeeded = cluster => !cluster.Properties.FencingEnabled
-            || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Overlaps(cluster.MemberNodes)),
         HearsLate = true,
         Create = node => new ClientLease(node.Self, node.Configuration),
         Messages = [ClientLeaseWanted.Wire, ClientLeaseGranted.Wire],
         Hears = [typeof(QuorumDecided), typeof(NodesKnownOff), typeof(VotesChanged), typeof(Reconfigured)],
-        Raises = [typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(PeerLeasesExpired)],
+        Raises =
+        [
+            typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded), typeof(ClientLeaseWaived), typeof(PeerLeasesExpired),
+        ],
     };
 
     private TimeSpan Length => new(configuration.Timing.Token.Ticks * Tokens);
+
+    /// <summary>Whether a lost member may keep running.</summary>
+    public static bool IsNeededIn(ClusterConfiguration cluster) => !cluster.Properties.FencingEnabled
+        || cluster.Fencing.Any(device => device.LeavesPower && device.Targets.Overlaps(cluster.MemberNodes));
 
     public void Step(in Input input, Effects effects)
     {
@@ -52,13 +64,15 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 _peers[input.From.Index].Request = wanted;
                 Grant(now, input.From, effects);
                 break;
-            case ClientLeaseGranted granted when granted.View == _decided?.View.Id:
+            case ClientLeaseGranted granted when granted.View == _decided?.View.Id && _isInUse:
                 // The clock of a suspended machine has missed the end of the lease.
                 if (granted.ExpiredIn.CompareTo(_confirmedIn) > 0) End(effects);
+                if (granted.WaitsForFencing) _waitingForFencing += input.From;
                 OnGranted(now, input.From, new Instant(granted.Until), effects);
                 break;
             case LeaseRenewalDue due:
-                effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
+                _isTimerSet = _isInUse;
+                if (_isInUse) effects.After(new TimeSpan(Length.Ticks / RequestsPerLease), due);
                 Request(now, effects);
                 break;
             case QuorumDecided decided:
@@ -70,17 +84,28 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 break;
             case VotesChanged { Configuration: var voters }:
                 (_majority, _members) = (new MajorityRule(voters.Nodes), voters.MemberNodes);
+                if (_lease is { Until.Ticks: long.MaxValue } endless) Renew(now, endless.View, now + Length, effects);
                 break;
             case Reconfigured changed:
-                configuration = changed.Next;
+                (configuration, var wasNeeded, _isNeeded) = (changed.Next, _isNeeded, IsNeededIn(changed.Next));
+                _waitingForFencing = NodeSet.Empty;
+                if (_isNeeded && !wasNeeded) Begin(now, effects);
                 break;
-            case Started:
-                effects.Raise(new ClientLeaseEnded());
-                // The last incarnation may have granted leases just before it ended.
-                foreach (var node in _members) Promise(now, node, Length);
-                effects.After(TimeSpan.Zero, new LeaseRenewalDue());
+            case Started when _isNeeded:
+                Begin(now, effects);
                 break;
         }
+    }
+
+    private void Begin(Instant now, Effects effects)
+    {
+        // The last incarnation may have granted leases just before it ended, and after a change each node takes one.
+        foreach (var node in _members) Promise(now, node, Length);
+        if (_isInUse) return;
+        if (_decided is { Quorate: true, View.Id: var view }) Renew(now, _confirmedIn = view, now + Length, effects);
+        else effects.Raise(new ClientLeaseEnded());
+        if (!_isTimerSet) effects.After(TimeSpan.Zero, new LeaseRenewalDue());
+        (_isInUse, _isTimerSet) = (true, true);
     }
 
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
@@ -89,7 +114,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _decided = decided;
         if (view.Id != before?.Id)
         {
-            (_knownOff, _expired) = (NodeSet.Empty, NodeSet.Empty);
+            (_knownOff, _expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // Here a lost node may have renewed its lease without this one.
             if (before is not null && (IsOldLevel(before) || !_majority.IsQuorate(view.Nodes)))
@@ -105,11 +130,18 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
 
     private void Request(Instant now, Effects effects)
     {
-        if (_decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
+        if (!_isInUse || _decided is not { Quorate: true, View: var view } || !MayAct(view)) return;
+        if (!_isNeeded && AreEnough(_waitingForFencing + self, view))
+        {
+            (_isInUse, _lease) = (false, null);
+            effects.Raise(new ClientLeaseWaived());
+            return;
+        }
+
         var expired = NodeSet.Empty;
         foreach (var node in _members - view.Nodes)
         {
-            if (now < _peers[node.Index].PromisedUntil) continue;
+            if (!_isNeeded || now < _peers[node.Index].PromisedUntil) continue;
             expired += node;
             _peers[node.Index].ExpiredIn = view.Id;
         }
@@ -126,7 +158,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         // On an empty disk this node may reuse the id of a view in which that peer still is.
         if (!_decided.View.Contains(to)) return;
         Promise(now, to, wanted.Length);
-        effects.Send(to, new ClientLeaseGranted(wanted.View, wanted.Until, _peers[to.Index].ExpiredIn));
+        effects.Send(to, new ClientLeaseGranted(wanted.View, wanted.Until, _peers[to.Index].ExpiredIn, !_isNeeded));
         ReportExpired(_decided.View, effects);
     }
 
@@ -148,10 +180,15 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
                 grantors += node;
         if (!AreEnough(grantors, view)) return;
         if (_majority.IsQuorate(view.Nodes)) _confirmedIn = view.Id;
+        Renew(now, view.Id, until, effects);
+    }
+
+    private void Renew(Instant now, ViewId view, Instant until, Effects effects)
+    {
         // No other node can take the locks of the only member, however long that is frozen.
         if (_members.Count == 1) until = new Instant(long.MaxValue);
         else effects.After(until - now, new LeaseEndDue());
-        effects.Raise(_lease = new ClientLeaseRenewed(view.Id, until));
+        effects.Raise(_lease = new ClientLeaseRenewed(view, until));
     }
 
     private void ReportExpired(View view, Effects effects)

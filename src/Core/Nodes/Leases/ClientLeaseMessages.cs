@@ -16,14 +16,19 @@ public sealed partial record ClientLeaseWanted(ViewId View, long Until, TimeSpan
 /// <summary>The sender is in the same view, and passes on nothing of the receiver before the lease ends.</summary>
 /// <param name="Until">As it was asked.</param>
 /// <param name="ExpiredIn">The last view in which the sender has reported the receiver's lease as expired.</param>
+/// <param name="WaitsForFencing">The sender passes nothing on before the receiver has lost its power.</param>
 [Wire(37, 1), Since(3)]
-public sealed partial record ClientLeaseGranted(ViewId View, long Until, ViewId ExpiredIn) : Message;
+public sealed partial record ClientLeaseGranted(ViewId View, long Until, ViewId ExpiredIn, bool WaitsForFencing = false)
+    : Message;
 
 /// <summary>The members of that view have renewed the lease of this node.</summary>
 internal sealed record ClientLeaseRenewed(ViewId View, Instant Until) : Event;
 
 /// <summary>This node has no lease, so others may get what its clients hold. Also raised at its start.</summary>
 internal sealed record ClientLeaseEnded : Event;
+
+/// <summary>Fencing has taken the place of leases: the clients of this node keep what they hold.</summary>
+internal sealed record ClientLeaseWaived : Event;
 
 /// <summary>These nodes outside the view have no lease any more.</summary>
 internal sealed record PeerLeasesExpired(ViewId View, NodeSet Nodes) : Event;

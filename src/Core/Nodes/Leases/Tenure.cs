@@ -9,7 +9,7 @@ namespace Ocf.Nodes;
 /// </summary>
 internal sealed class Tenure(ComponentContext context)
 {
-    // Set before the first view, in a cluster that runs the component for leases.
+    // In a cluster that starts with leases it is set before the first view.
     private bool _needsLease;
     private ClientLeaseRenewed? _lease;
     private ViewId _view;
@@ -20,7 +20,7 @@ internal sealed class Tenure(ComponentContext context)
     public static IReadOnlyList<Type> Events { get; } =
     [
         typeof(QuorumDecided), typeof(NodesKnownOff), typeof(ClientLeaseRenewed), typeof(ClientLeaseEnded),
-        typeof(PeerLeasesExpired),
+        typeof(PeerLeasesExpired), typeof(ClientLeaseWaived),
     ];
 
     /// <summary>The clients of this node may hold something.</summary>
@@ -38,7 +38,7 @@ internal sealed class Tenure(ComponentContext context)
         // A node revokes everything before it leaves, and is removed only when it is off.
         if (_left.Contains(node) || !context.Configuration.MemberNodes.Contains(node)) return true;
         return (Fenced.Contains(node) || !context.Configuration.Properties.FencingEnabled)
-            && (_expired.Contains(node) || !_needsLease);
+            && (_expired.Contains(node) || !ClientLease.IsNeededIn(context.Configuration));
     }
 
     public TenureChange Take(in Input input)
@@ -59,6 +59,14 @@ internal sealed class Tenure(ComponentContext context)
                 break;
             case PeerLeasesExpired expired when expired.View == _view:
                 _expired = expired.Nodes;
+                break;
+            case ClientLeaseWaived:
+                var wasConfirmed = IsConfirmed;
+                (_lease, _needsLease) = (null, false);
+                if (!hasEnded && !wasConfirmed) return TenureChange.Confirmed;
+                break;
+            case ClientLeaseRenewed first when !_needsLease:
+                (_lease, _needsLease) = (first, true);
                 break;
             case ClientLeaseRenewed renewed when !hasEnded && input.Now < renewed.Until:
                 var isNew = renewed.View != _lease?.View;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -86,6 +87,19 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
                 narrow += node;
         Invariant.That(narrow.IsEmpty || members.Count > 2); // One link does not say which end is at fault.
         return 2 * narrow.Count < members.Count ? narrow : NodeSet.Empty;
+    }
+
+    /// <summary>
+    /// The nodes outside the view that one of these peers may have removed, or has yet to add: that peer runs another
+    /// configuration, and does not hear them.
+    /// </summary>
+    internal NodeSet UnknownTo(NodeSet peers, ClusterConfiguration own, View? view)
+    {
+        var unknown = NodeSet.Empty;
+        foreach (var peer in (peers & Reachable) - Self)
+            if (!SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(own).Hash))
+                unknown |= own.AllNodes - Said[peer.Index].Hears - peer;
+        return view is null ? unknown : unknown - view.Nodes - view.Remotes;
     }
 
     /// <summary>The picture as if there were no other nodes than these.</summary>

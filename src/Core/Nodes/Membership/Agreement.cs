@@ -9,6 +9,7 @@ namespace Ocf.Nodes;
 internal sealed class Agreement(MembershipState state, Promise promise)
 {
     private NodeSet _promised;
+    private NodeSet _named;
     private Instant _promisedAt;
     private Instant _viewDueFrom;
     private TimeSpan _patience;
@@ -19,8 +20,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>The view that this node has proposed and not yet installed or given up.</summary>
     public Proposal? Proposal { get; private set; }
 
-    /// <summary>False once a member of the promised view is dismissed: this node would not install that view.</summary>
-    public bool CanInstall => state.Configured.Contains(_promised);
+    /// <summary>False once a node of the promised view is dismissed: this node would not install that view.</summary>
+    public bool CanInstall => state.Admitted.Contains(_named);
 
     public bool MayProposeAt(Instant now) => now >= _proposeFrom;
 
@@ -41,8 +42,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         var votes = level < Propose.VotesLevel ? 0 : state.Votes.For(members - state.Self, state.Connectivity);
         Proposal = new Proposal(new Propose(promise.NextEpoch, members, state.LivesWith(members), level, votes));
         _promised = members;
-        state.Votes.Promise(Proposal.Propose);
-        promise.Give(Proposal.Propose, state.Self, effects);
+        GivePromise(Proposal.Propose, state.Self, effects);
         state.Tell(promise.Level, effects);
         SendAccept(NodeSet.Of(state.Self), effects);
         effects.Send(members - state.Self, Proposal.Propose);
@@ -104,7 +104,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (!propose.Members.Contains(state.Self) || !propose.Members.Contains(from)) return;
         if (!state.Configured.Contains(propose.Members) || !state.Speaks.Contains(propose.Level)) return;
         // One of the two is about to take up a change; the proposer asks again soon.
-        if (!state.Votes.Knows(propose)) return;
+        if (!state.Votes.Knows(propose) || !state.Admitted.Contains(propose.Named())) return;
         Invariant.That(from != state.Self);
         promise.Hear(propose.Epoch);
         if (promise.IsFor(propose, from) && state.Phase == MembershipPhase.Promised)
@@ -128,8 +128,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         }
 
         Proposal = null;
-        state.Votes.Promise(propose);
-        promise.Give(propose, from, effects);
+        GivePromise(propose, from, effects);
         Invariant.That(promise.IsFor(propose, from)); // Else a repetition of it would be rejected.
         state.Tell(promise.Level, effects);
         state.Phase = MembershipPhase.Promised;
@@ -240,7 +239,7 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         if (state.IsListeningOrDeparted || view.Id == state.View?.Id) return false;
         if (view.Id != promise.View) return false;
         if (view.IncarnationOf(state.Self) != state.Incarnation) return false;
-        if (!state.Configured.Contains(view.Nodes)) return false;
+        if (!state.Configured.Contains(view.Nodes) || !state.Admitted.Contains(view.Remotes)) return false;
         state.Adopt(view);
         promise.Learn(view);
         Invariant.That(Proposal is null);
@@ -294,6 +293,13 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         return strangers;
     }
 
+    private void GivePromise(Propose propose, NodeId founder, Effects effects)
+    {
+        _named = propose.Named();
+        promise.Give(propose, founder, effects);
+        state.Pair.OnPromised(state.Votes.Promise(propose), promise.Level, effects);
+    }
+
     private void SendAccept(NodeSet to, Effects effects)
     {
         Invariant.That(promise.Epoch > 0 && state.Configured.Contains(to));
@@ -306,6 +312,6 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(born <= promise.Epoch);
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
-            promise.Before.Packed);
+            promise.Before.Packed, state.Pair.Required);
     }
 }

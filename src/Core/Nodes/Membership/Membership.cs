@@ -20,12 +20,12 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Interface = typeof(IMembership),
         Create = node => new Membership(node.Self, node.Configuration),
         Messages = [Propose.Wire, Accept.Wire, Reject.Wire, Install.Wire, Renew.Wire, Withdraw.Wire],
-        Records = [PromiseRecord.Wire, LevelRecord.Wire],
+        Records = [PromiseRecord.Wire, LevelRecord.Wire, PairRecord.Wire],
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
-            typeof(NodesDismissed),
+            typeof(NodesDismissed), typeof(PairCaughtUp),
         ],
         Raises =
         [
@@ -135,6 +135,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
                 _promise.CatchUp(effects);
                 return false;
+            case PairCaughtUp done when done.View == _promise.View:
+                _state.Pair.Complete(effects);
+                return false;
             case DiskAsked:
                 _promise.TryDisk(effects);
                 return false;
@@ -187,6 +190,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _state.Incarnation = started.Incarnation;
         _state.Speaks = started.Speaks;
         _promise.Restore(started);
+        _state.Pair.Restore(started, _state.Configuration);
         effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
         _changeover.OnStarted(now, _state.Configuration, effects);
     }

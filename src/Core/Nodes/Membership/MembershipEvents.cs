@@ -20,6 +20,16 @@ public sealed partial record Propose(
 
     /// <summary>The life of that member which is meant, or zero.</summary>
     public ulong LifeOf(NodeId node) => node.Index < Lives.Count ? Lives[node.Index] : 0;
+
+    /// <summary>The members and the remote nodes that it names.</summary>
+    internal NodeSet Named()
+    {
+        var named = Members;
+        for (var i = 0; i < Lives.Count; i++)
+            if (Lives[i] > 0)
+                named += new NodeId((byte)i);
+        return named;
+    }
 }
 
 /// <summary>
@@ -29,6 +39,7 @@ public sealed partial record Propose(
 /// <param name="IsNew">The node may have forgotten what it promised before.</param>
 /// <param name="Level">The protocol level that it has promised: the proposed one, or a newer.</param>
 /// <param name="Before">The last view that the node promised to another proposer, as one number.</param>
+/// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>
 [Wire(3, 1)]
 public sealed partial record Accept(
     ulong Epoch,
@@ -38,7 +49,22 @@ public sealed partial record Accept(
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
     bool IsNew = false,
     [Max(int.MaxValue)] int Level = 1,
-    [Since(2)] ulong Before = 0) : Message;
+    [Since(2)] ulong Before = 0,
+    [Since(PairTransition.Level)] NodeSet Required = default) : Message
+{
+    /// <summary>With the fields of protocol level 2.</summary>
+    public Accept(
+        ulong Epoch, ulong Incarnation, ulong Born, ulong View, IReadOnlyList<ulong> LastSeen, bool IsNew, int Level,
+        ulong Before)
+        : this(Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, default)
+    {
+    }
+
+    public void Deconstruct(
+        out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
+        out bool IsNew, out int Level, out ulong Before) =>
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _) = this;
+}
 
 /// <summary>"I have promised a newer epoch": the proposer tries again above it.</summary>
 [Wire(3, 2)]

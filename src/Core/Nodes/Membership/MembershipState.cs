@@ -16,6 +16,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     private ClusterConfiguration? _next;
     private NodeSet _members = configuration.MemberNodes;
     private NodeSet _dismissed;
+    private NodeSet _added;
     private bool _needsBarred;
 
     // The members with which this node has had no contact since it installed the view.
@@ -26,6 +27,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public ClusterConfiguration Configuration => configuration;
 
     public VotesInForce Votes { get; } = new(configuration);
+
+    public PairTransition Pair { get; } = new();
+
+    private ClusterConfiguration Latest => _next ?? configuration;
 
     /// <summary>All members have taken up other votes than those of the view.</summary>
     private bool AreVotesDue => View is { } view && Votes.AreDue(view.Nodes - self, Connectivity);
@@ -38,7 +43,10 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public ulong Incarnation { get; set; }
 
     /// <summary>Members and remote nodes.</summary>
-    public NodeSet AllNodes => configuration.AllNodes;
+    public NodeSet AllNodes => Latest.AllNodes;
+
+    /// <summary>Those of them that a view of this node may name.</summary>
+    public NodeSet Admitted => AllNodes - _dismissed;
 
     /// <summary>The protocol levels that this node speaks.</summary>
     public LevelRange Speaks { get; set; }
@@ -99,12 +107,20 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(connectivity.Said[self.Index].Incarnation == Incarnation);
         _withRemotes = connectivity;
         // Remote nodes have no say in which nodes are members. And liveness may have yet to learn of a removal.
-        var hasOthers = !configuration.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
-        Connectivity = hasOthers ? connectivity.Among(Configured) : connectivity;
+        var hasOthers = !Latest.RemoteNodes.IsEmpty || !Configured.Contains(connectivity.HeardBy(Configured));
+        // A remote node takes no view with a member that it has yet to add, and would be fenced for that.
+        var early = _added & UnknownTo(View?.Remotes ?? NodeSet.Empty);
+        Connectivity = hasOthers ? connectivity.Among(Configured - early) : connectivity;
         IsSpent |= View is { } view && !Connectivity.Reachable.Contains(view.Nodes);
         _unreached -= Connectivity.Reachable;
         if (_next is not null) TakeTimeouts();
     }
+
+    private NodeSet UnknownTo(NodeSet peers) => _withRemotes?.UnknownTo(peers, Latest, View) ?? NodeSet.Empty;
+
+    /// <summary>The remote nodes that a view of these members could name.</summary>
+    private NodeSet RemotesFor(NodeSet members) =>
+        Latest.RemoteNodes.IsEmpty ? NodeSet.Empty : (Latest.RemoteNodes & Admitted) - UnknownTo(members);
 
     public void Take(NodesDismissed dismissed)
     {
@@ -116,8 +132,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public void Take(ClusterConfiguration next)
     {
         Invariant.That(next.MemberNodes.Contains((View?.Nodes ?? NodeSet.Empty) + self));
-        Invariant.That(next.Quorum.TwoNode == configuration.Quorum.TwoNode);
-        var last = _next ?? configuration;
+        var last = Latest;
+        _added |= next.AllNodes - last.AllNodes;
         IsOutdated |= View is { } view && (view.Level < Reconfigured.InViewLevel || next.Quorum != last.Quorum
             || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next));
         (_next, _members) = (next, next.MemberNodes);
@@ -144,7 +160,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public void Take(RemotesWanted wanted)
     {
-        Invariant.That(configuration.RemoteNodes.Contains(wanted.Nodes));
+        Invariant.That(Latest.RemoteNodes.Contains(wanted.Nodes));
         Invariant.That(wanted.Yielding.IsEmpty || wanted.Yielding.Contains(self)); // This node asks, so it yields too.
         (_remotes, Yielding) = (wanted.Nodes, wanted.Yielding);
         IsSpent |= wanted.Outdated == View?.Id;
@@ -153,15 +169,15 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>By node index: the lives of these members, and of the remote nodes that could work for them.</summary>
     public ulong[] LivesWith(NodeSet members)
     {
-        var lives = new ulong[(_members | configuration.RemoteNodes).IndexLimit];
+        var lives = new ulong[AllNodes.IndexLimit];
         foreach (var member in members)
         {
             lives[member.Index] = LifeOf(member);
             Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
         }
 
-        if (configuration.Quorum.TwoNode || Contacts.HaveMostVotes(members))
-            foreach (var remote in _remotes)
+        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members))
+            foreach (var remote in _remotes & RemotesFor(members))
                 lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
         return lives;
     }
@@ -172,7 +188,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(view.Contains(self) && view.IncarnationOf(self) == Incarnation);
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0);
         View = view;
-        (Phase, IsOutdated) = (MembershipPhase.Stable, false);
+        (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated);
+        _added -= view.Nodes;
         _unreached = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
         IsSpent = !_unreached.IsEmpty;
         Refusals.Forgive(view.Nodes);
@@ -206,13 +223,13 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// <summary>The life of a node that is heard now; zero if none was ever heard.</summary>
     public ulong LifeOf(NodeId node) => node == self ? Incarnation : Connectivity?.LifeOf(node) ?? 0;
 
-    /// <summary>Whether the proposal means the present life of each member.</summary>
+    /// <summary>Whether the proposal means the present incarnation of each member, and no unknown node.</summary>
     public bool AreCurrent(Propose propose)
     {
         foreach (var member in propose.Members)
             if (propose.LifeOf(member) != LifeOf(member))
                 return false;
-        return true;
+        return RemotesFor(propose.Members).Contains(propose.Named() - propose.Members);
     }
 
     /// <summary>Whether these are the nodes of the view, in their present lives.</summary>
@@ -276,11 +293,11 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     public int CommonLevel(NodeSet members, NodeSet strangers = default)
     {
         // No release before that level reads a configuration with remote nodes.
-        var least = configuration.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
+        var least = Latest.RemoteNodes.IsEmpty ? Speaks.Oldest : Math.Max(Speaks.Oldest, RemotesSince);
         if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
-        foreach (var remote in configuration.RemoteNodes - strangers)
-            newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said[remote.Index].Newest ?? 0));
+        foreach (var remote in Latest.RemoteNodes - strangers)
+            newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0));
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
         return Math.Max(newest, Speaks.Oldest);
     }

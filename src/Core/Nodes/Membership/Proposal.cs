@@ -35,7 +35,7 @@ internal sealed class Proposal(Propose propose)
         Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder));
         var kept = _accepts[founder.Index]?.View ?? 0;
         if (kept == 0) kept = _accepts.Max(accept => accept?.View ?? 0);
-        var isNext = true;
+        var (isNext, required) = (true, NodeSet.Empty);
         var lastSeen = new ulong[_accepts[founder.Index]?.LastSeen.Count ?? 0];
         // A view that lacks the last life of a node would let an old confirmation that it is off count again.
         Invariant.That(lastSeen.Length >= propose.Members.IndexLimit);
@@ -46,6 +46,7 @@ internal sealed class Proposal(Propose propose)
             Invariant.That(accept is not null);
             LifeList.Merge(lastSeen, accept.LastSeen);
             isNext &= accept.Before <= kept;
+            required |= accept.Required;
             var stays = accept.View == kept && accept.Born > 0 && !yielding.Contains(node);
             ordered.Add(new Member(node, accept.Incarnation, stays ? accept.Born : Epoch, accept.IsNew));
         }
@@ -53,7 +54,8 @@ internal sealed class Proposal(Propose propose)
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         Invariant.That(ordered.Count == propose.Members.Count);
         var id = new ViewId(Epoch, founder);
-        return new View(id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes);
+        return new View(
+            id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required);
     }
 
     /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>

@@ -62,6 +62,7 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// no members.
 /// </param>
 /// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
+/// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
 [Wire]
 public sealed partial record View(
     ViewId Id,
@@ -70,10 +71,24 @@ public sealed partial record View(
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong After = 0,
     [Since(2)] NodeSet Remotes = default,
-    [Since(Propose.VotesLevel)] ulong Votes = 0) : IWireChecked
+    [Since(Propose.VotesLevel)] ulong Votes = 0,
+    [Since(PairTransition.Level)] NodeSet Required = default) : IWireChecked
 {
     // An array, because membership walks the members with each change of a heartbeat.
     private readonly Member[] _members = Members as Member[] ?? [.. Members];
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public View(
+        ViewId Id, IReadOnlyList<Member> Members, IReadOnlyList<ulong> LastSeen, int Level, ulong After,
+        NodeSet Remotes, ulong Votes)
+        : this(Id, Members, LastSeen, Level, After, Remotes, Votes, default)
+    {
+    }
+
+    public void Deconstruct(
+        out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
+        out ulong After, out NodeSet Remotes, out ulong Votes) =>
+        (Id, Members, LastSeen, Level, After, Remotes, Votes, _) = this;
 
     public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
 
@@ -103,7 +118,7 @@ public sealed partial record View(
         if (Nodes.Contains(Remotes)) return this;
         var all = new List<Member>(Members);
         foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
-        return new View(Id, all, LastSeen, Level, After, Remotes, Votes);
+        return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required);
     }
 
     /// <summary>The life of that node which is a member, or zero.</summary>

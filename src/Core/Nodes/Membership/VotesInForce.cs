@@ -18,6 +18,14 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     private Choice _inForce = new(first, VoteChange.HashOf(first));
     private Choice? _next;
     private Choice? _promised;
+    private bool _isPair = first.Quorum.TwoNode;
+
+    /// <summary>
+    /// <c>two-node</c> alone has changed since the last promise. The hash need not cover it: both rules agree on a view
+    /// of both nodes, and any other view has one member.
+    /// </summary>
+    public bool IsPromiseOutdated => _promised is { } promised && (_next ?? _inForce) is var newest
+        && promised.Hash == newest.Hash && promised.IsPair != newest.IsPair;
 
     public void Take(ClusterConfiguration next)
     {
@@ -32,6 +40,9 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         if (_next is not { } next) return false;
         Invariant.That(next.Hash != _inForce.Hash);
+        // The only node of a cluster would give up its quorum for a node that has yet to come.
+        if (peers.IsEmpty && _inForce.Members.Count == 1
+            && !new Votes(next.Configuration.Nodes).AreMostlyWith(_inForce.Members)) return false;
         var settings = SettingList.Of(next.Configuration).Hash;
         foreach (var peer in peers)
             if (!SettingList.AgreeOnVital(picture?.Said[peer.Index].Configuration ?? 0, settings))
@@ -54,11 +65,13 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     public bool Knows(Propose propose) => propose.Votes == 0 || propose.Votes == _next?.Hash
         || (propose.Votes == _inForce.Hash && _inForce.Members.Contains(propose.Members));
 
-    public void Promise(Propose propose)
+    /// <returns>The configuration with the promised votes.</returns>
+    public ClusterConfiguration Promise(Propose propose)
     {
         Invariant.That(Knows(propose));
         _promised = propose.Votes == 0 || propose.Votes == _next?.Hash ? _next ?? _inForce : _inForce;
         Invariant.That(_promised.Value.Members.Contains(propose.Members));
+        return _promised.Value.Configuration;
     }
 
     /// <summary>The promised view is installed.</summary>
@@ -67,15 +80,18 @@ internal sealed class VotesInForce(ClusterConfiguration first)
     {
         Invariant.That(_promised is not null);
         var (before, promised) = (_inForce, _promised.Value);
-        if (promised.Hash == before.Hash) return null;
+        (var wasPair, _isPair) = (_isPair, promised.IsPair);
+        if (promised.Hash == before.Hash) return wasPair == _isPair ? null : promised.Configuration;
         // The node may have gone back to the old votes since its promise.
         var newest = _next ?? before;
-        (_inForce, _next) = (promised, newest.Hash == promised.Hash ? null : newest);
+        (_inForce, _next) = newest.Hash == promised.Hash ? (newest, (Choice?)null) : (promised, newest);
         return promised.Configuration;
     }
 
     private readonly record struct Choice(ClusterConfiguration Configuration, ulong Hash)
     {
         public NodeSet Members => Configuration.MemberNodes;
+
+        public bool IsPair => Configuration.Quorum.TwoNode;
     }
 }

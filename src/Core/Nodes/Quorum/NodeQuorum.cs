@@ -51,6 +51,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
     public IEnumerable<string> Warnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
+        : View?.Nodes.Contains(View.Required) == false
+            ? ["has no quorum until both nodes of the pair have met since 'two-node' changed; start the absent one"]
         : View is { } view && !IsQuorate && _rule.IsQuorate(view.Nodes)
             ?
             [
@@ -76,14 +78,13 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 Decide(effects);
                 Announce(effects);
                 break;
-            case VotesChanged changed when _rule is MajorityRule:
-                _configured = changed.Configuration.MemberNodes;
-                _rule = new MajorityRule(changed.Configuration.Nodes);
+            case VotesChanged { Configuration: var votes } when _rule is MajorityRule or TwoNodeRule:
+                _configured = votes.MemberNodes;
+                _rule = votes.Quorum.TwoNode ? new TwoNodeRule() : new MajorityRule(votes.Nodes);
+                Apply(votes.Quorum);
                 break;
-            case Reconfigured { Next.Quorum: var options }:
-                // A node that has had no need to wait does not begin to. One that stops has quorum in the next view.
-                _waitForAll = options.TwoNode || options.WaitForAll;
-                IsWaiting &= _waitForAll;
+            case Reconfigured changed:
+                Apply(changed.Next.Quorum);
                 break;
             case AllSeen seen:
                 // It may overtake the Install of the view that it speaks of.
@@ -124,11 +125,18 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Refuses = refuses,
     };
 
+    /// <summary>A node that has had no need to wait does not begin to.</summary>
+    private void Apply(QuorumOptions options)
+    {
+        _waitForAll = options.TwoNode || options.WaitForAll || _rule is TwoNodeRule;
+        IsWaiting &= _waitForAll;
+    }
+
     private void Decide(Effects effects)
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes));
-        var hasVotes = _rule.IsQuorate(Voters(View));
+        var hasVotes = _rule.IsQuorate(Voters(View)) && View.Nodes.Contains(View.Required);
         // Members without the votes may take a node for off that has worked since.
         if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
         var decided = new QuorumDecided(View, !IsWaiting && hasVotes);

@@ -19,6 +19,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private RemotesWanted _told = new(NodeSet.Empty, ViewId.None);
     private Connectivity? _picture;
     private QuorumDecided? _decided;
+    private NodeSet _dismissed;
     private bool _isSpent;
 
     // When the remote nodes of the view must have taken it; null until they were told.
@@ -34,7 +35,11 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
             case Reconfigured { Next: var next }:
                 (configuration, _refusals.First) = (next, next.Timing.Consensus);
+                _refusals.MakeRoomFor(next.AllNodes);
                 _reach.Take(next);
+                break;
+            case NodesDismissed dismissed:
+                _dismissed = dismissed.Nodes;
                 break;
             case PeerStuck stuck:
                 _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;
@@ -52,11 +57,13 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
         }
 
-        if (_picture is { } picture) Look(input.Now, picture, effects);
+        if (_picture is { } picture && !(configuration.RemoteNodes | _told.Nodes).IsEmpty)
+            Look(input.Now, picture, effects);
     }
 
     public void Describe(StateText state)
     {
+        if (configuration.RemoteNodes.IsEmpty) return;
         state.Add("remote nodes in contact", _told.Nodes);
         state.Add("refuses for a while", _refusals.Nodes);
     }
@@ -77,7 +84,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self && _deadline is not null);
         var behind = NodeSet.Empty;
         foreach (var node in view.Remotes)
-            if (ViewId.FromPacked(_picture?.Said[node.Index].Beacon ?? 0).CompareTo(view.Id) < 0)
+            if (ViewId.FromPacked(_picture?.Said.ElementAtOrDefault(node.Index)?.Beacon ?? 0).CompareTo(view.Id) < 0)
                 behind += node;
         if (behind.IsEmpty) return;
         effects.Send(behind, new Attach(view));
@@ -90,7 +97,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         _refusals.Expire(now);
         var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (headed is not null) Judge(now, picture, headed, effects);
-        var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes;
+        var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
+        if (_decided?.View is { } own) nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration, own);
         foreach (var node in nodes)
             if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node))
                 nodes -= node;
@@ -115,7 +123,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         Invariant.That(view.Coordinator == self);
         foreach (var node in view.Remotes)
         {
-            var said = picture.Said[node.Index];
+            var said = picture.Said.ElementAtOrDefault(node.Index) ?? Heartbeat.None;
             if (!picture.Reachable.Contains(node) || said.Incarnation != view.LastLifeOf(node)
                 || said.Beacon == (view.Id.Packed | ViewId.Spent))
                 _isSpent = true;

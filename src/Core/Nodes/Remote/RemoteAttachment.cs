@@ -18,13 +18,13 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     private Started? _started;
     private Connectivity? _picture;
     private int _level;
+    private NodeSet _dismissed;
     private bool _isSpent;
     private bool _isOver;
 
     public static ComponentKind Kind { get; } = new("attachment", "coordinator", 29)
     {
         RunsOnRemoteNodes = true,
-        IsOnlyForRemoteNodes = true,
         Create = node => node.IsRemote
             ? new RemoteAttachment(node.Self, node.Configuration)
             : new AttachedNodes(node.Self, node.Configuration),
@@ -33,7 +33,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked),
-            typeof(Reconfigured),
+            typeof(Reconfigured), typeof(NodesDismissed),
         ],
         Raises =
         [
@@ -71,6 +71,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
                 _picture = changed.Connectivity;
                 Look(isStuck: false, effects);
                 break;
+            case NodesDismissed dismissed:
+                _dismissed = dismissed.Nodes;
+                break;
             case PeerStuck stuck when stuck.Node == View?.Coordinator:
                 Look(isStuck: true, effects);
                 break;
@@ -105,6 +108,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
 
     private bool IsForThisLife(NodeId from, View view) =>
         from == view.Coordinator && configuration.MemberNodes.Contains(view.Nodes)
+        && !_dismissed.Overlaps(view.Nodes | view.Remotes)
         && configuration.RemoteNodes.Contains(view.Remotes) && view.Remotes.Contains(self)
         && view.LastLifeOf(self) == _started?.Incarnation && _started.Speaks.Contains(view.Level)
         && view.Level >= MembershipState.RemotesSince && view.Id.Epoch > 0 && view.Id.CompareTo(Last) > 0;
@@ -127,7 +131,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         if (View is not { } view) return;
         Invariant.That(view.Id == Last);
         if (!_isSpent && (isStuck || _picture?.Reachable.Contains(view.Coordinator) != true)) Tell(true, effects);
-        var said = _picture?.Said[view.Coordinator.Index] ?? Heartbeat.None;
+        var said = _picture?.Said.ElementAtOrDefault(view.Coordinator.Index) ?? Heartbeat.None;
         var hasMovedOn = said.Incarnation > view.IncarnationOf(view.Coordinator)
             || ViewId.FromPacked(said.Beacon).CompareTo(view.Id) > 0;
         if (_isOver || !(_isSpent || hasMovedOn)) return;

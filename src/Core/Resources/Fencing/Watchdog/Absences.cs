@@ -28,6 +28,8 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     public void OnView(View view, NodeSet knownOff, Effects effects)
     {
         if (view.Id == _view?.Id || view.Level < AbsenceReport.Level || view.Remotes.Contains(self)) return;
+        // A count from before these votes may be older than a lease by votes that share no majority with them.
+        if (view.Votes != _view?.Votes) _absences.Clear();
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
         _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Life != view.LastLifeOf(each.Node));
@@ -92,7 +94,12 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         foreach (var member in absence.Reporters + self)
             if (absence.WithoutLease[member.Index] >= device.Timeout)
                 mayHaveGranted -= member;
-        return !new MajorityRule(configuration.Nodes).IsQuorate(mayHaveGranted);
+        var votes = new Votes(configuration.Nodes);
+        if (configuration.Agreed.Number == 0) return !votes.AreMostlyWith(mayHaveGranted);
+        // The node may count by the last or the next votes. Half of these votes need not block a majority of those.
+        return _view?.Votes == VoteChange.HashOf(configuration) && (configuration.Quorum.TwoNode
+            ? !votes.AreMostlyWith(mayHaveGranted)
+            : votes.AreMostlyWith(configuration.MemberNodes - mayHaveGranted));
     }
 
     private Absence? Of(NodeId node) => _absences.Find(each => each.Node == node);

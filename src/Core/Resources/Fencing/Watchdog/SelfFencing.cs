@@ -18,10 +18,11 @@ namespace Ocf.Resources;
 public sealed class SelfFencing : IComponent, IDescribed, IReported
 {
     private readonly NodeId _self;
-    private readonly MajorityRule _majority;
     private readonly FencingDevice? _watchdog;
     private readonly SharedSentence? _sentence;
+    private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
+    private (ulong Hash, Votes Of) _votes;
     private ulong _life;
     private ulong _number;
     private NodeSet _granted;
@@ -36,7 +37,8 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     public SelfFencing(NodeId self, ClusterConfiguration configuration)
     {
         _self = self;
-        _majority = new MajorityRule(configuration.Nodes);
+        _configuration = configuration;
+        _votes = VotesOf(configuration);
         _watchdog = configuration.WatchdogOf(self);
         if (_watchdog is { IsPoisonPill: true }) _sentence = new SharedSentence(self, _watchdog);
     }
@@ -47,10 +49,10 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         Create = node => new SelfFencing(node.Self, node.Configuration),
         Messages = [LeaseAsked.Wire, LeaseGranted.Wire, ResetYourself.Wire],
         Records = [WatchedBoot.Wire],
-        Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff)],
+        Hears = [typeof(QuorumDecided), typeof(Departing), typeof(DeclaredOff), typeof(Reconfigured)],
         Raises = [typeof(LeaseChanged)],
 
-        // A lease is granted by most votes, and the levels say which watchdog a node has.
+        // The levels say which watchdog a node has. Votes are kept only beside an earlier release.
         KeepsForLife = (cluster, path) => cluster.Fencing.Any(device => device.IsWatchdog
             && (device.Owns(path) || path.Split('.') is ["fencing-topology", ..] or ["nodes", .., "votes"])),
     };
@@ -74,6 +76,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
                 break;
             case QuorumDecided decided:
                 OnQuorumDecided(decided.WithRemotes(), effects);
+                break;
+            case Reconfigured changed:
+                _configuration = changed.Next;
                 break;
             case not (LeaseAsked or LeaseGranted) when _watchdog is null:
                 break;
@@ -187,8 +192,24 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         Invariant.That(_decided?.View.Contains(by) == true);
         _granted += by;
-        if (_majority.IsQuorate(_granted)) Feed(effects);
+        if (AreEnough(_granted, _decided.View)) Feed(effects);
     }
+
+    /// <summary>
+    /// A lease counts by the votes of its view, because each later quorum shares a member with a majority by those. A
+    /// remote node may not have these votes. All members of a quorate view are a majority, except for half of a pair.
+    /// </summary>
+    private bool AreEnough(NodeSet grantors, View view)
+    {
+        if (view.Votes != _votes.Hash) _votes = VotesOf(_configuration);
+        var members = view.Nodes - view.Remotes;
+        return view.Votes == 0 || view.Votes == _votes.Hash
+            ? _votes.Of.AreMostlyWith(grantors)
+            : members.Count > 1 && grantors.Contains(members);
+    }
+
+    private static (ulong, Votes) VotesOf(ClusterConfiguration cluster) =>
+        (VoteChange.HashOf(cluster), new Votes(cluster.Nodes));
 
     /// <summary>Once for each question, so that the last answer buys no more time than the others wait.</summary>
     private void Feed(Effects effects)
