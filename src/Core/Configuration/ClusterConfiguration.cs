@@ -75,14 +75,14 @@ public sealed record ClusterConfiguration(
     public IReadOnlyList<ResourceGroup> Groups
     {
         get;
-        init => (field, Resources, ResourcesById) = (value, MembersOf(value), IndexesOf(value));
+        init => (field, Resources, PlacesById) = (value, MembersOf(value), PlacesOf(value));
     } = Groups;
 
     /// <summary>Every primitive of every group, so that <c>Resources[i].Index == i</c>.</summary>
     public IReadOnlyList<Resource> Resources { get; private init; } = MembersOf(Groups);
 
     /// <summary>Each report and each order names a resource, and there may be thousands.</summary>
-    private SortedDictionary<string, int> ResourcesById { get; init; } = IndexesOf(Groups);
+    private SortedDictionary<string, Place> PlacesById { get; init; } = PlacesOf(Groups);
 
     public NodeId? FindNode(string name)
     {
@@ -102,25 +102,13 @@ public sealed record ClusterConfiguration(
     /// <summary>The index of a resource, or -1. Other nodes and records know it by its id only.</summary>
     /// <param name="likely">Where to look first: other nodes mostly list resources in the same order.</param>
     public int FindResource(string id, int likely = 0) =>
-        likely < Resources.Count && Resources[likely].Id == id ? likely : ResourcesById.GetValueOrDefault(id, -1);
+        likely < Resources.Count && Resources[likely].Id == id ? likely : PlaceOf(id).Resource;
 
     /// <summary>The index of a group, or -1.</summary>
-    public int FindGroup(string id)
-    {
-        for (var i = 0; i < Groups.Count; i++)
-            if (Groups[i].Id == id)
-                return i;
-        return -1;
-    }
+    public int FindGroup(string id) => PlaceOf(id).Group;
 
     /// <summary>The index of the group with that id, or with that member, or -1.</summary>
-    public int FindGroupWith(string id)
-    {
-        for (var i = 0; i < Groups.Count; i++)
-            if (Groups[i].Has(id))
-                return i;
-        return -1;
-    }
+    public int FindGroupWith(string id) => PlaceOf(id).GroupWith;
 
     /// <summary>The instances of the globally unique clone or bundle with that id; else none.</summary>
     public IReadOnlyList<ResourceGroup> InstancesOf(string id) =>
@@ -187,11 +175,28 @@ public sealed record ClusterConfiguration(
         [.. groups.SelectMany(group => group.Members)];
 
     /// <summary>Of two resources with one id, as a faulty file may have them, the first one is found.</summary>
-    private static SortedDictionary<string, int> IndexesOf(IReadOnlyList<ResourceGroup> groups)
+    private static SortedDictionary<string, Place> PlacesOf(IReadOnlyList<ResourceGroup> groups)
     {
-        var indexes = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var (index, resource) in MembersOf(groups).Index()) indexes.TryAdd(resource.Id, index);
-        return indexes;
+        var places = new SortedDictionary<string, Place>(StringComparer.Ordinal);
+        var resource = groups.Sum(group => group.Members.Count);
+        for (var i = groups.Count - 1; i >= 0; i--)
+        {
+            places[groups[i].Id] = Known(groups[i].Id) with { Group = i, GroupWith = i };
+            foreach (var member in groups[i].Members.Reverse())
+                places[member.Id] = Known(member.Id) with { Resource = --resource, GroupWith = i };
+        }
+
+        return places;
+
+        Place Known(string id) => places.GetValueOrDefault(id, Place.None);
+    }
+
+    private Place PlaceOf(string id) => PlacesById.GetValueOrDefault(id, Place.None);
+
+    /// <summary>The indexes that an id stands for, or -1.</summary>
+    private sealed record Place(int Resource, int Group, int GroupWith)
+    {
+        public static Place None { get; } = new(-1, -1, -1);
     }
 }
 

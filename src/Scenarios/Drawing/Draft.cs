@@ -59,6 +59,8 @@ internal sealed class Draft
 
     public string Get(string section, string key) => Part(Cluster, section).TextOf(key);
 
+    public string GetOfNode(string node, string key) => Part(Part(Cluster, "nodes"), node).TextOf(key);
+
     /// <summary>Replaces a key of the cluster.</summary>
     public void Set(string key, string yaml) => Cluster = Cluster.Put(key, Parse(yaml));
 

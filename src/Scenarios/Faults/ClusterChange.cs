@@ -26,6 +26,9 @@ public sealed record ClusterChange
     /// <summary>Of each member; empty leaves them.</summary>
     public IReadOnlyList<int> Votes { get; init; } = [];
 
+    /// <summary>Null leaves <c>two-node</c> as it is, while there are two members.</summary>
+    internal bool? IsPair { get; init; }
+
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
@@ -66,8 +69,10 @@ public sealed record ClusterChange
     {
         var ordered = IsReversed ? cluster.Fencing.Reverse() : cluster.Fencing;
         FencingDevice[] devices = [.. ordered.Select((each, i) => each with { Index = i })];
+        var isPair = IsPair ?? (cluster.Quorum.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
         return Without(Absent, cluster with
         {
+            Quorum = isPair == cluster.Quorum.TwoNode ? cluster.Quorum : new QuorumOptions(isPair, isPair),
             Nodes = NodesOf(cluster),
             Timing = Token == default
                 ? cluster.Timing

@@ -42,6 +42,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
               The nodes that the file lacks. The operator has them leave first; at 0s the others start with this
               file. A later file that has them again is put on them, and they are restarted, before it is applied.
             items: {$ref: "#/definitions/id"}
+          two-node: {type: boolean, description: Switches two-node and wait-for-all. A pair without a node has neither.}
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,
@@ -77,6 +78,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
+        if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
         return text.Mapping;
     }
 
@@ -126,6 +128,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 1, MaxVotes))],
             Absent = ReadAbsent(reading, given.Take("without")),
         };
+        if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
         given.Finish();
         if (removed is not null && change.Removed is { } group && !ClusterChange.CanRemove(reading.Cluster, group))
             reading.Error(
@@ -137,6 +140,18 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 votes.Place, Codes.Contradiction,
                 $"'votes' needs a number for each of the {members} members, and a cluster without 'two-node'");
         return new Reconfigure(change);
+    }
+
+    private static bool ReadPair(VerbReading reading, YamlNode value, ClusterChange change)
+    {
+        var (cluster, isPair) = (reading.Cluster, reading.Values.Flag(value, "'two-node'", false));
+        var votes = (cluster.MemberNodes - change.Absent).Select(node => cluster.Nodes[node.Index].Votes);
+        if (isPair && (!votes.SequenceEqual([1, 1]) || change.Votes.Count > 0
+                || cluster.Fencing.Any(device => !device.IsShared)))
+            reading.Error(
+                value.Place, Codes.Contradiction,
+                "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
+        return isPair;
     }
 
     private static (int, NodeId)? ReadPreferred(VerbReading reading, YamlNode? value)
@@ -154,11 +169,10 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         foreach (var each in reading.Values.List(value, "'without'"))
             if (ReadNode(reading, each, "a node") is { } node)
                 nodes += node;
-        if (value is not null && (nodes.Contains(cluster.MemberNodes) || nodes.Overlaps(cluster.RemoteNodes)
-                || cluster.Quorum.TwoNode || cluster.Locations.Count > 0))
+        if (value is not null && (nodes.Contains(cluster.MemberNodes) || cluster.Locations.Count > 0))
             reading.Error(
                 value.Place, Codes.Contradiction,
-                "'without' names some of the members, and needs a cluster without 'two-node' and locations");
+                "'without' must leave a member, and needs a cluster without locations");
         return nodes;
     }
 

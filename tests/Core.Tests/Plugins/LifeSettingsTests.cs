@@ -21,11 +21,24 @@ public sealed class LifeSettingsTests
         }));
 
     [Fact]
-    public void The_end_of_fencing_needs_another_life_and_a_new_node_does_not()
+    public void Fencing_and_nodes_need_a_restart_only_beside_an_earlier_release()
     {
-        var next = TestResources.Cluster(4, Plain.Properties with { FencingEnabled = false }, 1);
-        Assert.Equal(["properties.fencing-enabled"], LifeSettings.Between(Plain, next));
-        Assert.Equal(["properties.fencing-enabled"], LifeSettings.Between(next, Plain));
+        var four = TestResources.Cluster(4, 1);
+        var pair = TestResources.Cluster(2, 1) with { Quorum = new QuorumOptions(true, true) };
+        AssertLive(Plain, Plain with { Properties = Plain.Properties with { FencingEnabled = false } });
+        AssertLive(TestResources.Cluster(1, 1), pair);
+        AssertLive(pair, Plain);
+        AssertLive(Plain, four with { Nodes = [.. Plain.Nodes, new("edge", 0) { IsRemote = true }] });
+        AssertLive(WithWatchdog(Plain), WithWatchdog(four));
+
+        static void AssertLive(ClusterConfiguration one, ClusterConfiguration other)
+        {
+            Assert.Empty(LifeSettings.Between(one, other).Concat(LifeSettings.Between(other, one)));
+            Assert.NotEmpty(LifeSettings.AtLevel(one, other, 2));
+        }
+
+        static ClusterConfiguration WithWatchdog(ClusterConfiguration cluster) =>
+            cluster with { Fencing = [cluster.Fencing[0] with { Agent = FencingDevice.WatchdogAgent }] };
     }
 
     [Fact]
@@ -33,16 +46,12 @@ public sealed class LifeSettingsTests
     {
         var four = TestResources.Cluster(4, 1);
         var plugIn = NodeQuorum.Majority with { Name = "other" };
-        AssertKept(TestResources.Cluster(1, 1), TestResources.Cluster(2, 1));
+        AssertKept(TestResources.Cluster(2, 1), four);
         AssertKept(Plain with { Components = [plugIn] }, four with { Components = [plugIn] });
-        AssertKept(WithRemote(Plain), WithRemote(four));
         AssertKept(four, four with { Nodes = [.. Plain.Nodes, new("heir")] });
 
         static void AssertKept(ClusterConfiguration now, ClusterConfiguration next) =>
             Assert.Contains($"nodes.{next.Nodes[^1].Name}.number", LifeSettings.Between(now, next));
-
-        static ClusterConfiguration WithRemote(ClusterConfiguration cluster) =>
-            cluster with { Nodes = [cluster.Nodes[0] with { IsRemote = true, Votes = 0 }, .. cluster.Nodes.Skip(1)] };
     }
 
     [Theory]

@@ -206,6 +206,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             case Reconfigured or VotesChanged:
                 if (happened is Reconfigured changed) _node.Configuration = changed.Next;
                 _member.OnChanged(happened);
+                _mayHoldForLost |= happened is Reconfigured;
                 break;
             case WatchesDue:
                 _readers.TellThoseBehind(effects);

@@ -1,3 +1,5 @@
+using Ocf.Configuration;
+
 namespace Ocf.Scenarios;
 
 /// <summary>What operators do in the one swarm, beside its faults.</summary>
@@ -18,12 +20,23 @@ internal static class OperatorFeatures
         }),
         new("configuration changes", 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 6s, mix: [reconfigure], then: nothing}")),
-        new("a removed node", 8, draft => draft.AddStep(
-            $"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{draft.OneOf(draft.Members.AsSpan(1))}]}}"))
+        new("a removed node", 6, RemoveNode)
         {
-            Fits = draft => draft.Members.Length > 2
+            Fits = draft => (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
                 && !draft.Cluster.ItemsOf("constraints").Any(each => (each as YamlMapping)?.Find("location") != null),
-            Excludes = ["a pair", "routers", "an opt-in cluster"],
+            Excludes = ["routers", "an opt-in cluster"],
         },
     ];
+
+    /// <summary>Three members may become a pair, and a pair a single node, until the node is added again.</summary>
+    private static void RemoveNode(Draft draft)
+    {
+        var node = draft.OneOf(draft.Nodes.AsSpan(draft.Members.Length == 2 && !draft.IsPair ? 2 : 1));
+        var canPair = draft.Members.Length == 3 && draft.Members.Contains(node)
+            && draft.Members.All(each => each == node || draft.GetOfNode(each, "votes") is "" or "1")
+            && draft.Cluster.ItemsOf("fencing").OfType<YamlMapping>()
+                .All(device => device.TextOf("agent") != FencingDevice.WatchdogAgent);
+        var pair = canPair ? $", two-node: {draft.OneOf("true", "true", "false")}" : "";
+        draft.AddStep($"at: 3s..15s, for: 5s..20s, reconfigure: {{without: [{node}]{pair}}}");
+    }
 }

@@ -36,7 +36,7 @@ internal sealed class WorkingCore(ITruth truth)
 
         // A remote node needs no contact with another one.
         var members = core;
-        foreach (var remote in members.IsEmpty ? NodeSet.Empty : truth.Cluster.RemoteNodes)
+        foreach (var remote in members.IsEmpty ? NodeSet.Empty : truth.Cluster.RemoteNodes - truth.RemovedNodes)
             if (truth.IsWell(remote) && IsClique(members + remote))
                 core += remote;
         return core;
@@ -84,7 +84,7 @@ internal sealed class WorkingCore(ITruth truth)
 
     private bool IsAloneWithPower(NodeSet group)
     {
-        foreach (var node in truth.Cluster.MemberNodes - group)
+        foreach (var node in truth.Cluster.MemberNodes - truth.RemovedNodes - group)
             if (truth.HasPower(node))
                 return false;
         return true;

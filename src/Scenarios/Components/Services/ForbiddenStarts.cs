@@ -45,7 +45,7 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
     private Exemption? FindExemption(IssuedOrder order, Prohibition prohibition)
     {
         var (cluster, properties) = (truth.Cluster, truth.Cluster.Properties);
-        var isHalf = cluster.Quorum.TwoNode && !order.Members.Contains(cluster.MemberNodes);
+        var isHalf = cluster.Quorum.TwoNode && !order.Members.Contains(cluster.MemberNodes - truth.RemovedNodes);
         if ((isHalf && !properties.FencingEnabled)
             || (!order.IsQuorate && properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
             return ServiceExemptions.LonePartition;

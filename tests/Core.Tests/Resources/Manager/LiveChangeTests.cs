@@ -62,6 +62,21 @@ public sealed class LiveChangeTests
     }
 
     [Fact]
+    public void Five_thousand_resources_are_compared_and_reported_without_a_timer_for_each_page()
+    {
+        var many = TestResources.Cluster(3, [.. Enumerable.Repeat(1, 5000)]);
+        many = many with { Groups = [.. many.Groups.Select(group => group with { Started = false })] };
+        var cluster = new ResourceCluster(many);
+        cluster.World.BootAll().RunSeconds(3);
+        var last = many.Groups[999] with { Stickiness = 7 }; // The last one in the order of the settings.
+        cluster[0].Raise(new Reconfigured(
+            many with { Groups = [.. many.Groups.Select(group => group.Index == last.Index ? last : group)] }, 0));
+        Assert.True(cluster.Run(1).Coordinator().KnowsAll);
+        cluster.Run(15);
+        Assert.Contains($"{last.Id}.", cluster[0].Raised.OfType<ConfigurationDiffers>().Last().Difference);
+    }
+
+    [Fact]
     public void A_member_that_does_not_follow_is_kept_out_in_the_end()
     {
         Change(First, 0, 1);

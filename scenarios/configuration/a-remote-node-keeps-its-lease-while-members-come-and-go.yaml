@@ -1,0 +1,33 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-remote-node-keeps-its-lease-while-members-come-and-go
+summary: A member is added and removed beside a remote node with a watchdog. The remote node stays attached, also if it applies a change late.
+tags: [configuration, watchdog]
+seeds: 1..30
+
+cluster:
+  nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}, n4: {}}
+  fencing:
+    - {id: watchdog, agent: fence_watchdog, timeout: 12s}
+  resources:
+    - {id: db, agent: "ocf:heartbeat:Dummy", monitor: 2s, prefer: {n1: 100}}
+
+workload:
+  - {id: lockers, kind: dlm-locks, clients: 4, keys: 2, think: exp(400ms), from: 3s, until: 45s}
+  - {id: leaders, kind: state-holder, clients: 2, keys: 1, think: exp(2s), from: 3s, until: 45s}
+
+steps:
+  - {at: 0s, reconfigure: {without: [n4]}}
+  - {at: 8s, id: first, reconfigure: {}}
+  - {at: 20s, reconfigure: {without: [n4]}}
+  - {at: 35s, id: last, power-off: n1}
+
+expect:
+  always:
+    - {id: clients-go-on, that: "ousted(n1) == 0 and quorate(n1) and ousted(n2) == 0 and quorate(n2) and ousted(edge) == 0 and quorate(edge)", from: first, until: last}
+    - {id: db-goes-on, that: "owner(db) == n1 and not fenced(any)", from: first, until: last}
+  eventually:
+    - {id: joined, that: "quorate(n4) and stable", after: first, within: 10s}
+    - {id: failover, that: "done(last) and running(db) and owner(db) != n1", after: last, within: 40s, hold: 5s}
+  sometimes:
+    - {id: changed-under-load, that: "change(n1) > 0 and locks(any) > 0"}
