@@ -55,8 +55,6 @@ internal sealed class ClusterEdits(ClusterConfiguration cluster, YamlMapping fil
     /// <summary>The checkers could not follow these while some nodes have the change and others lack it.</summary>
     private static string? Objection(ClusterConfiguration now, ClusterConfiguration next)
     {
-        if (now.Properties.FencingEnabled != next.Properties.FencingEnabled)
-            return "'fencing-enabled' cannot change within a scenario; set it under 'cluster'";
         if (!now.Resources.Select(IdentityOf).SequenceEqual(next.Resources.Select(IdentityOf)))
             return "clone options, and the parameters of a globally unique clone, cannot change within a scenario";
         return now.Groups.Select(CareOf).SequenceEqual(next.Groups.Select(CareOf))

@@ -7,7 +7,7 @@ using Ocf.Resources;
 namespace Ocf.Changes;
 
 /// <summary>The settings in which two configurations differ, and that a node applies only by a restart.</summary>
-internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, ClusterConfiguration next);
+internal delegate IReadOnlyList<string> RestartRule(ClusterConfiguration now, ClusterConfiguration next, int level);
 
 /// <summary>What this node knows of its cluster, as far as changes depend on it.</summary>
 internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
@@ -42,7 +42,11 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public void Take(FencingChanged changed) => _fencing = changed;
 
-    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next) => restarts(Configuration, next);
+    /// <summary>The components of a detached remote node still have its last view, with the removed nodes.</summary>
+    public IReadOnlyList<string> RestartsFor(ClusterConfiguration next) =>
+        IsRemote && !IsQuorate && View is { } last && !next.AllNodes.Contains(last.Nodes | last.Remotes)
+            ? ["nodes"]
+            : restarts(Configuration, next, Level);
 
     /// <summary>A number for a call or a timer.</summary>
     public long NextId() => ++_lastId;

@@ -41,7 +41,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
     {
-        if (other is { Quorum.TwoNode: false } && !next.Quorum.TwoNode && VoteChange.CanSplit(other, next))
+        if (other is not null && VoteChange.CanSplit(other, next))
             yield return new Objection(
                 $"some nodes could have quorum by change {number} while others have it by this file; " +
                 "wait until that change is in force, or roll it back first");
@@ -122,20 +122,22 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     private IEnumerable<Objection> JudgeQuorum()
     {
-        if (_now.Quorum.TwoNode || next.Quorum.TwoNode)
-        {
-            // One node alone can have quorum there, so the other one must not be left with the old rule.
-            if (_now.Quorum != next.Quorum && !context.Present.Contains(_now.MemberNodes))
-                yield return new Objection("'two-node' changes only while all nodes are members");
-            // One node is no majority, so it could not show the other one later that the removed node is off.
-            else if (!next.AllNodes.Contains(_now.AllNodes) && !context.Present.Contains(_now.MemberNodes))
-                yield return new Objection("with 'two-node' a node is removed only while both members are there");
-        }
-        else if (VoteChange.CanSplit(_now, next))
+        if (VoteChange.CanSplit(_now, next))
         {
             yield return new Objection(
                 "some nodes could have quorum by the old votes while others have it by the new ones; " +
                 "change fewer nodes or votes at a time");
+        }
+        else if (_now.Quorum.TwoNode || next.Quorum.TwoNode)
+        {
+            // One node alone can have quorum there, so the other one must not be left with the old rule.
+            var needed = context.Level < PairTransition.Level ? _now.MemberNodes : _now.MemberNodes & next.MemberNodes;
+            if (_now.Quorum != next.Quorum && !context.Present.Contains(needed))
+                yield return new Objection("'two-node' changes only while all nodes are members");
+            // One node is no majority, so it could not show the other one later that the removed node is off.
+            else if (_now.Quorum == next.Quorum && !next.AllNodes.Contains(_now.AllNodes)
+                && !context.Present.Contains(_now.MemberNodes))
+                yield return new Objection("with 'two-node' a node is removed only while both members are there");
         }
         else if (context.IsQuorate && WouldLoseQuorum())
         {

@@ -84,8 +84,7 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     private void Dismiss(NodeSet nodes, Effects effects)
     {
-        // A remote node agrees to no view. It waits only because the members would keep it out if it went ahead.
-        if (nodes != _dismissed && !context.IsRemote) effects.Raise(new NodesDismissed(nodes));
+        if (nodes != _dismissed) effects.Raise(new NodesDismissed(nodes));
         _dismissed = nodes;
     }
 }

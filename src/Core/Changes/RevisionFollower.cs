@@ -151,6 +151,7 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
 
     private void OnPrepared(Pending current, ParsedFile file, bool keepsKey, Effects effects)
     {
+        if (context.IsRemote) _isLive &= context.RestartsFor(file.Cluster).Count == 0;
         var settings = _isLive ? "key-file" : string.Join(", ", context.RestartsFor(file.Cluster));
         _isLive &= keepsKey;
         var how = _isLive ? "applies it and goes on" : $"starts again with it, for {settings}; resources go on";
@@ -170,6 +171,8 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     {
         Invariant.That(Running is not null);
         if (!removal.TryDismiss(file.Cluster, effects)) return false;
+        // The view may have changed during the wait.
+        if (_phase == Phase.AwaitingRemoval) _isLive &= context.RestartsFor(file.Cluster).Count == 0;
         if (_isLive && Running.KeyFiles.All(file.KeyFiles.Contains))
         {
             Install(current, file, effects);

@@ -59,9 +59,6 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// <summary>Whether a cluster without remote nodes leaves it out.</summary>
     public bool IsOnlyForRemoteNodes { get; init; }
 
-    /// <summary>A cluster for which this is false leaves it out.</summary>
-    internal Func<ClusterConfiguration, bool> IsNeeded { get; init; } = _ => true;
-
     /// <summary>
     /// What of a configuration it cannot do, in a sentence; null where it can run. The first kind of a role that can is
     /// the default one.

@@ -54,7 +54,7 @@ public static class Composition
         ResourceManager.Kind,
         LockManager.Kind,
         TransactionalStore.Kind,
-        Reconfiguration.With(LifeSettings.Between),
+        Reconfiguration.With(LifeSettings.AtLevel),
     ];
 
     private static readonly ConditionalWeakTable<ClusterConfiguration, Routes> KnownRoutes = [];
@@ -113,7 +113,7 @@ public static class Composition
     {
         var named = configuration.Components.OfType<ComponentKind>().ToList();
         var roles = Kinds.Where(kind => !kind.IsOnlyForRemoteNodes || !configuration.RemoteNodes.IsEmpty)
-            .Where(kind => kind.IsNeeded(configuration)).Select(kind => kind.Role).Distinct().ToList();
+            .Select(kind => kind.Role).Distinct().ToList();
         return
         [
             .. roles.Select(role => named.Find(kind => kind.Role == role) ?? DefaultOf(role, configuration)),

@@ -129,7 +129,10 @@ internal sealed class World : IHostObserver
         var nodes = Configuration.Nodes.Select((node, i) =>
             agreed.AllNodes.Contains(new NodeId((byte)i)) ? agreed.Nodes[i] : node with { Votes = 0 });
         var edited = Edited[(int)agreed.Agreed.Number];
-        Configuration = edited with { Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing };
+        Configuration = edited with
+        {
+            Agreed = agreed.Agreed, Nodes = [.. nodes], Timing = agreed.Timing, Quorum = agreed.Quorum,
+        };
     }
 
     /// <summary>The index in the truth of a resource that a node knows by another file.</summary>

@@ -37,6 +37,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     private NodeSet _remotes;
     private NodeSet _cannotAsk;
     private Instant _nextOffer;
+    private Connectivity? _picture;
+    private View? _unsettled;
     private ulong _written;
     private int _level;
     private bool _isCurrent;
@@ -50,7 +52,7 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
         Hears =
         [
             typeof(ClusterEntriesChanged), typeof(PeerDiffers), typeof(ViewInstalled), typeof(Reconfigured),
-            typeof(ComponentCommandDone),
+            typeof(ComponentCommandDone), typeof(ConnectivityChanged),
         ],
         Raises = [typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(ComponentCommand)],
     };
@@ -88,6 +90,10 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 if (isRemote) Ask(installed.View.Coordinator, effects);
                 else _remotes = installed.View.Remotes;
                 Settle(installed.View, effects);
+                break;
+            case ConnectivityChanged heard:
+                _picture = heard.Connectivity;
+                if (_unsettled is { } view) Settle(view, effects);
                 break;
             case ChangeSettled settled when settled.Number > Settled.Number:
                 effects.Raise(new RevisionSettled(Settled = settled));
@@ -191,9 +197,16 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     /// <summary>All members of a view know its votes, so they have applied each removal that these show.</summary>
     private void Settle(View view, Effects effects)
     {
-        var number = configuration.Agreed.Number;
+        (var number, _unsettled) = (configuration.Agreed.Number, null);
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
         if (!new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
+        // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
+        if (_picture?.Differing(view.Nodes, configuration).IsEmpty == false)
+        {
+            _unsettled = view;
+            return;
+        }
+
         Invariant.That(_level >= Level); // Level 1 names no votes.
         effects.Write(new SettledRecord(_written = number, configuration.AllNodes));
         if (number > Settled.Number) Settled = new ChangeSettled(number, configuration.AllNodes);

@@ -96,10 +96,17 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     internal NodeSet UnknownTo(NodeSet peers, ClusterConfiguration own, View? view)
     {
         var unknown = NodeSet.Empty;
-        foreach (var peer in (peers & Reachable) - Self)
-            if (!SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(own).Hash))
-                unknown |= own.AllNodes - Said[peer.Index].Hears - peer;
+        foreach (var peer in Differing(peers & Reachable, own)) unknown |= own.AllNodes - Said[peer.Index].Hears - peer;
         return view is null ? unknown : unknown - view.Nodes - view.Remotes;
+    }
+
+    /// <summary>Those of the peers whose last heartbeat showed other vital settings.</summary>
+    internal NodeSet Differing(NodeSet peers, ClusterConfiguration own)
+    {
+        foreach (var peer in (peers - Self) & NodeSet.FirstNodes(Said.Length))
+            if (SettingList.AgreeOnVital(Said[peer.Index].Configuration, SettingList.Of(own).Hash))
+                peers -= peer;
+        return peers - Self;
     }
 
     /// <summary>The picture as if there were no other nodes than these.</summary>

@@ -15,6 +15,7 @@ internal sealed class PairTransition
 
     private PairRecord _stored = new(NodeSet.Empty, NodeSet.Empty);
     private NodeSet _pair;
+    private bool _isTwoNode;
 
     /// <inheritdoc cref="PairRecord.Required"/>
     public NodeSet Required { get; private set; }
@@ -25,6 +26,7 @@ internal sealed class PairTransition
     public void Restore(Started started, ClusterConfiguration configuration)
     {
         _stored = started.Records.OfType<PairRecord>().SingleOrDefault() ?? _stored;
+        _isTwoNode = configuration.Quorum.TwoNode;
         if (started.Level < Level || configuration.Agreed.Text == "") _pair = PairOf(configuration);
         else (_pair, Required) = _stored;
     }
@@ -33,8 +35,8 @@ internal sealed class PairTransition
     public void OnPromised(ClusterConfiguration votes, int level, Effects effects)
     {
         if (level < Level) return;
-        if (PairOf(votes) != _pair) Required |= _pair | PairOf(votes);
-        (_pair, Required) = (PairOf(votes), Required & votes.MemberNodes);
+        if (PairOf(votes) != _pair || votes.Quorum.TwoNode != _isTwoNode) Required |= _pair | PairOf(votes);
+        (_pair, _isTwoNode, Required) = (PairOf(votes), votes.Quorum.TwoNode, Required & votes.MemberNodes);
         Store(effects);
     }
 
@@ -44,8 +46,9 @@ internal sealed class PairTransition
         Store(effects);
     }
 
+    /// <summary>Also without <c>two-node</c>: a view does not show whether the peer has that switched on.</summary>
     private static NodeSet PairOf(ClusterConfiguration cluster) =>
-        cluster.Quorum.TwoNode ? cluster.MemberNodes : NodeSet.Empty;
+        cluster.MemberNodes.Count == 2 && new Votes(cluster.Nodes).All == 2 ? cluster.MemberNodes : NodeSet.Empty;
 
     private void Store(Effects effects)
     {
@@ -53,8 +56,8 @@ internal sealed class PairTransition
     }
 }
 
-/// <summary>By which quorum rule this node last promised a view. Absent if that was always a majority.</summary>
-/// <param name="Pair">The two nodes; empty for a majority.</param>
+/// <summary>Whether this node last promised a view by the votes of a pair. Absent if it never has.</summary>
+/// <param name="Pair">The two nodes; empty for other votes.</param>
 /// <param name="Required">The nodes without which no view of this node has quorum.</param>
 [Wire(3, 34), Since(PairTransition.Level)]
 internal sealed partial record PairRecord(NodeSet Pair, NodeSet Required) : Record;

@@ -105,7 +105,8 @@ internal sealed class RecoveryDoubts(
     /// Of two nodes the last one may lack what the other one agreed on alone, and then says so
     /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks).
     /// </summary>
-    private bool LacksState() => truth.Cluster.Quorum.TwoNode && !core.Contains(truth.Cluster.MemberNodes)
+    private bool LacksState() => truth.Cluster.Quorum.TwoNode
+        && !core.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
         && truth.StatusOf(Member, "state") is { Warnings.Count: > 0 };
 
     private bool NeedsState(ResourceGroup group) =>
