@@ -8,6 +8,7 @@ seeds: 1..30
 cluster:
   nodes: [n1, n2]
   quorum: {two-node: true}
+  properties: {dc-deadtime: 2m}
   fencing:
     - {id: pdu, agent: "sim:power-switch"}
   resources:

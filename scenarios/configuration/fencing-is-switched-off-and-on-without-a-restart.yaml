@@ -20,7 +20,7 @@ steps:
   - {at: 8s, id: first, edit: property set fencing-enabled=false}
   - {at: 16s, edit: property set fencing-enabled=true}
   - {at: 26s, edit: property set fencing-enabled=false}
-  - {at: 35s, id: last, isolate: n3}
+  - {at: 35s, id: last, partition: [[n1, n2], [n3]]}
 
 expect:
   always:
