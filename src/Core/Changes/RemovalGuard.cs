@@ -22,12 +22,12 @@ internal sealed class RemovalGuard(ChangeContext context)
     // By node index: the last incarnation that is over.
     private ulong?[] _over = [];
     private NodeSet _dismissed;
+    private NodeSet _asked;
+    private NodeSet _answered;
 
     public ChangeSettled? Settled { get; set; }
 
-    /// <summary>One node of a pair acts alone, so what the other one remembers proves nothing.</summary>
-    private bool UsesProofs => context is
-        { Level: >= ProofLevel, Configuration: { Properties.FencingEnabled: true, Quorum.TwoNode: false } };
+    private bool UsesProofs => context is { Level: >= ProofLevel, Configuration.Properties.FencingEnabled: true };
 
     /// <summary>Keeps the nodes that the configuration lacks out of all further views, if they are off.</summary>
     public bool TryDismiss(ClusterConfiguration next, Effects effects)
@@ -36,6 +36,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         var off = FindOff(removed);
         Dismiss(off == removed || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
         if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
+        (_asked, _answered) = (NodeSet.Empty, NodeSet.Empty);
         if (UsesProofs && context.View is { } view)
             foreach (var node in off)
                 effects.Write(new RemovalRecord(node, Learn(node, view.LastLifeOf(node))));
@@ -47,8 +48,8 @@ internal sealed class RemovalGuard(ChangeContext context)
     public void AskForProofs(ClusterConfiguration next, Effects effects)
     {
         var nodes = context.Configuration.AllNodes;
-        if (UsesProofs)
-            effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(nodes - next.AllNodes));
+        _asked = nodes - next.AllNodes;
+        if (UsesProofs) effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_asked));
     }
 
     public void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
@@ -65,6 +66,7 @@ internal sealed class RemovalGuard(ChangeContext context)
         NodeSet.Of(node).MakeRoomIn(ref _over);
         var last = Math.Max(incarnation, _over[node.Index] ?? 0);
         _over[node.Index] = last;
+        if (_asked.Contains(node)) _answered += node;
         return last;
     }
 
@@ -72,6 +74,9 @@ internal sealed class RemovalGuard(ChangeContext context)
     {
         if (!context.Configuration.Properties.FencingEnabled) return nodes - context.Present;
         var off = nodes & context.KnownOff;
+        // Either node of a pair may have worked alone with the removed one, so a proof needs the memory of both.
+        if (context.Configuration.Quorum.TwoNode)
+            nodes &= context.View?.Newcomers.Contains(context.Self) == false ? _answered : NodeSet.Empty;
         foreach (var node in nodes - context.Present)
             if (UsesProofs && _over.ElementAtOrDefault(node.Index) >= context.View?.LastLifeOf(node))
                 off += node;

@@ -34,12 +34,39 @@ public sealed class NodeRemovalTests : ChangingCluster
         Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
     }
 
+    [Fact]
+    public async Task A_pair_grows_to_three_nodes_and_shrinks_again_while_a_client_holds_a_lock()
+    {
+        const string timing = "timing: {token: 5s}\n";
+        var pair = Text("a b", "web", Network) + timing + "quorum: {two-node: true}\n";
+        var three = Text("a b c", "web", Network) + timing;
+        await StartAsync("a b", pair);
+        await using var held = await new Cluster(Folder.At("b.sock")).Locks.AcquireAsync("database");
+        await StartNodeAsync("c", three);
+        await ApplyAsync(three, "a b c");
+        await LeaveAsync("c");
+        await ApplyAsync(pair, "a b");
+        await new Cluster(Socket).State.SetAsync("both", "have caught up");
+        Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+        await LeaveAsync("a");
+        await new Cluster(Folder.At("b.sock")).State.SetAsync("one", "commits alone");
+        Assert.False(held.Lost.IsCancellationRequested);
+        Assert.False(File.Exists(Folder.At("fenced")));
+
+        async Task ApplyAsync(string text, string members)
+        {
+            await File.WriteAllTextAsync(Folder.At("next"), text);
+            Assert.DoesNotContain("start again", await RunAsync("config", "apply", Folder.At("next")));
+            await UntilMembersAsync(members);
+        }
+    }
+
     /// <summary>The change is written past the rules, as if the node had joined again after they were asked.</summary>
     [Fact]
     public async Task A_removal_that_restarts_the_nodes_waits_until_the_node_has_left()
     {
         await StartAsync("a b c", Text("a b c", "web", Network));
-        var next = Text("a b", "web", Network).Replace("freeze", "freeze, fencing-enabled: false");
+        var next = Text("a b", "web", Network) + "components: {liveness: adaptive}\n";
         var change = new ConfigurationChange(DateTimeOffset.UtcNow, "test", Encoding.UTF8.GetBytes(next));
         await new Cluster(Socket).State.SetAsync(ConfigurationChanges.KeyOf(1), change.ToString());
         await Patience.UntilAsync(() => Nodes["a"].ToString().Contains("waits until these nodes"), "a waits", 60);

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Scenarios;
 
@@ -26,12 +27,21 @@ internal sealed class DisjointPartitions(ITruth truth) : IChecker
             {
                 if (right.Index <= left.Index || !truth.Quorate(right)) continue;
                 if (truth.ViewOf(right) is not { } other || one.Nodes.Overlaps(other.Nodes)) continue;
-                if (truth.Cluster.Quorum.TwoNode && truth.Exemptions.Grant(SplitPair)) continue;
+                if ((SplitsPair(one, other) || SplitsPair(other, one)) && truth.Exemptions.Grant(SplitPair)) continue;
                 return $"{truth.Cluster.NameOf(left)} is quorate with {truth.Cluster.NamesOf(one.Nodes)}, and "
                     + $"{truth.Cluster.NameOf(right)} with {truth.Cluster.NamesOf(other.Nodes)}";
             }
         }
 
         return null;
+    }
+
+    /// <summary>A view may count by an earlier file. One node of a pair beside a majority is never excused.</summary>
+    private bool SplitsPair(View one, View other)
+    {
+        var cluster = truth is IExactTruth exact ? exact.VotesOf(one) : truth.Cluster;
+        return (cluster.Quorum.TwoNode || truth.Cluster.Quorum.TwoNode)
+            && cluster.MemberNodes.Contains(other.Nodes - truth.RemoteNodes)
+            && ((one.Nodes | other.Nodes) - truth.RemoteNodes).Count == 2;
     }
 }
