@@ -18,6 +18,7 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.IPacked<TSelf>"] = "generated encoders call it",
         ["Ocf.Kernel.IWireChecked"] = "generated decoders call it",
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
+        ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
         ["Ocf.Real.FenceBench.OrderFor(Ocf.Configuration"] = "it is released",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",

@@ -121,7 +121,9 @@ internal sealed class ChangeAttempt(ChangeContext context, RevisionFollower foll
 
     /// <summary>The rules compare two sets of votes. A view that still counts by a third would escape them.</summary>
     private bool AwaitsVotes(ParsedFile file) => _canCommit && VoteChange.IsBetween(context.Configuration, file.Cluster)
-        && context.View?.Votes != VoteChange.HashOf(context.Configuration);
+        && context.View?.Votes != VoteChange.HashOf(context.Configuration)
+        // A single node keeps its votes until an added node comes, and must be able to take that change back.
+        && (file.Cluster.MemberNodes.Count > 1 || context.View?.Votes != VoteChange.HashOf(file.Cluster));
 
     private ChangeInspected? TryInspect(ParsedFile running, ParsedFile file, Effects effects)
     {

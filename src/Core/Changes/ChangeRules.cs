@@ -36,7 +36,8 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
 
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
-        : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(), .. JudgeLevel()];
+        : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
+            .. JudgeLevel()];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)

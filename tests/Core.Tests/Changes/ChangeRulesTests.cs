@@ -2,6 +2,7 @@ using Ocf.Changes;
 using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
+using Ocf.Resources;
 using static Ocf.Tests.ChangingCluster;
 
 namespace Ocf.Tests;
@@ -100,6 +101,20 @@ public sealed class ChangeRulesTests
         AssertJudged(nodes, pair, null);
         Lose(nodes, 1);
         AssertJudged(nodes, pair, "never: with 'two-node' a node is removed only while both members are there");
+    }
+
+    [Fact]
+    public void A_single_node_takes_back_the_addition_of_a_node_that_is_confirmed_off()
+    {
+        var nodes = new ChangingCluster(WithVotes(1));
+        nodes.Cluster.Lose = (_, to, _) => to.Index > 0;
+        Assert.Equal(ChangeOutcome.Committed, Force(WithVotes(1, 1)));
+        nodes.Cluster.Nodes[0].Receive(new(1), new OffNotice(default, [new(new(1), 0, OffReason.Fenced)]));
+        Assert.Equal(ChangeOutcome.Committed, Force(WithVotes(1)));
+        Assert.Equal([2], nodes.Revisions);
+
+        ChangeOutcome Force(ClusterConfiguration next) =>
+            nodes.Decide(nodes.Request(next) with { IsForced = true }).Outcome;
     }
 
     private static void Lose(ChangingCluster nodes, Index node)

@@ -47,7 +47,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         RunsOnRemoteNodes = true,
         Create = node => new ConfigurationChanges(node.Configuration, node.IsRemote),
-        Messages = [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire, RevisionPart.Wire, RevisionPartWanted.Wire],
+        Messages =
+            [ChangeWanted.Wire, ChangeGiven.Wire, ChangeSettled.Wire, RevisionPart.Wire, RevisionPartWanted.Wire],
         Records = [SettledRecord.Wire],
         Hears =
         [
@@ -125,7 +126,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                     && IsNews(input.From, whole.Number, whole.Text, effects)) Learn(whole, effects);
                 break;
             case RevisionPartWanted(var number, var index):
-                Give(input.From, number == configuration.Agreed.Number ? configuration.Agreed : _newest, index, effects);
+                var revision = number == configuration.Agreed.Number ? configuration.Agreed : _newest;
+                Give(input.From, revision, index, effects);
                 break;
         }
     }

@@ -90,14 +90,14 @@ public sealed record Connectivity(NodeId Self, ImmutableArray<Heartbeat> Said)
     }
 
     /// <summary>
-    /// The nodes outside the view that one of these peers may have removed, or has yet to add: that peer runs another
+    /// The nodes that one of these peers may have removed, or has yet to add: that peer runs another
     /// configuration, and does not hear them.
     /// </summary>
-    internal NodeSet UnknownTo(NodeSet peers, ClusterConfiguration own, View? view)
+    internal NodeSet UnknownTo(NodeSet peers, ClusterConfiguration own)
     {
         var unknown = NodeSet.Empty;
         foreach (var peer in Differing(peers & Reachable, own)) unknown |= own.AllNodes - Said[peer.Index].Hears - peer;
-        return view is null ? unknown : unknown - view.Nodes - view.Remotes;
+        return unknown;
     }
 
     /// <summary>Those of the peers whose last heartbeat showed other vital settings.</summary>

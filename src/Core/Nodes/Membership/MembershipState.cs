@@ -116,7 +116,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (_next is not null) TakeTimeouts();
     }
 
-    private NodeSet UnknownTo(NodeSet peers) => _withRemotes?.UnknownTo(peers, Latest, View) ?? NodeSet.Empty;
+    private NodeSet UnknownTo(NodeSet peers) =>
+        (_withRemotes?.UnknownTo(peers, Latest) ?? NodeSet.Empty) - ((View?.Nodes | View?.Remotes) ?? NodeSet.Empty);
 
     /// <summary>The remote nodes that a view of these members could name.</summary>
     private NodeSet RemotesFor(NodeSet members) =>
@@ -297,7 +298,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         if (!(members | strangers).Contains(_members)) return Math.Min(least, Speaks.Newest);
         var newest = Speaks.Newest;
         foreach (var remote in Latest.RemoteNodes - strangers)
-            newest = Math.Min(newest, Math.Max(least, _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0));
+            newest = Math.Min(
+                newest, Math.Max(least, _withRemotes?.Said.ElementAtOrDefault(remote.Index)?.Newest ?? 0));
         foreach (var peer in members - self) newest = Math.Min(newest, Connectivity?.Said[peer.Index].Newest ?? 0);
         return Math.Max(newest, Speaks.Oldest);
     }

@@ -98,7 +98,8 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
         var headed = _decided is { Quorate: true, View: var view } && view.Coordinator == self ? view : null;
         if (headed is not null) Judge(now, picture, headed, effects);
         var nodes = (picture.Reachable & configuration.RemoteNodes) - _refusals.Nodes - _dismissed;
-        if (_decided?.View is { } own) nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration, own);
+        if (_decided?.View is { } own)
+            nodes -= picture.UnknownTo(own.Nodes | own.Remotes, configuration) - own.Remotes;
         foreach (var node in nodes)
             if (picture.Said[node.Index].Incarnation < _decided?.View.LastLifeOf(node))
                 nodes -= node;
