@@ -3,7 +3,7 @@ ocf: 1
 name: a-pair-grows-to-three-and-shrinks-again
 summary: A pair adds a node and switches two-node off, then goes back. Clients keep their locks, and one node can go on alone in the end.
 tags: [configuration, workload]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]

@@ -3,7 +3,7 @@ ocf: 1
 name: a-pair-that-crashes-in-a-removal-meets-again
 summary: Both members restart when only one has applied the removal of a remote node. That one proves to the other that the node is off.
 tags: [configuration]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, edge: {remote: true}}

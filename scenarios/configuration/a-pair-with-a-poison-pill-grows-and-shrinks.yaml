@@ -3,7 +3,7 @@ ocf: 1
 name: a-pair-with-a-poison-pill-grows-and-shrinks
 summary: A pair with a poison pill adds a node and removes it again. No node is reset or restarted, and the pill still fences.
 tags: [configuration, watchdog]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]

@@ -3,7 +3,7 @@ ocf: 1
 name: a-remote-node-keeps-its-lease-while-members-come-and-go
 summary: A member is added and removed beside a remote node with a watchdog. The remote node stays attached, also if it applies a change late.
 tags: [configuration, watchdog]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}, n4: {}}

@@ -3,7 +3,7 @@ ocf: 1
 name: a-single-node-keeps-its-quorum-until-the-second-is-there
 summary: A single node adds a second one, which is switched on later. Clients keep their locks, and the pair then survives the first node.
 tags: [configuration, workload]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2]

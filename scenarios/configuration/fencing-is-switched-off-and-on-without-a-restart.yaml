@@ -3,7 +3,7 @@ ocf: 1
 name: fencing-is-switched-off-and-on-without-a-restart
 summary: Clients keep their locks while fencing-enabled changes. Without fencing the locks of an isolated node then expire with its lease.
 tags: [configuration, workload]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]

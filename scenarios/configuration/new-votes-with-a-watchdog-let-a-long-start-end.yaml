@@ -3,7 +3,7 @@ ocf: 1
 name: new-votes-with-a-watchdog-let-a-long-start-end
 summary: A service needs a minute to start. The votes change meanwhile, and the start is not begun anew.
 tags: [configuration, watchdog]
-seeds: 1..20
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3]

@@ -3,7 +3,7 @@ ocf: 1
 name: nodes-with-watchdogs-come-and-go
 summary: Three nodes with watchdogs add a fourth and remove it. No node is reset or restarted, and two of the three then keep their leases.
 tags: [configuration, watchdog]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: [n1, n2, n3, n4]

@@ -3,7 +3,7 @@ ocf: 1
 name: the-first-remote-node-is-added-and-removed
 summary: Three members add a remote node and remove it again. Their clients keep their locks.
 tags: [configuration, workload]
-seeds: 1..30
+seeds: 1..50
 
 cluster:
   nodes: {n1: {}, n2: {}, n3: {}, edge: {remote: true}}
