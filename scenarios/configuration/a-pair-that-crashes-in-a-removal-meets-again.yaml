@@ -18,6 +18,8 @@ steps:
   - {when: "change(n1) != change(n2)", id: crash, crash: {node: [n1, n2], down-for: 1s, boots-in: 1s}}
 
 expect:
+  always:
+    - {id: no-fencing, that: "not fenced(any)"}
   eventually:
     - {id: together, that: "change(n1) == 1 and change(n2) == 1 and running(db) and stable", after: crash, within: 30s, hold: 5s}
   sometimes:

@@ -17,6 +17,8 @@ steps:
   - {at: 40s, reconfigure: {votes: [2, 2, 2]}}
 
 expect:
+  always:
+    - {id: no-fencing, that: "not fenced(any)"}
   eventually:
     - {id: started, that: "running(app)", within: 70s, hold: 10s}
   sometimes:
