@@ -87,6 +87,13 @@ public sealed class AttributeRelay(NodeId self, ClusterConfiguration configurati
         && action.Kind is StateActionKind.Set or StateActionKind.Remove or StateActionKind.Renew
         && action.Key.StartsWith(AttributeName.Prefix, StringComparison.Ordinal);
 
+    /// <summary>Of a mark: the remote node, and the incarnation that gave its last command.</summary>
+    internal static (string Node, ulong Incarnation)? ReadMark(ClusterEntry entry) =>
+        entry.Key.StartsWith(Marks, StringComparison.Ordinal)
+        && ulong.TryParse(entry.Value?.Split(' ')[0], CultureInfo.InvariantCulture, out var incarnation)
+            ? (entry.Key[Marks.Length..], incarnation)
+            : null;
+
     private bool IsServed(NodeId node, ViewId view) =>
         _isCurrent && _headed?.Id == view && _headed.Remotes.Contains(node);
 

@@ -18,6 +18,9 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
 {
     private const string Routers = "routers";
 
+    /// <summary>The protocol level since which each incarnation of a remote node renews its boot.</summary>
+    private const int RenewalLevel = 3;
+
     // After a short outage some nodes may take the router for dead, and need three seconds to count it again.
     private static readonly TimeSpan RoutersCalm = TimeSpan.FromSeconds(4);
 
@@ -31,7 +34,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
     private bool _isBootRenewed;
     private bool _isQuorate;
     private bool _isCurrent;
-    private bool _isCoordinator;
+    private View? _view;
+
+    // By remote node: the last incarnation that has renewed its boot.
+    private readonly SortedDictionary<string, ulong> _renewed = new(StringComparer.Ordinal);
+    private StateCurrent? _awaitingRemotes;
 
     // This member may lack changes from before its view.
     private bool _isCatchingUp;
@@ -88,14 +95,14 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
                 break;
             case QuorumDecided decided:
-                (_isQuorate, _isCoordinator) = (decided.Quorate, decided.View.Coordinator == self);
+                (_view, _isQuorate) = decided;
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
                 _held?.ReleaseAll(Find, effects);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);
                 break;
             case StateCurrent current:
                 _isCatchingUp = false;
-                if (_isCoordinator) effects.Raise(new AttributesCurrent(current));
+                if (_view?.Coordinator == self) ReportCurrent(current, effects);
                 break;
             case Reconfigured reconfigured:
                 // Other attributes may decide now where resources run.
@@ -122,6 +129,18 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         foreach (var (key, entry) in _known) state.Add(key[AttributeName.Prefix.Length..], entry.Value ?? "");
         state.Add("changes under way", _changes.Count);
     }
+
+    /// <summary>A remote node that has rebooted still has its old attributes until it has renewed its boot.</summary>
+    private void ReportCurrent(StateCurrent current, Effects effects)
+    {
+        _awaitingRemotes = HaveRemotesRenewed() ? null : current;
+        effects.Raise(
+            new AttributesCurrent(_awaitingRemotes is null ? current : current with { HaveJoinersCaughtUp = false }));
+    }
+
+    private bool HaveRemotesRenewed() => _view is not { Level: >= RenewalLevel } view
+        || view.Remotes.Select(node => _renewed.GetValueOrDefault(configuration.NameOf(node)))
+            .SequenceEqual(view.Remotes.Select(view.LastLifeOf));
 
     private void OnSet(SetAttribute set, Effects effects)
     {
@@ -221,6 +240,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
         {
             var entry = changed.Entries[i];
             if (entry.Key == _bootKey) _knownBoot = entry.Value;
+            if (AttributeRelay.ReadMark(entry) is var (remote, incarnation)) _renewed[remote] = incarnation;
             if (AttributeName.Of(entry.Key) is not { } name) continue;
             Invariant.That(entry.Value is not null || !changed.IsWhole);
             if (entry.Value is null) _known.Remove(entry.Key);
@@ -231,9 +251,11 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
             foreach (var delayed in _changes.TakeDelayed(name)) Give(delayed, effects);
         }
 
-        if (!_isBootTold && _knownBoot != _boot) RenewBoot(effects);
+        if (!_isBootTold && (_knownBoot != _boot || configuration.RemoteNodes.Contains(self))) RenewBoot(effects);
         (_isBootTold, _isCurrent) = (true, _isCurrent || changed.IsCurrent);
         if (values.Count > 0 || changed.IsWhole)
             effects.Raise(new AttributesChanged(values, changed.IsWhole, changed.IsCurrent));
+        if (_awaitingRemotes is { } current && current.View == _view?.Id && HaveRemotesRenewed())
+            ReportCurrent(current, effects);
     }
 }

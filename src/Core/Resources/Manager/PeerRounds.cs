@@ -124,7 +124,7 @@ internal sealed class PeerRounds(ManagerView view, MemberReports reports, Ordere
     /// </summary>
     private void TellOfLost(int resource, NodeSet notKnownOff, Effects effects)
     {
-        // Until then no instance is known to run (peers-are-notified-of-a-lost-instance-without-fencing).
+        // Until then no instance is known to run (LostInstanceTests).
         if (!reports.AreComplete) return;
         var table = reports.Table;
         _lost[resource] -= view.Members - table.In(resource, ResourceState.Stopped);

@@ -38,7 +38,7 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// <summary>The promoted role moves on. A lock would leave it without the group, and later pull it back.</summary>
     private static bool FollowsPrimary(ResourceGroup group, ClusterConfiguration cluster)
     {
-        List<int> chain = [group.Index];
+        var chain = new List<int> { group.Index };
         for (var i = 0; i < chain.Count; i++)
             foreach (var each in cluster.Colocations)
             {
