@@ -12,6 +12,7 @@ public sealed class UnusedCodeTests
     private static readonly Dictionary<string, string> Kept = new()
     {
         ["Ocf.Client."] = "programs of users call it, and their hosts",
+        ["Ocf.Configuration.SettingList.AreSame("] = "it is released",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
         ["Ocf.Grpc."] = "ASP.NET calls it, which this test does not know",
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",
@@ -20,6 +21,10 @@ public sealed class UnusedCodeTests
         ["Ocf.Kernel.SinceAttribute.Level"] = "the generator reads it",
         ["Ocf.Plugins.LifeSettings.Between"] = "it is released",
         ["Ocf.Plugins.NodeRemoval"] = "it is released",
+        ["Ocf.Real.ControlClient.Ask("] = "it is released",
+        ["Ocf.Real.ControlClient.Find("] = "it is released",
+        ["Ocf.Real.ControlRequest.MaxSeconds"] = "it is released",
+        ["Ocf.Real.NodeStatus.ShortfallOf("] = "it is released",
         ["Ocf.Real.FenceBench.OrderFor(Ocf.Configuration"] = "it is released",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",

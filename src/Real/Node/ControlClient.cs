@@ -5,7 +5,7 @@ using Ocf.Hosting;
 
 namespace Ocf.Real;
 
-/// <summary>The client of the lab. It speaks JSON lines, as the nodes of every release do.</summary>
+/// <summary>Talks to a node of this machine through its control socket.</summary>
 public sealed class ControlClient : IDisposable
 {
     /// <summary>Where nodes put their sockets, each under its own name.</summary>
@@ -22,6 +22,15 @@ public sealed class ControlClient : IDisposable
     {
         _stream = new NetworkStream(socket, ownsSocket: true);
         _lines = new LineReader(_stream, MaxAnswer);
+    }
+
+    /// <summary>The socket of the only node on this machine, or of the one named; null if there is none.</summary>
+    public static string? Find(string? node = null)
+    {
+        if (node is not null) return Path.Combine(DefaultDirectory, node + ".sock");
+        return Directory.Exists(DefaultDirectory)
+            ? Directory.GetFiles(DefaultDirectory, "*.sock").Order(StringComparer.Ordinal).FirstOrDefault()
+            : null;
     }
 
     /// <summary>
@@ -51,6 +60,30 @@ public sealed class ControlClient : IDisposable
 
             await Task.Delay(Pause, cancellation).ConfigureAwait(false);
         }
+    }
+
+    /// <summary>
+    /// Asks what a node answers at once, and waits on this thread: to start others takes longer than the answer.
+    /// </summary>
+    /// <returns>Null if no node listens there.</returns>
+    public static ControlAnswer? Ask(string path, ControlRequest question, TimeSpan patience)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        socket.SendTimeout = socket.ReceiveTimeout = (int)patience.TotalMilliseconds;
+        try
+        {
+            socket.Connect(new UnixDomainSocketEndPoint(path));
+        }
+        catch (SocketException fault) when (fault.SocketErrorCode != SocketError.WouldBlock)
+        {
+            return null;
+        }
+
+        using var stream = new NetworkStream(socket);
+        stream.Write(LineOf(question));
+        // The node hangs up after its answer then.
+        socket.Shutdown(SocketShutdown.Send);
+        return JsonSerializer.Deserialize(stream, ControlJson.Default.ControlAnswer);
     }
 
     public async Task<ControlAnswer> AskAsync(ControlRequest request, CancellationToken cancellation = default)

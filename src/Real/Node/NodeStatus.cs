@@ -54,6 +54,27 @@ public sealed record NodeStatus(
 
     /// <summary>Of the resource that was asked for: why it runs on each node, or does not.</summary>
     public IReadOnlyList<PlaceStatus> Places { get => field ?? []; init; }
+
+    /// <summary>
+    /// What is not as an operator has just ordered: of the group in question, or of one that is still on the node that
+    /// was to be free. Null if all is.
+    /// </summary>
+    public string? ShortfallOf(ControlRequest order)
+    {
+        foreach (var one in Resources)
+        {
+            var group = one.Group == "" ? one.Id : one.Group;
+            var isMeant = order.Resource is { } subject
+                ? one.Id == subject || group == subject
+                : one.Node == (order.Node ?? Node) && one.State != "stopped" && Standby.Contains(one.Node);
+            if (isMeant && Groups.FirstOrDefault(each => each.Id == group)?.Obstacle is not (null or "") and var why)
+                return why;
+        }
+
+        return order.Do == "lock" && View?.Has(order.Node ?? Node) == true
+            ? "the node stays a member while quorum needs its vote, or while it cannot be emptied"
+            : null;
+    }
 }
 
 /// <param name="Number">What other nodes know it by.</param>
@@ -182,6 +203,9 @@ public sealed record ControlRequest(
     int? Lifetime = null,
     bool Force = false)
 {
+    /// <summary>The longest that a client may have a command wait for the cluster.</summary>
+    public const int MaxSeconds = 60 * 60;
+
     /// <summary>
     /// The same order with a lifetime, unless that is zero. It has its own verb: a node of an earlier release would
     /// overlook the lifetime, and carry the order out for good.
