@@ -23,3 +23,4 @@ expect:
   always: [{id: fs-goes-on, that: running(fs), from: update}]
   eventually:
     - {id: restarted, that: running(web) and outdated(db) == 0, after: stopped, within: 30s, hold: 2s}
+  sometimes: [{id: outdated, that: outdated(db) > 0}]

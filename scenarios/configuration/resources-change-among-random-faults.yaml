@@ -28,3 +28,4 @@ steps:
 expect:
   eventually: [{id: over, that: done(swarm), after: swarm, within: 2m, hold: 5s}]
   sometimes: [{id: outdated, that: outdated(vm) > 0}]
+  always: [{id: one-primary, that: promoted(db) <= 1}]

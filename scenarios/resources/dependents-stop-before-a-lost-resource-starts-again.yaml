@@ -29,3 +29,5 @@ expect:
     - {id: recovered, that: "running(export) and running(site)", after: lost, within: 20s, hold: 20s}
   sometimes:
     - {id: fenced-during-the-stop, that: "fenced(n3) and active(export) == 0 and active(web) == 1"}
+  always:
+    - {id: exported-once, that: "active(export) <= 1"}

@@ -65,6 +65,16 @@ internal static class StandardExcuses
             Name = "founded-anew",
             When = (_, quorums) => quorums.IsFoundedAnew,
         },
+        new(
+            "A node's disk is replaced without a reboot, while it still runs an instance that its cluster file has "
+            + "changed or deleted. No agent can find that instance without its old parameters.",
+            verb => verb is DiskFault { How: DiskFaultKind.Replaced },
+            promise => promise == ResourcesTestbed.Exclusive || promise == FencingTestbed.FenceFirst
+                || promise == ResourcesTestbed.Converges)
+        {
+            Name = "definition-lost",
+            When = (_, history) => history.HasLostDefinition,
+        },
     ];
 
     private static bool RestsOnState(Promise promise) =>

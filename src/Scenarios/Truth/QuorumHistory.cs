@@ -2,7 +2,7 @@ using Ocf.Kernel;
 
 namespace Ocf.Scenarios;
 
-/// <summary>What the views with quorum of a run have looked like, as far as exemptions depend on it.</summary>
+/// <summary>What the quorate views and stores of a run have looked like, as far as exemptions depend on it.</summary>
 internal sealed class QuorumHistory
 {
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
@@ -13,6 +13,9 @@ internal sealed class QuorumHistory
 
     /// <summary>A view with quorum has had only empty disks, of which one had replaced another.</summary>
     public bool IsFoundedAnew { get; private set; }
+
+    /// <summary>A node has lost its store while it ran an instance that its cluster file no longer describes.</summary>
+    public bool HasLostDefinition { get; set; }
 
     public void Look(ITruth truth)
     {

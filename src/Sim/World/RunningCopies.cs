@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Resources;
 using Ocf.Scenarios;
@@ -23,6 +24,11 @@ internal sealed class RunningCopies(PhysicalTruth truth)
 
     public NodeSet OutdatedOn(Resource configured) => truth.Resource(configured.Index).ActiveOn
         .Those(node => !On(configured, node).TrueForAll(each => AreEqual(each, configured)));
+
+    /// <summary>Whether the node runs a copy that no probe by that file would find.</summary>
+    public bool HasUnknownTo(ClusterConfiguration file, NodeId node) => _copies.Any(each =>
+        each.Key.Node == node && truth.IsActive(each.Key.Resource, node) && !each.Value.TrueForAll(copy =>
+            file.FindResource(copy.Id) is >= 0 and var index && AreSameCopy(copy, file.Resources[index])));
 
     public void Start(Resource resource, NodeId node)
     {

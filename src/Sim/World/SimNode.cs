@@ -196,6 +196,7 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_sleep.Postpones(() => ReplaceDisk(done))) return;
         StopDaemon("is stopped for a new disk");
         Disk.Replace(Life);
+        _world.Exemptions.Quorums.HasLostDefinition |= _world.Truth.Copies.HasUnknownTo(Program.File, Id);
         _world.Truth.DiskChanged(Id, healthy: true);
         _world.Tell(Id, new PartChanged(MachinePart.Disk, "has an empty disk in the place of the old one"));
         done();

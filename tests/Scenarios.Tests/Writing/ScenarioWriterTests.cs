@@ -60,6 +60,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, revoke: {ticket: site-a, standby: true}}
         - {after: 1s, report: {resource: vip, node: any, health: failed-here}}
         - {after: 1s, edit: property set batch-limit=1}
+        - {after: 1s, kill-client: config}
         - {after: 1s, maintenance-mode: false}
         - {after: 1s, fence: dc}
         - {after: 1s, fence-confirm: {node: any, how: lie}}

@@ -30,6 +30,10 @@ internal static class ExemptionRuns
         ["founded-anew"] = Text(Trio,
             "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: replaced}}, "
             + "{at: 7s, power-on: n3}"),
+        ["definition-lost"] = Text(Trio,
+            "{at: 4s, fail-resource: {id: app, action: stop, how: slow, takes: 15s}}, "
+            + "{at: 5s, edit: resource update app port=2}, {at: 10s, disk: {node: n1, how: replaced}}",
+            app: "prefer: {n1: 100}"),
         ["removed-publisher"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 8s, reconfigure: {without: [n1]}}, {at: 20s, kill: {node: n2, down-for: 100ms}}",
             workload: "{id: w, kind: cluster-topics, clients: 12, think: 200ms, until: 40s}"),

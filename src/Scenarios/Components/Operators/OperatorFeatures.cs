@@ -20,6 +20,14 @@ internal static class OperatorFeatures
         }),
         new("configuration changes", 5, draft =>
             draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 6s, mix: [reconfigure], then: nothing}")),
+        new("parameter changes", 5, draft =>
+            draft.AddStep("at: 4s, for: 30s, chaos: {mean-gap: 8s, mix: [set-parameter], then: nothing}")),
+        new("a client that dies in an update", 12, draft =>
+        {
+            var second = draft.OneOf("6", "14", "25");
+            draft.AddStep($"at: {second}s, edit: property set batch-limit=2");
+            draft.AddStep($"at: {second}s..{second}010ms, kill-client: config");
+        }),
         new("a removed node", 6, RemoveNode)
         {
             Fits = draft => (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
