@@ -50,10 +50,15 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
     {
         var now = Read(running.File, "the running configuration");
         var difference = new ConfigurationDifference(now.Cluster, next.Cluster);
-        var active = difference.Outdated.Count == 0 ? [] : ManagedAndRunning(await cluster.StatusAsync());
+        var status = difference.Outdated.Count == 0 ? null : await cluster.StatusAsync();
+        string[] active = status is null ? [] : [.. difference.Outdated.Intersect(ManagedAndRunning(status))];
+        var all = status?.Resources.Where(each => each.RunsOn.Any()).Select(each => each.Id) ?? [];
         var decided = await cluster.Client.Configuration.ChangeAsync(
             file, expected, options with { Timeout = cluster.Rest }, cluster.Stop);
-        return new Sent(file, now, next, difference, [.. difference.Outdated.Intersect(active)], decided);
+        return new Sent(file, now, next, difference, active, decided)
+        {
+            Unmanaged = [.. difference.Outdated.Intersect(all).Except(active)],
+        };
     }
 
     /// <returns>Null after a dry run.</returns>
@@ -96,6 +101,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
         Add("takes it up while it runs", [.. sent.Active.Except(sent.Stopped)]);
         Add("stops while it changes", sent.Stopped);
+        Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
         Add(
             "to be started with this file before the change", [.. next.Cluster.Names.Except(now.Cluster.Names)],
@@ -113,6 +119,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         byte[] File, ClusterFile Now, ClusterFile Next, ConfigurationDifference Difference, string[] Active,
         ChangeDecided Decided)
     {
+        public required string[] Unmanaged { get; init; }
+
         public string[] Stopped => [.. Active.Except(Decided.Reloadable)];
     }
 }

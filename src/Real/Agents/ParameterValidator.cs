@@ -29,7 +29,7 @@ internal sealed class ParameterValidator(AgentHost host)
             foreach (var (now, next) in users)
             {
                 string[] found = [.. NewFaults(agent, now?.Agent == next.Agent ? now : null, next)];
-                errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent describe {name}"));
+                errors.AddRange(found.Select(fault => $"{next.Id}: {fault}; see: ocf agent info {name}"));
                 if (now is not null && AgentRunner.CanReload(agent, now, next)) reloadable.Add(next.Id);
                 if (found.Length == 0 && agent.Offers(Action)) calls.Add(InvocationOf(name, next));
             }

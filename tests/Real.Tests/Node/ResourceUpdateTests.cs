@@ -71,14 +71,16 @@ public sealed class ResourceUpdateTests : ChangingCluster
     }
 
     [Theory]
-    [InlineData("resource unmanage web")]
-    [InlineData("property set maintenance-mode=true")]
-    public async Task What_the_cluster_leaves_alone_is_updated_and_deleted_without_a_stop(string command)
+    [InlineData("resource unmanage web", "resource manage web")]
+    [InlineData("property set maintenance-mode=true", "property set maintenance-mode=false")]
+    public async Task What_the_cluster_leaves_alone_is_updated_and_deleted_without_a_stop(string command, string undo)
     {
         await StartGatedAsync("a", "web");
         await RunAsync(command.Split(' '));
         Assert.DoesNotContain("stops", await RunAsync("resource", "update", "web", "state=new"));
-        await RunAsync("resource", "delete", "web");
+        Assert.Contains("stop web", await RunAsync([.. undo.Split(' '), "--dry-run"]));
+        await FailsAsync(113, "it is unmanaged", "resource restart web");
+        Assert.Contains("left running as before: web", await RunAsync("resource", "delete", "web"));
         Assert.DoesNotContain("web", File.ReadAllText(Folder.At("a/cluster.yaml")));
         Assert.Equal(["web"], Running());
     }

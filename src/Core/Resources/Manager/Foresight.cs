@@ -85,7 +85,13 @@ internal static class Foresight
     internal static List<PlannedAction> Play(Situation next, ResourceTable table)
     {
         var steps = new List<PlannedAction>();
-        Play(next with { Table = table }, (_, plan) => steps.AddRange(plan.Actions));
+        next = next with { Table = table };
+        // Only its node can find out whether a reload is enough for a change that has waited, so assume a restart.
+        foreach (var group in next.Configuration.Groups)
+        foreach (var index in group.Members.Select(member => member.Index))
+        foreach (var node in next.Reloading(group, index))
+            table.Set(node, index, table[node, index] with { Demands = OnFail.Restart, IsOutdated = false });
+        Play(next, (_, plan) => steps.AddRange(plan.Actions));
         return steps.FindAll(step => step.Action != AgentAction.Expect);
     }
 

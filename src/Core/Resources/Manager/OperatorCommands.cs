@@ -50,6 +50,8 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     {
         var subject = SubjectOf(command);
         var why = !IsKnown(command.Action, command.Node, subject) ? "there is no such node, resource or group"
+            : command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)
+            ? "it is unmanaged or in maintenance mode; manage it again first"
             : !decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until)
             ? "too many orders are in force; take moves and bans back with 'ocf resource clear'"
             : _waiting.Count == OperatorCommand.MaxWaiting
@@ -71,6 +73,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         else Forward(waiting, effects);
         ArmForward(effects);
     }
+
+    private bool IsManaged(string subject) => !view.Configuration.Properties.MaintenanceMode
+        && decisions.IsManaged[view.Configuration.FindGroupWith(subject)];
 
     private void OnForwardAgainDue(Effects effects)
     {
