@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../src/Scenarios/Schema/ocf-scenario-1.schema.json
 ocf: 1
 name: everything
-summary: The seed draws a cluster from all features, its clients, what operators do to it, and its faults. Every invariant is judged.
+summary: The seed draws a cluster from all features, its clients, what operators do to it, and its faults. All invariants apply.
 tags: [chaos, drawn-cluster]
 # The tests run the first ten seeds of each range.
 seeds: [201..210, 221..230, 241..250, 261..270, 291..300, 701..710, 721..730, 741..750, 761..770, 781..790]

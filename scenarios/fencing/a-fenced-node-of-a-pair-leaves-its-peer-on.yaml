@@ -12,7 +12,7 @@ cluster:
   fencing:
     - {id: san, agent: "sim:storage", delay: {n2: 5s}}
     - {id: pdu, agent: "sim:power-switch"}
-  fencing-topology: {all: [san, pdu]}
+  fencing-topology: {n1: [san, pdu], n2: [san, pdu]}
   resources:
     - {id: app, agent: "ocf:heartbeat:Dummy"}
 

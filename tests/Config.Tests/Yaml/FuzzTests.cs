@@ -45,14 +45,14 @@ public sealed class FuzzTests
     [Fact]
     public void A_file_with_very_many_parts_is_refused()
     {
-        var result = ScenarioReader.Read("[" + string.Concat(Enumerable.Repeat("1,", 100_000)) + "]", "big.yaml");
+        var result = ScenarioReader.Read("[" + string.Concat(Enumerable.Repeat("1,", 1_000_001)) + "]", "big.yaml");
         Assert.Equal("OCF004", Assert.Single(result.Diagnostics).Code);
     }
 
     [Fact]
     public void A_very_large_file_is_refused()
     {
-        var result = ScenarioReader.Read(new byte[2 << 20], "big.yaml");
+        var result = ScenarioReader.Read(new byte[5 << 20], "big.yaml");
         Assert.Equal("OCF004", Assert.Single(result.Diagnostics).Code);
     }
 

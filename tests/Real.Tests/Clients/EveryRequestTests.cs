@@ -31,6 +31,7 @@ public sealed class EveryRequestTests : EveryRequestRules, IDisposable
         // An address of the loopback that no other test binds.
         _three = new LoopbackCluster(3, IPAddress.Parse("127.47.0.1")) { HasRealClock = true };
         _three.Start(0);
+        _local.GiveFile(_three[0]);
         // Liveness begins when the first write of the node is durable, and loses the calls that come before.
         using (var early = await _local.ConnectWithAsync(ClientAccess.Administer, _three[0]))
             for (var call = 1UL; ; call++)

@@ -15,9 +15,10 @@ public sealed class IdleConnectionTests : IDisposable
     public async Task Further_changes_need_no_new_connection()
     {
         var state = new Cluster(_node.Socket) { Time = _time }.State;
-        for (var i = 0; i < 2; i++) await state.AddAsync("counter");
+        // The first change may come before the first view, and then has no session.
+        for (var i = 0; i < 3; i++) await state.AddAsync("counter");
         File.Delete(_node.Socket);
-        Assert.Equal(3, await state.AddAsync("counter"));
+        Assert.Equal(4, await state.AddAsync("counter"));
     }
 
     [Fact]

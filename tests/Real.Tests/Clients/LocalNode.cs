@@ -31,8 +31,18 @@ internal sealed class LocalNode : IDisposable
         var commands = new ControlCommands(
             _node, events, () => new([], cluster.Agreed), (_, _) => new NodeSettings(cluster, "", "", new(), []));
         _server = new ControlServer(Socket, commands, new PeerAccess(access ?? new AccessOptions()));
+        GiveFile(_node);
         _node.Start();
         return this;
+    }
+
+    /// <summary>The node can then show its configuration. It finds every other file invalid.</summary>
+    public void GiveFile(RealNode node)
+    {
+        var (path, own) = (_folder.At("cluster.yaml"), new NodeSettings(node.Configuration, "", "", new(), []));
+        node.ClusterFile = new ClusterFilePort(
+            new NodeProcessOptions(path), (_, _) => new(null, "", "", new(), [new(true, "that is no cluster file")]),
+            node, new ConfigurationFiles(path, _folder.At("data")), _log, ([], own));
     }
 
     public void Change(AccessOptions access) => _server?.Take(new PeerAccess(access));

@@ -1,3 +1,4 @@
+using Ocf.Changes;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Locks;
@@ -39,12 +40,12 @@ internal static class Repetitions
             [
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
                 typeof(TraceResource), typeof(PreviewCommand), typeof(PreviewLoss), typeof(PreviewAttribute),
-                typeof(GetCib), typeof(AwaitSettled),
+                typeof(GetCib), typeof(AwaitSettled), typeof(GetConfiguration), typeof(PreviewChange),
             ]),
         (Repetition.Idempotent,
             [
                 typeof(SetAttribute), typeof(EndBranch), typeof(RecoverBranches), typeof(DecideSubordinate),
-                typeof(PurgeLocks),
+                typeof(PurgeLocks), typeof(ChangeConfiguration),
             ]),
         (Repetition.BeginsAnew,
             [

@@ -22,7 +22,7 @@ public sealed class AdministratorTests : ChangingCluster
         foreach (var command in commands) said += $"$ {command}\n{await RunAsync(command.Split(' ')[1..])}";
         Assert.Contains("+ resources.vip.params.ip: 10.0.0.100\n", said);
         Assert.Contains("colocation web with vip\norder vip then web\n", said);
-        Assert.Contains("the cluster would do this:\n  stop web on ", said);
+        Assert.Contains("the cluster would do this:\n  stop vip on ", said);
         Assert.Equal(1, Count("stop", "vip"));
         Assert.DoesNotContain("vip", await RunAsync("config", "show"));
         Assert.False(File.Exists(Folder.At("fenced")));
@@ -38,7 +38,9 @@ public sealed class AdministratorTests : ChangingCluster
         await RunAsync("node", "standby", "bob");
         await RunAsync("node", "unstandby", "bob");
         var failed = await RunAsync("simulate", "-L", "--node-fail", "bob");
-        Assert.Matches("(?s)Fencing bob.*web: Started alice", failed);
+        // Without two-node the survivor has no quorum.
+        Assert.DoesNotMatch("Fencing bob|web: Started alice", failed);
+        Assert.Contains("Revised Cluster Status", failed);
         var later = await RunAsync("simulate", "-L", "--node-down", "alice", "--over-time");
         Assert.EndsWith("* web: Started bob, never down\n", later);
         var foreseen = await TryAsync("resource", "create", "vip", "IPaddr2", "ip=10.0.0.100");

@@ -83,10 +83,11 @@ public sealed class NodeStartTests : IDisposable
         await Patience.UntilAsync(() => File.Exists(_folder.At("state")) || node.HasExited, "the other one is started");
         using var enabled = await OcfProgram.RunAsync(
             60, "resource", "enable", "gone", "--socket", _folder.At("control.sock"));
-        Assert.StartsWith("enable gone: done, but no node may run it: only cannot run gone (", enabled.Output);
+        Assert.StartsWith(
+            "enable gone: nothing to change, but no node may run it: only cannot run gone (", enabled.Output);
         using var other = await OcfProgram.RunAsync(
             60, "resource", "enable", "still", "--socket", _folder.At("control.sock"));
-        Assert.Equal("enable still: done\n", other.Output);
+        Assert.Equal("enable still: nothing to change\n", other.Output);
     }
 
     /// <summary>MB9, NO_OP: scripts give an order without looking first, so it is no error.</summary>

@@ -31,8 +31,8 @@ internal static class ExemptionRuns
             "{at: 0s, power-off: n3}, {at: 5s, power-off: n1}, {at: 6s, disk: {node: n2, how: replaced}}, "
             + "{at: 7s, power-on: n3}"),
         ["definition-lost"] = Text(Trio,
-            "{at: 4s, fail-resource: {id: app, action: stop, how: slow, takes: 15s}}, "
-            + "{at: 5s, edit: resource update app port=2}, {at: 10s, disk: {node: n1, how: replaced}}",
+            "{at: 3s, for: 20s, maintenance-mode: true}, "
+            + "{at: 7s, edit: resource update app port=2}, {at: 14s, disk: {node: n1, how: replaced}}",
             app: "prefer: {n1: 100}"),
         ["removed-publisher"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 8s, reconfigure: {without: [n1]}}, {at: 20s, kill: {node: n2, down-for: 100ms}}",
@@ -116,7 +116,8 @@ internal static class ExemptionRuns
         ["fenced-once-more"] = "a-broken-live-migration-leaves-one-copy",
         ["end-of-broken-link"] = "the-end-of-a-healed-link-may-still-lose-its-quorum",
         ["restart-waits-for-all"] = "a-restarted-node-waits-for-a-stalled-disk-without-quorum",
-        ["old-votes"] = "changes-survive-random-faults",
+        ["old-votes"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
+            "{at: 20s, reconfigure: {votes: [2, 1, 1, 1]}}, {at: 20100ms, kill: [n3, n4]}"),
         ["weighed-placement"] = Text($"{Trio}, constraints: [{{colocation: web with app, score: -100}}]",
             "{at: 0s, for: 20s, standby: [n2, n3]}", more: $"{{id: web, {Dummy}}}"),
     };

@@ -47,7 +47,11 @@ public sealed class ExemptionTests
     {
         var path = Path.Combine(Root, "docs", "VERDICTS.md");
         var rows = Declared.Select(each => $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason} |\n");
-        GeneratedFile.AssertCurrent(File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows), path);
+        var invariants = Testbed.Promises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
+        GeneratedFile.AssertCurrent(
+            File.ReadAllText(path).Split(TableHead)[0] + TableHead + string.Concat(rows)
+            + "\n## Invariants\n\n| id | name in a scenario | meaning |\n|---|---|---|\n" + string.Concat(invariants),
+            path);
         Assert.Equal(Declared.Select(each => each.Key.Name).Order(), ExemptionRuns.All.Keys.Order());
     }
 

@@ -64,6 +64,7 @@ public sealed class ScenarioExpanderTests
           - {at: 275s, report: {resource: vip, node: any}}
           - {at: 276s, edit: property set batch-limit=1, for: 1s..2s}
           - {at: 277s, maintenance-mode: true, for: 1s..2s}
+          - {at: 277s, kill-client: config}
           - {at: 278s, leave: any, for: 1s..2s}
           - {at: 279s, fence: any, for: 1s..2s}
           - {at: 280s, fence-confirm: {node: any, how: power-off}, for: 1s..2s}
