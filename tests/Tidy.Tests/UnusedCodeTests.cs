@@ -28,7 +28,6 @@ public sealed class UnusedCodeTests
         ["Ocf.Real.FenceBench.OrderFor(Ocf.Configuration"] = "it is released",
         ["Ocf.Resources.ResourceManager.WaitingCommands"] = "shows that a command is confirmed",
         ["Ocf.Resources.ResourceManager.PendingActions"] = "shows that an order has ended",
-        ["Ocf.Resources.ResourceSummary.RunsOn"] = "programs of users call it",
         ["Ocf.Scenarios.PromiseJudge.Results()"] = "released, so programs of users may call it",
         ["Ocf.Scenarios.Testbed.ExcusedBy("] = "released, so programs of users may call it",
         ["Ocf.Sim.CrashStates"] = "a tool for tests: tries every state in which a crash may leave a disk",
