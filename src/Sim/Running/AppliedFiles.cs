@@ -44,9 +44,10 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         if (change.Removed is { } gone) orders.Add(OperatorAction.Disable, default, gone);
         if (Removed is { } back && back != change.Removed) orders.Add(OperatorAction.Enable, default, back);
         if (change.Preferred is var (preferred, node)) orders.Add(OperatorAction.Move, node, preferred);
-        // In an opt-in cluster the preference may have been all that admitted the group to its node.
-        if (!edited.Properties.SymmetricCluster && _last.Preferred != change.Preferred
-            && _last.Preferred is var (former, place)) orders.Add(OperatorAction.Ban, place, former);
+        // The preference may have been all that admitted the group to its node.
+        if (_last.Preferred != change.Preferred && _last.Preferred is var (former, place)
+            && (!edited.Properties.SymmetricCluster || edited.Groups[former].Scores[place.Index] < 0))
+            orders.Add(OperatorAction.Ban, place, former);
         orders.Add(world.Edited[^1], edited);
     }
 }

@@ -21,6 +21,8 @@ internal sealed class EventOrder(IProgramTruth truth) : ProgramChecker<EventOrde
     protected override User? Begin(Message first) =>
         first is PublishEvent or UseTopic or ReadEvents ? new User() : null;
 
+    protected override bool WaitsForQuorum => true;
+
     protected override string? Awaited(User program) => program.Asked is not ReadEvents { Subjects: [] } read ? null : (
         from place in read.Places
         where _texts.ContainsKey((place.Topic, place.After + 1)) || _cluster.Has(place.Topic, place.After + 1)

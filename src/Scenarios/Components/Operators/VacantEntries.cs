@@ -36,6 +36,10 @@ internal sealed class VacantEntries(IExactTruth truth)
         if (!truth.Quorate(node) || truth.ViewOf(node) is not { Nodes: var members }) return false;
         var lost = truth.Cluster.MemberNodes - members;
         return MostVotes.Have(members, truth.Cluster) && members.Those(truth.OwesAnswers) == members
-            && (!truth.Cluster.Properties.FencingEnabled || lost.Those(truth.Fenced) == lost);
+            && (!truth.Cluster.Properties.FencingEnabled || lost.Those(IsFenced) == lost);
     }
+
+    /// <summary>A poison pill proves nothing about a node that has not registered on its disk.</summary>
+    private bool IsFenced(NodeId node) =>
+        truth.Fenced(node) && !truth.Cluster.Fencing.Any(device => truth.UnregisteredOn(device.Index).Contains(node));
 }

@@ -16,6 +16,9 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
 
     protected ClusterConfiguration Cluster => truth.Cluster;
 
+    /// <summary>What such a client awaits has no timeout, and comes only through the replicated state.</summary>
+    protected virtual bool WaitsForQuorum => false;
+
     /// <summary>Those that have not ended.</summary>
     protected IEnumerable<T> Programs => _programs.Values.Select(each => each.Known);
 
@@ -38,7 +41,8 @@ internal abstract class ProgramChecker<T>(IProgramTruth truth) : IChecker
     {
         foreach (var (node, known) in _programs.Values)
             if (Awaited(known) is { } what
-                && (truth.OwesAnswers(node) || !truth.Exemptions.Grant(ClientExemptions.DegradedNode)))
+                && ((truth.OwesAnswers(node) && (!WaitsForQuorum || truth.Quorate(node)))
+                    || !truth.Exemptions.Grant(ClientExemptions.DegradedNode)))
                 return $"a program on {truth.Cluster.NameOf(node)} still waits for {what}";
         return null;
     }

@@ -25,6 +25,8 @@ internal sealed class QueueDelivery(IProgramTruth truth) : ProgramChecker<QueueD
         _ => null,
     };
 
+    protected override bool WaitsForQuorum => true;
+
     protected override string? Awaited(User program) => program.Asked is not TakeFromQueue ? null : (
         from message in _numbers
         where _queues[message.Key] == program.Queue && !_mayBeFinished.Contains(message.Value)

@@ -21,6 +21,10 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     // Cut off, or left, and without quorum since.
     private NodeSet _gone;
 
+    // The last incarnation of each node that was fenced while it had quorum. It keeps that for a moment after
+    // unfencing, until it restarts.
+    private readonly int[] _fencedLife = new int[truth.Cluster.Nodes.Count];
+
     // When each node last had quorum, in any life; null for never.
     private readonly long?[] _quorateAt = new long?[truth.Cluster.Nodes.Count];
     private NodeSet _quorate;
@@ -112,7 +116,8 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
     {
         // One that was let go may freeze, or lose its power, before it has heard so: it is gone all the same.
         if (truth.IsLetGo(node) || truth.Fencing.IsConfirmed(node)) _gone += node;
-        else if (truth.Quorate(node)) _gone -= node;
+        else if (truth.Quorate(node) && _fencedLife[node.Index] != truth.LifeOf(node)) _gone -= node;
+        if (truth.Fencing.IsConfirmed(node) && truth.Quorate(node)) _fencedLife[node.Index] = truth.LifeOf(node);
     }
 
     /// <summary>

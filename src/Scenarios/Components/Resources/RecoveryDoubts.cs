@@ -103,11 +103,11 @@ internal sealed class RecoveryDoubts(
 
     /// <summary>
     /// Of two nodes the last one may lack what the other one agreed on alone, and then says so
-    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks).
+    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks). So may a majority that needs a new data directory.
     /// </summary>
-    private bool LacksState() => truth.Cluster.Quorum.TwoNode
-        && !core.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
-        && truth.StatusOf(Member, "state") is { Warnings.Count: > 0 };
+    private bool LacksState() => !core.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
+        && truth.StatusOf(truth.ViewOf(Member)?.Coordinator ?? Member, "state") is { } state
+        && state.Warnings.Any(each => each.StartsWith("may lack changes", StringComparison.Ordinal));
 
     private bool NeedsState(ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || truth.Cluster.Properties.ShutdownLock

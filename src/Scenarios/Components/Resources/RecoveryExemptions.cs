@@ -40,8 +40,8 @@ internal static class RecoveryExemptions
 
     public static Exemption StateNotCurrent { get; } = new(
         "state-not-current",
-        "The last node of a pair reports that it lacks the replicated state. Covers promotions, and resources that "
-        + "need that state or are tied to one that does.");
+        "The last node of a pair, or a majority that needs a new data directory, reports that it lacks the replicated "
+        + "state. Covers promotions, and resources that need that state or are tied to one that does.");
 
     public static Exemption AwaitsCleanup { get; } = new(
         "awaits-cleanup",

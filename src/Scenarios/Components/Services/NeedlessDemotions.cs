@@ -76,6 +76,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     private bool IsShunned(NodeId node) =>
         truth.HasFailedAction(node) || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter
         || _uncheckedLife[node.Index] == truth.LifeOf(node)
+        // The wait for a watchdog is an attempt too, which no device sees.
+        || (truth.LifeOf(node) > FencingChanged.UnsteadyAfter && truth.Cluster.Fencing.Any(each => each.IsWatchdog))
         || (truth.Cluster.Properties.SickNodeHandover is { Ticks: > 0 } handover
             && !(truth.WellSince(node) < handover.Ticks));
 
@@ -83,7 +85,8 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
         truth.OrderedOff(group.Index).Contains(node) || group.Scores.Max() > group.Scores[node.Index]
         || group.Members.Any(each => truth.Resource(each.Index) is var known
-            && (known.IsHopeless || known.MostCopies > each.MaxActive));
+            && (known.IsHopeless || known.MostCopies > each.MaxActive
+                || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty)));
 
     /// <param name="tied">The group of the primary comes first.</param>
     private Exemption? FindExemption(List<ResourceGroup> tied)
