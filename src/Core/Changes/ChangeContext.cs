@@ -38,9 +38,20 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public NodeSet KnownOff => _fencing is { } known && IsConsistent ? known.KnownOff : NodeSet.Empty;
 
-    public void Take(QuorumDecided decided) => (View, IsQuorate) = decided;
+    /// <summary>The nodes that were off in some view. Each view since has had quorum, and lacked them.</summary>
+    public NodeSet AbsentSinceOff { get; private set; }
 
-    public void Take(FencingChanged changed) => _fencing = changed;
+    public void Take(QuorumDecided decided)
+    {
+        (View, IsQuorate) = decided;
+        AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - Present : NodeSet.Empty;
+    }
+
+    public void Take(FencingChanged changed)
+    {
+        _fencing = changed;
+        if (IsQuorate) AbsentSinceOff |= KnownOff;
+    }
 
     /// <summary>The components of a detached remote node still have its last view, with the removed nodes.</summary>
     public IReadOnlyList<string> RestartsFor(ClusterConfiguration next) =>

@@ -50,7 +50,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         Hears =
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
-            typeof(ComponentCommandDone),
+            typeof(ComponentCommandDone), typeof(JoinersPromised),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced)],
         Tells = [typeof(RevisionProgress)],
@@ -80,6 +80,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed
                 break;
             case RevisionSettled settled:
                 _removal.Settled = settled.Change;
+                break;
+            case JoinersPromised promised:
+                _removal.Promised = promised;
                 break;
             case RemovalProofWanted wanted:
                 _removal.OnProofWanted(input.From, wanted, effects);

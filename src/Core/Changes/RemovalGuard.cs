@@ -12,7 +12,7 @@ namespace Ocf.Changes;
 /// </summary>
 /// <remarks>
 /// A quorum by the new nodes shares a member with the last quorum that had the removed node. That member knew the node
-/// to be off when it dismissed the node, and has agreed to no view with it since. A node that was away gets no news
+/// to be off before it dismissed the node, and has installed no view with it since. A node that was away gets no news
 /// from fencing, because the others keep it out until it follows. It asks them for a <see cref="RemovalProof"/>.
 /// </remarks>
 internal sealed class RemovalGuard(ChangeContext context)
@@ -27,14 +27,20 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     public ChangeSettled? Settled { get; set; }
 
+    public JoinersPromised? Promised { get; set; }
+
     private bool UsesProofs => context is { Level: >= ProofLevel, Configuration.Properties.FencingEnabled: true };
 
     /// <summary>Keeps the nodes that the configuration lacks out of all further views, if they are off.</summary>
     public bool TryDismiss(ClusterConfiguration next, Effects effects)
     {
         var removed = context.Configuration.AllNodes - next.AllNodes;
+        if (MayJoin(removed - _dismissed)) return false;
         var off = FindOff(removed);
-        Dismiss(off == removed || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
+        // A withdrawn proposal voids what fencing knows. This node might as well have dismissed them before that, as
+        // a quicker member may have, but it has no proof for others.
+        var absent = context.Configuration.Quorum.TwoNode ? off : off | context.AbsentSinceOff;
+        Dismiss(absent.Contains(removed) || AreForgotten(removed) ? removed : NodeSet.Empty, effects);
         if (_dismissed != removed || context.Present.Overlaps(removed)) return false;
         (_asked, _answered) = (NodeSet.Empty, NodeSet.Empty);
         if (UsesProofs && context.View is { } view)
@@ -69,6 +75,10 @@ internal sealed class RemovalGuard(ChangeContext context)
         if (_asked.Contains(node)) _answered += node;
         return last;
     }
+
+    /// <summary>A member that alone refused the view that it has accepted would be left out, and fenced.</summary>
+    private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && Promised is var (joiners, installed)
+        && (joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0);
 
     private NodeSet FindOff(NodeSet nodes)
     {

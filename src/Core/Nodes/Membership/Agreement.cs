@@ -23,6 +23,11 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     /// <summary>False once a node of the promised view is dismissed: this node would not install that view.</summary>
     public bool CanInstall => state.Admitted.Contains(_named);
 
+    /// <inheritdoc cref="JoinersPromised"/>
+    public NodeSet Joiners => state is { Phase: MembershipPhase.Promised, View: { } view }
+        ? _named - view.Nodes - view.Remotes
+        : NodeSet.Empty;
+
     public bool MayProposeAt(Instant now) => now >= _proposeFrom;
 
     /// <summary>Nothing comes of the proposal; the members that have accepted it need not wait for its view.</summary>

@@ -30,7 +30,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
-            typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled),
+            typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -41,6 +41,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
     private readonly Grace _grace;
     private readonly Changeover _changeover = new();
     private (NodeId Leader, Instant Since, TimeSpan Deadline)? _awaited;
+    private NodeSet _joiners;
 
     public Membership(NodeId self, ClusterConfiguration configuration)
     {
@@ -69,6 +70,8 @@ public sealed class Membership : IMembership, IDescribed, IReported
         if (StepEvent(input, effects)) Consider(input.Now, effects);
         if (Phase == MembershipPhase.Promised || _agreement.Proposal is not null) _awaited = null;
         if (Phase == MembershipPhase.Promised) _grace.OnPromised();
+        if (_agreement.Joiners != _joiners)
+            effects.Raise(new JoinersPromised(_joiners = _agreement.Joiners, View?.Id ?? ViewId.None));
         Invariant.That(_agreement.Proposal is null || Phase == MembershipPhase.Stable);
         Invariant.That(View is null || View.Id.Epoch <= _promise.Epoch);
     }

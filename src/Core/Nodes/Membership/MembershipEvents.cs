@@ -159,3 +159,7 @@ internal static class LifeList
         for (var i = 0; i < Math.Min(into.Length, from.Count); i++) into[i] = Math.Max(into[i], from[i]);
     }
 }
+
+/// <summary>The nodes that would join by a view which this node has accepted, and others may have installed.</summary>
+/// <param name="Installed">The view of this node.</param>
+internal sealed record JoinersPromised(NodeSet Nodes, ViewId Installed) : Event;

@@ -10,6 +10,11 @@ namespace Ocf.Resources;
 /// </summary>
 internal abstract class KnownResources
 {
+    private const int MaxReleased = 5000;
+
+    // What was deleted and left running. A new resource of that name must find it, or would run beside it
+    // (a-resource-that-is-created-again-finds-its-old-instance).
+    private readonly SortedDictionary<string, DefinitionRecord> _released = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, LocalResource> _orphans = new(StringComparer.Ordinal);
     private readonly SortedDictionary<int, LocalResource> _byNumber = [];
     private readonly DefinitionStore _store = new();
@@ -74,7 +79,8 @@ internal abstract class KnownResources
                 resource.Orphan(record.Dependencies, isReleased: false);
             }
 
-            resource?.Restore(record);
+            if (resource is null) Release(record);
+            else resource.Restore(record);
         }
 
         // Without a record the disk may be another one than that of the last incarnation.
@@ -103,7 +109,7 @@ internal abstract class KnownResources
 
     protected void OpenStore(Effects effects)
     {
-        if (!_store.IsOpen) _store.Replace(All.Where(IsToBeStored).Select(RecordOf), effects);
+        if (!_store.IsOpen) _store.Replace(Records(), effects);
     }
 
     protected void Remove(LocalResource orphan, Effects effects)
@@ -111,6 +117,7 @@ internal abstract class KnownResources
         Invariant.That(orphan is { IsOrphan: true, CallId: 0 });
         _orphans.Remove(orphan.Definition.Id);
         _byNumber.Remove(orphan.Number);
+        if (IsToBeStored(orphan)) Release(RecordOf(orphan));
         Store(orphan, effects);
     }
 
@@ -145,12 +152,20 @@ internal abstract class KnownResources
 
     private void StoreAll(Effects effects)
     {
-        if (_store.IsOpen) _store.Replace(All.Where(IsToBeStored).Select(RecordOf), effects);
+        if (_store.IsOpen) _store.Replace(Records(), effects);
+    }
+
+    private IEnumerable<DefinitionRecord> Records() =>
+        All.Where(IsToBeStored).Select(RecordOf).Concat(_released.Values);
+
+    private void Release(DefinitionRecord record)
+    {
+        if (_released.Count < MaxReleased) _released[record.Resource] = record with { IsManaged = false };
     }
 
     /// <summary>The next incarnation probes whatever is stored, also where discovery has ended meanwhile.</summary>
-    private static bool IsToBeStored(LocalResource resource) => resource is not ({ IsReleased: true }
-        or { IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
+    private static bool IsToBeStored(LocalResource resource) =>
+        resource is not ({ IsOrphan: true, IsGone: true } or { IsUnprobed: true, State: ResourceState.Stopped });
 
     private DefinitionRecord RecordOf(LocalResource resource) => DefinitionRecord.Of(
         resource.Applied, resource.OrphanDependencies ?? Dependencies.Of(resource.Definition, Configuration),
@@ -175,6 +190,7 @@ internal abstract class KnownResources
         // A resource of that name may have been on its way here when it was deleted.
         var created = Create(next, isUnprobed);
         created.SuspectMigration();
+        if (_released.Remove(next.Id, out var released)) created.Restore(released);
         return created;
     }
 

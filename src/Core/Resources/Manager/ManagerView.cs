@@ -8,6 +8,10 @@ namespace Ocf.Resources;
 /// <summary>The view of this node's manager, and the part that the node plays in it.</summary>
 internal sealed class ManagerView(ClusterConfiguration configuration, NodeId self)
 {
+    // The last votes by which this node was the only member. It keeps them until an added node comes, and must go on
+    // planning meanwhile (a-single-node-recovers-resources-while-its-new-peer-is-away).
+    private ulong? _soleVotes;
+
     /// <summary>The hash of the configuration.</summary>
     public ulong Settings { get; private set; } = SettingList.Of(configuration).Hash;
 
@@ -49,7 +53,7 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         (Decided, Current) = (decided, decided.View);
         // Once told what all members run, an administrator may change the votes again.
-        if (isNew) IsOutdated = Current.Votes != 0 && Current.Votes != VoteChange.HashOf(configuration);
+        if (isNew) IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return isNew;
     }
@@ -57,8 +61,9 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     public void Take(ClusterConfiguration next)
     {
         Invariant.That(next.AllNodes.Contains(Members + self));
+        if (configuration.MemberNodes.Count == 1) _soleVotes = VoteChange.HashOf(configuration);
         (configuration, Settings) = (next, SettingList.Of(next).Hash);
-        IsOutdated = Current is not { Level: >= Reconfigured.InViewLevel } || Current.Votes != VoteChange.HashOf(next);
+        IsOutdated = Current is not { Level: >= Reconfigured.InViewLevel } || !HasVotesOf(Current);
     }
 
     /// <summary>Whether the sender of the report means the same resources as this node.</summary>
@@ -76,4 +81,6 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// Said by a member in the view that this node heads: what is older is void, what is newer will be said again.
     /// </summary>
     public bool IsReportFor(NodeId from, ViewId view) => IsHead && IsFromMember(from, view);
+
+    private bool HasVotesOf(View view) => view.Votes == VoteChange.HashOf(configuration) || view.Votes == _soleVotes;
 }
