@@ -28,6 +28,9 @@ internal sealed class LogMember(
     private ViewId _reportedIn;
     private bool _hasHeardLeader;
 
+    // What the leader had committed when this log reached the entries of the view.
+    private ulong? _backlogEnd;
+
     /// <summary>The view in which the log goes on; null while there is no quorum.</summary>
     public View? View { get; private set; }
 
@@ -46,6 +49,9 @@ internal sealed class LogMember(
     /// <summary>This node may lack something that was agreed on.</summary>
     public bool IsBehind { get; private set; }
 
+    /// <summary>The others have committed more while this node caught up with earlier views.</summary>
+    public bool HasBacklog => log.Last.Position < _backlogEnd;
+
     public IEnumerable<string> Warnings
     {
         get
@@ -54,6 +60,10 @@ internal sealed class LogMember(
             if (IsBehind && _rule.IsTwoNode && View?.Members.Count == 1)
                 yield return "may lack changes that only the other node has: attributes, tickets and promotions wait "
                     + "until that is back";
+            if (View is { Members.Count: > 1 } view && Leader is null
+                && view.Members.All(each => _reports[each.Node.Index] is not null))
+                yield return "may lack changes that only the absent nodes have, because a member with a new data "
+                    + "directory has not caught up: attributes, tickets and promotions wait; start the absent nodes";
             foreach (var node in Leading?.Diverged ?? NodeSet.Empty)
                 yield return $"finds that {configuration.NameOf(node)} has another history of the replicated state, "
                     + "as after the loss of most disks: read there what you need, then stop that node, move its data "
@@ -108,7 +118,7 @@ internal sealed class LogMember(
         if (view is not null && view.Id == View?.Id) return;
         _agreed = Agreed;
         Invariant.That(view is null || view.Contains(self));
-        (View, Leader, Leading, _hasHeardLeader) = (view, null, null, false);
+        (View, Leader, Leading, _hasHeardLeader, _backlogEnd) = (view, null, null, false, null);
         _intake.Forget();
         Array.Clear(_reports);
         if (view is not null) Report(0, effects);
@@ -169,7 +179,12 @@ internal sealed class LogMember(
         var last = previous.Position + (ulong)entries.Count;
         _agreed = Math.Max(_agreed, Math.Min(given.Agreed, last));
         Invariant.That(_agreed <= log.Last.Position);
-        if (log.Last.Term == View.Id.Packed) CatchUp(effects);
+        if (log.Last.Term == View.Id.Packed)
+        {
+            _backlogEnd ??= given.Agreed;
+            CatchUp(effects);
+        }
+
         effects.Send(from, new EntriesKept(View.Id, last, given.Round));
     }
 

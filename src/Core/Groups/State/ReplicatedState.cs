@@ -267,7 +267,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
 
         while (_machine.At.Position < _member.Agreed) Apply(_log[_machine.At.Position + 1], effects);
         Invariant.That(_machine.At.Position <= _log.Last.Position);
-        _catchUp.Report(view, effects);
+        if (!_member.HasBacklog) _catchUp.Report(view, effects);
         if (_member.View is { } current && _machine.At.Term == current.Id.Packed)
             _sessions.LookForLost(current, effects);
 

@@ -20,6 +20,7 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
     private Connectivity? _picture;
     private QuorumDecided? _decided;
     private NodeSet _dismissed;
+    private NodeSet _off;
     private bool _isSpent;
 
     // When the remote nodes of the view must have taken it; null until they were told.
@@ -40,6 +41,12 @@ internal sealed class AttachedNodes(NodeId self, ClusterConfiguration configurat
                 break;
             case NodesDismissed dismissed:
                 _dismissed = dismissed.Nodes;
+                break;
+            case NodesKnownOff off:
+                // They may have been attached to the other half of the pair.
+                if (configuration.Quorum.TwoNode && (off.Nodes - _off).Overlaps(configuration.MemberNodes))
+                    _refusals.Forgive(configuration.RemoteNodes);
+                _off = off.Nodes;
                 break;
             case PeerStuck stuck:
                 _isSpent |= _decided?.View.Remotes.Contains(stuck.Node) == true;

@@ -33,7 +33,7 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(QuorumDecided), typeof(DiskAsked),
-            typeof(Reconfigured), typeof(NodesDismissed),
+            typeof(Reconfigured), typeof(NodesDismissed), typeof(NodesKnownOff),
         ],
         Raises =
         [

@@ -31,6 +31,7 @@ public sealed class Fencer : IFencing, IDescribed
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
+            typeof(StorageChanged),
         ],
         Raises =
         [
@@ -96,6 +97,9 @@ public sealed class Fencer : IFencing, IDescribed
                 break;
             case DeviceDoubted doubted:
                 _attempts.Take(doubted);
+                break;
+            case StorageChanged storage:
+                if (storage.CutBy is [var device, ..]) _access.FencedBy = device.Id;
                 break;
             case NodesKeptOut keptOut:
                 _attempts.Take(keptOut);

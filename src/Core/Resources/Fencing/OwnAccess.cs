@@ -23,6 +23,9 @@ internal sealed class OwnAccess(NodeId self)
     // Counts down, because the calls of FenceExecution share the component and count up.
     private long _lastCall = long.MaxValue;
 
+    /// <summary>The device that has fenced this incarnation. Unfencing counts only for the next one.</summary>
+    public string? FencedBy { get; set; }
+
     public bool IsFull => _open.Count >= MaxHeld;
 
     /// <summary>Whether a node may run on with quorum after it was fenced.</summary>
@@ -53,9 +56,10 @@ internal sealed class OwnAccess(NodeId self)
         if (index < 0) return null;
         var (_, device, held) = _open[index];
         _open.RemoveAt(index);
-        if (reply.Outcome != PowerOutcome.Off)
+        if (reply.Outcome != PowerOutcome.Off && FencedBy is null)
             return _open.Exists(each => each.Held == held) ? null : (held, null);
         _open.RemoveAll(each => each.Held == held);
+        device = FencedBy ?? device;
         return (held, $"this node is itself fenced by {device} and may lack changes; bring the other node back");
     }
 }

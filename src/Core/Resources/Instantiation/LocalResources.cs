@@ -249,7 +249,8 @@ internal sealed class LocalResources(ClusterConfiguration configuration, NodeId 
         var status = resource.StatusIn(view, resource.IsOutdated && IsManaged(resource));
         if (HasStorage(resource) || status.State == ResourceState.Expected) return status;
         if (Storage == StorageAccess.Asked) return ResourceStatus.Unknown with { ActionId = status.ActionId };
-        if (status.State != ResourceState.Stopped && !IsCutOff(resource.Definition)) return status;
+        if (status.State != ResourceState.Stopped && !IsCutOff(resource.Definition))
+            return status with { MayBeFenced = Storage == StorageAccess.Unclear };
         Invariant.That(Storage != StorageAccess.Open);
         const string why = "has no access to its storage";
         return new ResourceStatus(ResourceState.Stopped, 0, ResourceBan.Here, status.ActionId, why);

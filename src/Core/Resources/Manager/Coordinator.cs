@@ -122,11 +122,12 @@ internal sealed class Coordinator
         _askAgain.Arm(effects);
     }
 
-    public void OnFencingChanged(FencingChanged changed, Effects effects)
+    public void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
     {
         Invariant.That(!changed.KnownOff.Contains(_view.Self));
         Invariant.That(changed.View.CompareTo(_fencing.View) >= 0);
         _fencing = changed;
+        Missing.OnFencingChanged(now, changed, effects);
         Replan(effects);
     }
 
@@ -248,6 +249,7 @@ internal sealed class Coordinator
             return;
         }
 
+        for (var i = 0; i < Configuration.Resources.Count; i++) Reports.Table.FailFencedCopies(i);
         var situation = Observe(Reports);
         Planner.Make(situation, Plan);
         _lastTargets.Take(situation, Plan);

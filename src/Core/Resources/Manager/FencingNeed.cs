@@ -34,6 +34,9 @@ public static class FencingNeed
         plan.NotKnownOff = lost;
         plan.AwaitedUnseen = situation.DeadtimeOver ? NodeSet.Empty : unseen;
         if (properties.MaintenanceMode) return;
+        // Both halves of a pair have quorum, and a remote node may work for the one that wins.
+        if (situation.Configuration.Quorum.TwoNode && (lost - unseen).Overlaps(situation.Configuration.MemberNodes))
+            lost -= situation.Configuration.RemoteNodes;
         plan.Fence = ((lost - plan.AwaitedUnseen) & situation.Missed) | Unstoppable(situation);
         Invariant.That(!plan.NotKnownOff.Overlaps(situation.Members));
         Invariant.That(plan.NotKnownOff.Contains(plan.AwaitedUnseen));

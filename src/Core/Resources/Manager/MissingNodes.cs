@@ -12,6 +12,7 @@ internal sealed class MissingNodes(ManagerView view)
     private Connectivity? _contacts;
     private NodeSet _heard;
     private NodeSet _restarting;
+    private bool _isPeerOff;
     private bool _hasLasted;
     private bool _isPatienceOver;
     private bool _waitsForBadLinks;
@@ -89,6 +90,14 @@ internal sealed class MissingNodes(ManagerView view)
         if (formerNodes.Contains(view.Configuration.AllNodes)) return;
         (IsDeadtimeOver, _deadtimeRuns) = (false, false);
         _additions++;
+    }
+
+    /// <summary>The remote nodes of a fenced peer get the time to attach to the survivor of the pair.</summary>
+    public void OnFencingChanged(Instant now, FencingChanged changed, Effects effects)
+    {
+        var (cluster, wasPeerOff) = (view.Configuration, _isPeerOff);
+        _isPeerOff = cluster.Quorum.TwoNode && changed.KnownOff.Overlaps(cluster.MemberNodes);
+        if (_isPeerOff && !wasPeerOff) BePatient(now, (_heard & cluster.RemoteNodes) - view.Members, effects);
     }
 
     /// <summary>True if a new plan is needed, also without a new <see cref="Count"/>.</summary>

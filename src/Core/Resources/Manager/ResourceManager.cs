@@ -185,7 +185,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 OnQuorumDecided(decided.WithRemotes(), effects);
                 break;
             case FencingChanged changed:
-                _coordinator.OnFencingChanged(changed, effects);
+                _coordinator.OnFencingChanged(input.Now, changed, effects);
                 _commands.OnFencingChanged(changed, effects);
                 break;
             case ViewLasted or ConnectivityChanged or AgreementHeldUp or DeadtimeOver or RestartsAwaited:

@@ -57,6 +57,21 @@ public sealed class ResourceTable
     /// <summary>The nodes on which an agent is at work on it.</summary>
     public NodeSet ChangingOn(int resource) => _changing[resource];
 
+    /// <summary>
+    /// A copy that may have been fenced from its storage counts as failed beside its successor, which goes on
+    /// (a-fenced-copy-does-not-stop-its-successor).
+    /// </summary>
+    internal void FailFencedCopies(int resource)
+    {
+        var (running, doubted) = (RunningOn(resource), NodeSet.Empty);
+        if (running.Count < 2 || _resources[resource].CloneOptions is not null) return;
+        foreach (var node in running)
+            if (this[node, resource] is { MayBeFenced: true, State: ResourceState.Started })
+                doubted += node;
+        foreach (var node in doubted == running ? NodeSet.Empty : doubted)
+            Set(node, resource, this[node, resource] with { State = ResourceState.Failed });
+    }
+
     /// <summary>The nodes that count failures of the resource.</summary>
     public NodeSet FailedOn(int resource)
     {

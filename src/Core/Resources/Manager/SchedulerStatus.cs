@@ -66,7 +66,9 @@ internal static class SchedulerStatus
                         locations.Add(model.Wish(group, node, Steady));
             // Of a promotable clone an operator moves the promoted role.
             var role = group.CloneOptions is null ? Role.Unknown : Role.Promoted;
-            if (WishOf(situation, plan, group) is (var place, var score))
+            var held = HeldOn(situation, plan, group);
+            foreach (var node in held) locations.Add(model.Wish(group, node, Score.Infinity, role));
+            if (held.IsEmpty && WishOf(situation, group) is (var place, var score))
                 locations.Add(model.Wish(group, place, score, role));
         }
 
@@ -129,17 +131,25 @@ internal static class SchedulerStatus
         return nodes & situation.Members;
     }
 
+    /// <summary>
+    /// What would have to wait for a lost node before it can start elsewhere is not stopped for a better place. Nor
+    /// does anything move before this node has the attributes of the others. A primary is held too, or its held
+    /// followers would draw it away (a-held-follower-does-not-move-its-primary).
+    /// </summary>
+    private static NodeSet HeldOn(in Situation situation, Plan plan, ResourceGroup group)
+    {
+        if (plan.NotKnownOff.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
+        if (group.CloneOptions is null) return PlaceOf(situation, group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
+        return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
+    }
+
     /// <summary>Where the group is to go or to stay, whatever its scores say; null if they decide.</summary>
-    private static (NodeId Node, int Score)? WishOf(in Situation situation, Plan plan, ResourceGroup group)
+    private static (NodeId Node, int Score)? WishOf(in Situation situation, ResourceGroup group)
     {
         Invariant.That(group.Index < situation.LastTargets.Count);
         // The instances of a clone without roles are all alike: there is nothing to move.
         if (group.CloneOptions is { IsPromotable: false }) return null;
         var place = group.CloneOptions is null ? PlaceOf(situation, group) : null;
-        // What would have to wait for a lost node before it can start elsewhere is not stopped for a better place.
-        // Nor does anything move before this node knows what is said of the others.
-        var isInformed = situation.KnowsState || situation.LacksAttributes;
-        if (place is { } here && !(plan.NotKnownOff.IsEmpty && isInformed)) return (here, Score.Infinity);
         if (situation.Preferred[group.Index] is { } preferred) return (preferred, Score.Infinity);
         if (situation.LockOn(group) is { Node: { } back }) return (back, Score.Infinity);
         // Between its stop and its start a group keeps the place that was chosen for it.
