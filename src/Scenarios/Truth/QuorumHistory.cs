@@ -8,6 +8,9 @@ internal sealed class QuorumHistory
     /// <summary>The nodes, remote ones too, that have been in a view with quorum and were not removed since.</summary>
     public NodeSet Joined { get; private set; }
 
+    /// <summary>The members among them that have installed such a view themselves.</summary>
+    public NodeSet HadQuorum { get; private set; }
+
     /// <summary>The nodes that have had quorum in a view of their own.</summary>
     public NodeSet WereAlone { get; private set; }
 
@@ -23,11 +26,13 @@ internal sealed class QuorumHistory
         {
             if (truth.ViewOf(node) is not { } view || !truth.Quorate(node)) continue;
             Joined |= view.Nodes | view.Remotes;
+            HadQuorum += node;
             if (view.Nodes.Count == 1) WereAlone += node;
             IsFoundedAnew |= view.Newcomers == view.Nodes
                 && view.Members.Any(member => truth.DiskOf(member.Node, member.Incarnation) > 0);
         }
 
         Joined -= truth.RemovedNodes;
+        HadQuorum &= Joined;
     }
 }

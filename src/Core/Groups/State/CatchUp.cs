@@ -7,7 +7,11 @@ namespace Ocf.Groups;
 /// <param name="HaveJoinersCaughtUp">
 /// The same is true of each member that has joined, and what it wrote while it was away is applied here.
 /// </param>
-internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Event;
+internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Event
+{
+    /// <summary>The joiners whose attributes may still be those of an earlier boot.</summary>
+    public NodeSet CatchingUp { get; init; }
+}
 
 /// <summary>Finds out, in each view anew, when this node's copy of the state is current.</summary>
 /// <remarks>
@@ -24,6 +28,9 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
     private bool _isQuorate;
     private NodeSet _joiners;
 
+    // The joiners that were outside this node's view. The others have only lacked quorum, and may not know that.
+    private NodeSet _returned;
+
     // By node index: the first term whose marker counts.
     private ulong[] _joinedIn = [];
     private StateCurrent? _reported;
@@ -36,10 +43,14 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
         var view = decided.View;
         view.Nodes.MakeRoomIn(ref _joinedIn);
         _joiners &= view.Nodes;
-        if (view.Id != _view?.Id && view.Level >= MarkerLevel)
-            for (var i = 0; i < view.Members.Count; i++)
-                if (view.Members[i] is var member && HasJoined(member, view))
-                    (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);
+        _returned &= _joiners;
+        foreach (var member in view.Id != _view?.Id && view.Level >= MarkerLevel ? view.Members : [])
+        {
+            if (!HasJoined(member, view)) continue;
+            (_joiners, _joinedIn[member.Node.Index]) = (_joiners + member.Node, view.Id.Packed);
+            if (member.Born == view.Id.Epoch) _returned += member.Node;
+        }
+
         (_view, _isQuorate) = (view, decided.Quorate);
     }
 
@@ -60,12 +71,12 @@ internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machi
             if (!WasCurrent) StateNews.TellAll(machine, isCurrent: true, effects);
             if (_joiners.Contains(self)) requests.Give(StateCommand.Nothing, null, effects);
         }
-        else if (_reported.HaveJoinersCaughtUp || !_joiners.IsEmpty)
+        else if (_reported.HaveJoinersCaughtUp == _joiners.IsEmpty && _reported.CatchingUp == (_returned & _joiners))
         {
             return;
         }
 
-        effects.Raise(_reported = new StateCurrent(view, _joiners.IsEmpty));
+        effects.Raise(_reported = new StateCurrent(view, _joiners.IsEmpty) { CatchingUp = _returned & _joiners });
     }
 
     /// <summary>

@@ -23,6 +23,7 @@ internal sealed class LogMember(
     private readonly CommitRule _rule = new(configuration);
     private readonly SnapshotIntake _intake = new();
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
+    private BehindRecord _behind = new(false);
     private ulong _agreed;
     private bool _hasCaughtUp;
     private ViewId _reportedIn;
@@ -47,7 +48,7 @@ internal sealed class LogMember(
     public LogLeader? Leading { get; private set; }
 
     /// <summary>This node may lack something that was agreed on.</summary>
-    public bool IsBehind { get; private set; }
+    public bool IsBehind => _behind.IsBehind;
 
     /// <summary>The others have committed more while this node caught up with earlier views.</summary>
     public bool HasBacklog => log.Last.Position < _backlogEnd;
@@ -96,7 +97,7 @@ internal sealed class LogMember(
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
         _agreed = machine.At.Position;
-        IsBehind = records.OfType<BehindRecord>().SingleOrDefault()?.IsBehind ?? false;
+        _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
         Invariant.That(machine.At == log.Snapshot.At);
     }
 
@@ -109,7 +110,9 @@ internal sealed class LogMember(
         Invariant.That(view.Contains(self));
         if (view.Level < Level) return;
         var hasForgotten = view.Newcomers.Contains(self) && view.Newcomers != view.Nodes;
-        if (!_hasCaughtUp && (hasForgotten || (_rule.IsTwoNode && view.Members.Count > 1))) SetBehind(true, effects);
+        if (_hasCaughtUp || !(hasForgotten || (_rule.IsTwoNode && view.Members.Count > 1))) return;
+        var term = _rule.IsTwoNode || view.Level < BehindRecord.TermLevel ? 0 : view.Id.Packed;
+        Store(new BehindRecord(true, term), effects);
     }
 
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
@@ -222,7 +225,7 @@ internal sealed class LogMember(
     private void Report(int attempt, Effects effects)
     {
         Invariant.That(View is not null && Leader is null);
-        var report = new LogReport(View.Id, log.Last, machine.At, IsBehind);
+        var report = ReportIn(View);
         if (View.Coordinator == self)
         {
             OnReport(self, report, effects);
@@ -235,6 +238,8 @@ internal sealed class LogMember(
             configuration.Timing.Heartbeat * (1 << attempt),
             new ReportDue(View.Id, Math.Min(attempt + 1, MaxBackoff)));
     }
+
+    private LogReport ReportIn(View view) => new(view.Id, log.Last, machine.At, IsBehind, _behind.ForgotBefore);
 
     /// <summary>Names the member whose log goes furthest, once enough members have told how far theirs go.</summary>
     private void TryName(View view, Effects effects)
@@ -250,6 +255,10 @@ internal sealed class LogMember(
             if (report.Last.CompareTo(_reports[leader.Index]?.Last ?? default) > 0) leader = node;
         }
 
+        // Since that term such a member has lagged as any follower may.
+        foreach (var node in _rule.IsTwoNode ? NodeSet.Empty : behind)
+            if (_reports[node.Index] is { ForgotBefore: > 0 and var term } && term <= _reports[leader.Index]?.Last.Term)
+                behind -= node;
         if (!_rule.KnowsPast(asked, behind, view)) return;
         // If this node leads, the entries that it gives say so.
         if (leader != self) effects.Send(asked - self, new LogLed(view.Id, leader));
@@ -262,8 +271,7 @@ internal sealed class LogMember(
         Leader = leader;
         if (leader != self)
         {
-            if (leader != view.Coordinator)
-                effects.Send(leader, new LogReport(view.Id, log.Last, machine.At, IsBehind));
+            if (leader != view.Coordinator) effects.Send(leader, ReportIn(view));
             return;
         }
 
@@ -278,15 +286,13 @@ internal sealed class LogMember(
     {
         Invariant.That(Leader is not null);
         _hasCaughtUp = true;
-        SetBehind(false, effects);
+        if (IsBehind) Store(new BehindRecord(false), effects);
         if (View is { Required.IsEmpty: false } view && view.Id != _reportedIn)
             effects.Raise(new PairCaughtUp(_reportedIn = view.Id));
     }
 
-    private void SetBehind(bool isBehind, Effects effects)
+    private void Store(BehindRecord behind, Effects effects)
     {
-        if (IsBehind == isBehind) return;
-        IsBehind = isBehind;
-        effects.Write(new BehindRecord(isBehind));
+        if (behind != _behind) effects.Write(_behind = behind);
     }
 }

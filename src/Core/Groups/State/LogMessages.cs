@@ -8,10 +8,21 @@ namespace Ocf.Groups;
 /// </summary>
 /// <param name="Applied">The last point that it knows to be agreed on.</param>
 /// <param name="IsBehind">See <see cref="BehindRecord"/>.</param>
+/// <param name="ForgotBefore">See <see cref="BehindRecord"/>.</param>
 [Wire(10, 0), Since(2)]
-public sealed partial record LogReport(ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind) : Message
+public sealed partial record LogReport(
+    ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind, [Since(3)] ulong ForgotBefore = 0) : Message
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public LogReport(ViewId View, LogPoint Last, LogPoint Applied, bool IsBehind)
+        : this(View, Last, Applied, IsBehind, 0)
+    {
+    }
+
     public override Channel Channel => Channel.Repeated;
+
+    public void Deconstruct(out ViewId View, out LogPoint Last, out LogPoint Applied, out bool IsBehind) =>
+        (View, Last, Applied, IsBehind, _) = this;
 }
 
 /// <summary>The coordinator of the view has named the member that leads the log.</summary>

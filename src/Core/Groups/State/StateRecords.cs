@@ -26,8 +26,23 @@ public sealed partial record SnapshotPieceRecord(ulong Generation, ulong Index, 
 /// <summary>
 /// This node may lack something that was agreed on, and so has no say in what was. It has until it has caught up.
 /// </summary>
+/// <param name="ForgotBefore">
+/// The term in which it joined on an empty disk, or zero. A log that reaches that term has all that it has forgotten.
+/// </param>
 [Wire(10, 35), Since(2)]
-public sealed partial record BehindRecord(bool IsBehind) : Record;
+public sealed partial record BehindRecord(bool IsBehind, [Since(BehindRecord.TermLevel)] ulong ForgotBefore = 0)
+    : Record
+{
+    internal const int TermLevel = 3;
+
+    /// <summary>With the fields of protocol level 2.</summary>
+    public BehindRecord(bool IsBehind)
+        : this(IsBehind, 0)
+    {
+    }
+
+    public void Deconstruct(out bool IsBehind) => IsBehind = this.IsBehind;
+}
 
 /// <summary>All entries that this node keeps for itself, and the results of the last changes.</summary>
 [Wire(10, 36), Since(2)]

@@ -225,9 +225,9 @@ internal sealed class Coordinator
 
     public void OnStateNews(Event news, Effects effects)
     {
-        var before = Currency;
+        var before = (Currency, State.CatchingUp);
         State.Take(news);
-        if (Currency != before) Replan(effects);
+        if ((Currency, State.CatchingUp) != before) Replan(effects);
     }
 
     public void Replan(Effects effects)
@@ -325,7 +325,7 @@ internal sealed class Coordinator
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,
         Tickets = _said.Tickets.All,
         AreTicketsKnown = _said.Tickets.AreKnown, LacksAttributes = _view.Current is { Level: 1 },
-        Currency = Currency,
+        Currency = Currency, CatchingUp = State.CatchingUp,
         Date = Dates.Date,
         Locks = Locks.All,
         Orphans = reports.Orphans.All,

@@ -65,6 +65,7 @@ internal sealed class LastSchedule(SchedulerModel model)
         facts.Add(situation.MayMigrate ? 1UL : 0);
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
         facts.Add((ulong)situation.Currency);
+        facts.Add(situation.CatchingUp.Bits);
         facts.Add(situation.LacksAttributes ? 1UL : 0);
         facts.Add((ulong)situation.Date);
         foreach (var group in model.Groups)

@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Resources.Scheduling;
 
@@ -115,6 +116,8 @@ internal static class SchedulerStatus
         if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
         var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation)
             | LiveMigration.ThirdNodes(group, situation);
+        if (!model.Stale.Allows(AgentAction.Start, group))
+            nodes |= situation.CatchingUp & situation.Table.In(group.Members[0].Index, ResourceState.Stopped);
         Invariant.That(situation.Reported == situation.Members); // A ban that is not known yet would be overlooked.
         for (int i = 0, enabled = situation.EnabledMembersOf(group); i < enabled; i++)
         {
@@ -133,8 +136,7 @@ internal static class SchedulerStatus
 
     /// <summary>
     /// What would have to wait for a lost node before it can start elsewhere is not stopped for a better place. Nor
-    /// does anything move before this node has the attributes of the others. A primary is held too, or its held
-    /// followers would draw it away (a-held-follower-does-not-move-its-primary).
+    /// does anything move before this node has the attributes of the others. Of a clone the promoted role is held.
     /// </summary>
     private static NodeSet HeldOn(in Situation situation, Plan plan, ResourceGroup group)
     {
@@ -212,7 +214,7 @@ internal static class SchedulerStatus
             // What was said of an instance that has ended says nothing for the next one. A refusal stands, or the
             // primary would be demoted for an instance that then cannot take over.
             var isOver = status.State is ResourceState.Unknown or ResourceState.Stopped or ResourceState.Starting;
-            var known = situation.IsStale && resource.IsPromotable
+            var known = (situation.IsStale || situation.CatchingUp.Contains(node)) && resource.IsPromotable
                 ? StalePolicy.ScoreOf(status.State)
                 : situation.PromotionScores?[resource.Index, node.Index];
             if (known is { } score && (!isOver || score == Score.MinusInfinity))

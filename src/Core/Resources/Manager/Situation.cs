@@ -97,6 +97,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Whether scores, attributes, tickets, remembered failures and locks may be relied on.</summary>
     internal StateCurrency Currency { get; init; }
 
+    /// <inheritdoc cref="StateWait.CatchingUp"/>
+    internal NodeSet CatchingUp { get; init; }
+
     internal bool IsStale => Currency == StateCurrency.Stale;
 
     internal bool KnowsState => AreTicketsKnown && Currency == StateCurrency.Current;

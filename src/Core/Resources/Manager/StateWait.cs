@@ -32,6 +32,9 @@ internal sealed class StateWait(ManagerView view)
     private ViewId _overdueIn;
     private bool _actsAlone;
 
+    /// <summary>The members that were not waited for any longer. <see cref="StalePolicy"/> applies on them.</summary>
+    public NodeSet CatchingUp => _overdueIn == view.Id && _current?.View == view.Id ? _current.CatchingUp : default;
+
     public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         var cluster = view.Configuration;

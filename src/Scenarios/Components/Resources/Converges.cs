@@ -188,7 +188,7 @@ internal sealed class Converges(ITruth truth) : IChecker
     /// <summary>Nodes that are all new found the cluster, and with all nodes present every vote counts.</summary>
     private bool NeedsFirstJoin(NodeSet core)
     {
-        var joined = truth.Exemptions.Quorums.Joined & core;
+        var joined = truth.Exemptions.Quorums.HadQuorum & core;
         return !joined.IsEmpty && joined != core && core != truth.Cluster.MemberNodes - truth.RemovedNodes
             && MayWaitForMemory(core, joined);
     }

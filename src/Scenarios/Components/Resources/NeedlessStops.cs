@@ -137,7 +137,8 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
     private IEnumerable<Exemption> QuorumDoubts(NodeId node, NodeSet well)
     {
         if (truth.ViewOf(node) is { Level: >= Propose.VotesLevel } view
-            && view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster)))
+            && (!view.Nodes.Contains(view.Required)
+                || view.Votes != VoteChange.HashOf(ClusterChange.Without(truth.RemovedNodes, truth.Cluster))))
             yield return ThriftExemptions.OldVotes;
         if (truth.Cluster.Quorum.WaitForAll && _quorateLife[node.Index] != truth.LifeOf(node)
             && !well.Contains(truth.Cluster.MemberNodes)) yield return ThriftExemptions.RestartWaitsForAll;

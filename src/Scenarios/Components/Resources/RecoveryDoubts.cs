@@ -101,13 +101,7 @@ internal sealed class RecoveryDoubts(
     private bool MayBeLocked(Resource resource) =>
         truth.Resource(resource.Index).StartedOn.Overlaps(mayHoldLock - core);
 
-    /// <summary>
-    /// Of two nodes the last one may lack what the other one agreed on alone, and then says so
-    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks). So may a majority that needs a new data directory.
-    /// </summary>
-    private bool LacksState() => !core.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
-        && truth.StatusOf(truth.ViewOf(Member)?.Coordinator ?? Member, "state") is { } state
-        && state.Warnings.Any(each => each.StartsWith("may lack changes", StringComparison.Ordinal));
+    private bool LacksState() => truth.WaitsForAbsentState(Member);
 
     private bool NeedsState(ResourceGroup group) =>
         group.MultipleActive == MultipleActivePolicy.StopOnly || truth.Cluster.Properties.ShutdownLock

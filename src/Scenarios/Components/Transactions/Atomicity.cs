@@ -11,7 +11,8 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
 {
     public static Exemption NoDecider { get; } = new(
         "no-decider",
-        "A branch may stay prepared while no healthy node has quorum, or one of a pair may not commit alone.");
+        "A branch may stay prepared while no healthy node has quorum, one of a pair may not commit alone, or the "
+        + "members report that they lack the replicated state.");
 
     public Aspect Judges => Aspect.Operators;
 
@@ -31,7 +32,7 @@ internal sealed class Atomicity(IExactTruth truth) : IChecker
     private bool CanDecide(NodeId node)
     {
         if (!truth.IsWell(node) || !truth.Quorate(node) || truth.ViewOf(node) is not { } view) return false;
-        if (!truth.Cluster.Quorum.TwoNode) return true;
+        if (!truth.Cluster.Quorum.TwoNode) return !truth.WaitsForAbsentState(node);
         return view.Nodes.Count == 1
             ? truth.StatusOf(node, "state")?.Values.Any(each => each is { Name: "leader", Text.Length: > 0 }) == true
             : truth.IsWell((view.Nodes - node).Lowest);

@@ -1,0 +1,16 @@
+using Ocf.Kernel;
+
+namespace Ocf.Scenarios;
+
+/// <summary>What the status of a view says about its replicated state.</summary>
+internal static class StateReports
+{
+    /// <summary>
+    /// The coordinator warns that only an absent node may have the last commits: in a pair
+    /// (the-last-of-two-nodes-waits-for-changes-that-it-lacks), or in a majority that needs a new data directory.
+    /// </summary>
+    public static bool WaitsForAbsentState(this ITruth truth, NodeId node) => truth.ViewOf(node) is { } view
+        && !view.Nodes.Contains(truth.Cluster.MemberNodes - truth.RemovedNodes)
+        && truth.StatusOf(view.Coordinator, "state") is { } state
+        && state.Warnings.Any(each => each.StartsWith("may lack changes", StringComparison.Ordinal));
+}

@@ -1,0 +1,44 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Tests.Groups;
+
+/// <summary>What a member that lags may contribute to the log, and when its copy of the state is current.</summary>
+public sealed class CatchUpTests
+{
+    private static readonly NodeId Self = new(0);
+    private static readonly NodeId Peer = new(1);
+    private static readonly View Both = new(new ViewId(9, Self), [new(Self, 1, 1), new(Peer, 1, 2)], [1, 1, 1], 3);
+
+    [Theory]
+    [InlineData(4, true)]
+    [InlineData(5, true)]
+    [InlineData(6, false)]
+    [InlineData(0, false)]
+    public void A_member_on_a_new_disk_counts_once_a_log_reaches_the_term_of_its_join(ulong joinedIn, bool isLed)
+    {
+        var node = Coordinator(new BehindRecord(true, joinedIn));
+        node.Tell(Peer, new LogReport(Both.Id, new LogPoint(5, 7), default, IsBehind: false));
+        Assert.Equal(isLed, node.Take<LogLed>().Length > 0);
+    }
+
+    [Fact]
+    public void A_copy_is_not_current_while_it_lacks_what_was_committed_during_its_catch_up()
+    {
+        var node = Coordinator();
+        LogPoint[] log = [new(Both.Id.Packed, 1), new(Both.Id.Packed, 2)];
+        node.Tell(Peer, new EntriesGiven(Both.Id, default, [new(log[0], null, StateCommand.Nothing)], Agreed: 2, 0));
+        Assert.Empty(node.Take<StateCurrent>());
+
+        // Later commits do not move the goal.
+        node.Tell(Peer, new EntriesGiven(Both.Id, log[0], [new(log[1], null, StateCommand.Nothing)], Agreed: 3, 0));
+        Assert.Single(node.Take<StateCurrent>());
+    }
+
+    private static ComponentBench Coordinator(params Ocf.Kernel.Record[] records) =>
+        new ComponentBench(new ReplicatedState(Self, TestConfiguration.Of(3, new QuorumOptions()), []), Self)
+            .Tell(new Started(1, records)).Tell(new ViewInstalled(Both)).Tell(new QuorumDecided(Both, true));
+}
