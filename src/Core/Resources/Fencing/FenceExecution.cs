@@ -52,8 +52,9 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
         call.Running.At = reply.At;
         switch (reply.Outcome)
         {
-            case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Remove(call.Device)
+            case PowerOutcome.Off when call.Running.ChecksEachAlone && call.Running.ToAsk.Contains(call.Device)
                 && !reply.IsStateless:
+                call.Running.ToAsk.Remove(call.Device);
                 _calls.Add(++_nextCall, call);
                 effects.Ask(call.Running.CallOf(_nextCall, call.Device, PowerAction.Status));
                 return null;

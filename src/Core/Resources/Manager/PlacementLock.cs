@@ -56,7 +56,11 @@ public sealed record PlacementLock(int Group, NodeId? Node)
     /// </summary>
     internal static bool Delays(ResourceGroup group, in Situation situation) =>
         MayConcern(group, situation.Configuration.Properties)
-        && (!situation.KnowsState || MissingFor(group, situation) is not null);
+        && (!situation.KnowsState || MissingFor(group, situation) is not null) && !HoldsUpLeave(group, situation);
+
+    /// <summary>No lock can be written while the log has no leader, and a node must still be able to leave.</summary>
+    private static bool HoldsUpLeave(ResourceGroup group, in Situation situation) => situation.IsStale
+        && !situation.Table.In(group.Members[0].Index, ResourceState.Stopped).Contains(situation.Leaving);
 
     /// <summary>The locks as they are when the missing ones are written.</summary>
     internal static IReadOnlyList<PlacementLock> Foresee(Situation situation) =>

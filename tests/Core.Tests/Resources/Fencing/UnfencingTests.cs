@@ -78,6 +78,36 @@ public sealed class UnfencingTests
         Assert.Equal(StorageAccess.Open, Assert.Single(node.Take<StorageChanged>()).Access);
     }
 
+    /// <summary>Else the others see an incarnation vanish, and fence each of them in turn.</summary>
+    [Fact]
+    public void A_node_that_is_unfenced_before_its_first_view_announces_its_restart_in_that_view()
+    {
+        var node = Start(joins: false);
+        Answer(node, PowerOutcome.Off);
+        node.Tell(new StorageUnused());
+        Answer(node, PowerOutcome.On, PowerAction.On);
+        Assert.Empty(node.Take<StorageLifeOver>());
+
+        var view = View(1, 0, 1, 2);
+        node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, StorageRestart.Level)));
+        Assert.Single(node.Take<StorageRestart>());
+        Assert.Single(node.Tell(new RestartDue()).Take<StorageLifeOver>());
+    }
+
+    [Fact]
+    public void An_unfenced_incarnation_of_a_pair_does_not_fence_its_peer()
+    {
+        var cluster = TestConfiguration.Of(2, new QuorumOptions(true, true));
+        var (device, view) = (cluster.Fencing[0] with { Cuts = FencingScope.Storage }, View(1, 0));
+        var node = new ComponentBench(new Fencer(Self, cluster with { Fencing = [device] }), Self)
+            .Tell(new Started(1, [])).Tell(new QuorumDecided(view, true))
+            .Tell(new StorageChanged(StorageAccess.Cut, [device]))
+            .Tell(new FenceExecute(view.Id, 1, new NodeId(1), 1, device.Id, 1));
+        Answer(node, PowerOutcome.On);
+        Assert.Contains("itself fenced", Assert.Single(node.Take<FenceExecuted>()).Text);
+        Assert.Empty(node.Take<PowerCall>());
+    }
+
     private static ComponentBench Start(bool joins = true)
     {
         var cluster = TestConfiguration.Of(3, new QuorumOptions());

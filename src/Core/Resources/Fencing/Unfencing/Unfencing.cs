@@ -26,6 +26,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
+    private readonly TimeSpan _joinTimeout;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private View? _view;
@@ -40,6 +41,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
         (_self, _policy) = (self, configuration.Properties.NoQuorumPolicy);
+        _joinTimeout = configuration.Timing.Patience;
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
@@ -79,7 +81,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 break;
             case ViewInstalled installed:
                 _restarts.OnView(_view = installed.View, effects);
-                if (_end is not null) TryAnnounceEnd(effects);
+                if (_end is not null) End(_end, effects);
                 break;
             case QuorumDecided decided:
                 CheckAgain(decided.Quorate, effects);
@@ -146,10 +148,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         switch (gate.Action, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
-                End("has its storage back", effects);
+                _end = new StorageLifeOver("has its storage back");
+                // The others may be about to propose a view with this incarnation, and would fence it if it were gone.
+                if (_view is null && !_hasJoined) effects.After(_joinTimeout, new RestartDue());
+                else End(_end, effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:
-                End("has lost its storage", effects);
+                End(_end = new StorageLifeOver("has lost its storage"), effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off):
                 gate.Access = StorageAccess.Cut;
@@ -168,12 +173,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     }
 
     /// <summary>The notice costs no safety, because the device might as well have answered that much later.</summary>
-    private void End(string why, Effects effects)
+    private void End(StorageLifeOver end, Effects effects)
     {
-        Invariant.That(_end is null);
-        _end = new StorageLifeOver(why);
         if (TryAnnounceEnd(effects)) effects.After(Notice, new RestartDue());
-        else effects.Raise(_end);
+        else effects.Raise(end);
     }
 
     private bool TryAnnounceEnd(Effects effects)

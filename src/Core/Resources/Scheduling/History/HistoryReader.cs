@@ -56,10 +56,13 @@ internal sealed class HistoryReader(ClusterState state, ResourceTree tree)
 
     /// <summary>
     /// Whether another instance may start before its node is off. Such an instance is numbered after those that run.
+    /// So is a failed one in a cluster of Ocf (a-failed-probe-does-not-displace-a-healthy-instance).
     /// </summary>
     private bool IsReplaced(Node node, ResourceRecord record)
     {
         Invariant.That(record.Id.Length > 0);
+        if (!state.Input.IsOfPacemaker && record.Operations is [.., { Task: "monitor", ExitCode: 1 }]
+            && state.Find(record.Id)?.Primitives[0].EnclosingClone is not null) return true;
         return !node.IsOnline && (!state.Options.FencingEnabled
             || (state.Find(record.Id) ?? state.Find(WithoutNumber(record.Id)))
                 ?.Primitives[0].Meta["requires"] is "nothing" or "quorum");

@@ -13,6 +13,7 @@ internal sealed class ClonePlacement(
     /// </summary>
     private readonly bool[] _isBanned = Array.ConvertAll(clone.Scores, score => score < 0);
 
+    private int[]? _forPromotion;
     private int _placed;
 
     public void Place()
@@ -30,6 +31,7 @@ internal sealed class ClonePlacement(
 
         clone.IsEverywhere = _settings.Max >= state.Nodes.Count(
             node => node.IsAvailable && clone.Scores[node.Index] >= 0);
+        if (_settings.IsPromotable && !state.Input.IsOfPacemaker) _forPromotion = colocations.ForPromotion(clone);
         colocations.HearDependents(clone, clone.Scores);
         if (state.Input.IsOfPacemaker)
             foreach (var node in state.Nodes)
@@ -296,6 +298,6 @@ internal sealed class ClonePlacement(
         if (score < 0) return score;
         // No preference of the clone for the node outweighs a wish to be promoted elsewhere.
         return state.Input.IsOfPacemaker && colocations.PromotionScore(first, node, score) is < 0 and var own ? own
-            : colocations.PromotionScore(first, node, Score.Add(score, clone.Scores[node.Index]));
+            : colocations.PromotionScore(first, node, Score.Add(score, (_forPromotion ?? clone.Scores)[node.Index]));
     }
 }

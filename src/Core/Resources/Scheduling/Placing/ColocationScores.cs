@@ -141,6 +141,19 @@ internal sealed class ColocationScores(ClusterState state)
                 Add(colocation, scores, 1, 0);
     }
 
+    /// <summary>
+    /// The scores of a clone that count for its promoted role. What can run beside any instance is no reason to demote
+    /// a primary (a-held-follower-does-not-move-its-primary), although it is one in Pacemaker.
+    /// </summary>
+    public int[] ForPromotion(Instance clone)
+    {
+        var scores = (int[])clone.Scores.Clone();
+        foreach (var colocation in clone.Dependents)
+            if (colocation is { Influences: true, Score: > 0, PrimaryRole: Role.Promoted })
+                Add(colocation, scores, 1, 0);
+        return scores;
+    }
+
     /// <summary>In Pacemaker <c>influence=false</c> only keeps a resource that runs from being moved.</summary>
     private bool Influences(Colocation colocation, Instance primary) => colocation.Influences
         || (state.Input.IsOfPacemaker && !Array.Exists(primary.Primitives, each => each.IsActive));
