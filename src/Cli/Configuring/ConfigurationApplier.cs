@@ -100,7 +100,9 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
         Add("takes it up while it runs", [.. sent.Active.Except(sent.Stopped)]);
-        Add("stops while it changes", sent.Stopped);
+        string[] deleted = [.. sent.Stopped.Where(id => next.Cluster.FindResource(id) < 0)];
+        Add("stops while it changes", [.. sent.Stopped.Except(deleted)]);
+        Add("stops and is deleted", deleted);
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
         Add(

@@ -1,3 +1,4 @@
+using System.Net;
 using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
@@ -38,7 +39,9 @@ internal static class NetworksText
             if (AddressText.Parse(text.Value) is null)
                 values.Diagnostics.Error(
                     text.Place, Codes.BadCluster,
-                    $"'{text.Value}' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS");
+                    HasPort(text.Value)
+                        ? $"'{text.Value}' includes a port; write that as the node's 'port'"
+                        : $"'{text.Value}' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS");
             addresses.Add(text.Value);
         }
 
@@ -51,4 +54,6 @@ internal static class NetworksText
                     + "the addresses in the place of the names");
         return addresses;
     }
+
+    private static bool HasPort(string text) => IPEndPoint.TryParse(text, out var point) && point.Port > 0;
 }

@@ -22,7 +22,7 @@ public sealed class AgentBench : IDisposable
 
     internal AgentBench(string? root, TimeProvider time)
     {
-        _root = root is null ? AgentHost.DefaultRoot : Path.GetFullPath(root);
+        _root = root is null ? AgentHost.UsualRoot : Path.GetFullPath(root);
         _children = new ChildRunner(Environment.ProcessId == 1, new ChildNotes(_home)) { Time = time };
         _host = new AgentHost(_root, Node, new AgentCommands(_home, Node, [Node]), _children);
     }

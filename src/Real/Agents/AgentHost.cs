@@ -17,6 +17,10 @@ internal sealed class AgentHost(
 {
     public const string DefaultRoot = "/usr/lib/ocf";
 
+    /// <summary>The variable OCF_ROOT, or else the default.</summary>
+    internal static string UsualRoot =>
+        Environment.GetEnvironmentVariable("OCF_ROOT") is { Length: > 0 } set ? Path.GetFullPath(set) : DefaultRoot;
+
     /// <summary>What an action may take whose agent says nothing of that.</summary>
     public static readonly TimeSpan UsualTimeout = TimeSpan.FromSeconds(20);
 

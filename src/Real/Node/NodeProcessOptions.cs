@@ -16,7 +16,7 @@ public sealed record NodeProcessOptions(
     LogFormat LogFormat = LogFormat.Text)
 {
     /// <summary>Where resource agents are installed (OCF_ROOT).</summary>
-    public string AgentRoot { get; init; } = AgentHost.DefaultRoot;
+    public string AgentRoot { get; init; } = AgentHost.UsualRoot;
 
     /// <summary>Where fence agents are installed.</summary>
     public string FenceAgentFolder { get; init; } = FenceRunner.DefaultFolder;

@@ -111,6 +111,10 @@ public sealed class ClusterFileReaderTests
         "address: 10.0.0.1",
         "address: host.example",
         "'host.example' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS")]
+    [InlineData(
+        "address: 10.0.0.1",
+        "address: '10.0.0.1:5405'",
+        "'10.0.0.1:5405' includes a port; write that as the node's 'port'")]
     [InlineData("{address: 10.0.0.1}", "{}", "node 'alice' lacks its address; write alice: {address: 10.0.0.1}")]
     [InlineData("\"fd00::2\", port: 6000", "10.0.0.1", "node 'bob' has the address and port of another node")]
     [InlineData("votes: 1", "votes: 2", "'two-node' needs exactly two nodes with one vote each; there are 2")]

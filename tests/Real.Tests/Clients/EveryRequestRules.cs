@@ -3,6 +3,7 @@ using Ocf.Hosting;
 using Ocf.Kernel;
 using Ocf.Locks;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Tests;
 
@@ -103,7 +104,7 @@ public abstract class EveryRequestRules : AskedWorld
     public async Task Ends_after_a_small_timeout()
     {
         var hasty = DeclaredRequests.Filled(TimeSpan.FromMilliseconds(1))
-            .Where(request => request.GetType().GetProperty("Patience") is not null)
+            .Where(request => request is AwaitSettled || request.GetType().GetProperty("Patience") is not null)
             .ToLookup(request => request is LockRequest);
         await BecomeQuorateAsync();
         using (var holder = await ConnectAsync(ClientAccess.Administer))

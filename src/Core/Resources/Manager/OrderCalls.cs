@@ -56,9 +56,9 @@ internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effec
     {
         var wait = new OperatorCommand(default, view.Self, 0)
         {
-            OnlyWaits = true, Patience = request.Patience, Call = request.Call,
+            OnlyWaits = true, Patience = request.Timeout, Call = request.Call,
         };
-        if (IsTimeout(request.Patience)) submit(wait, effects);
+        if (IsTimeout(request.Timeout)) submit(wait, effects);
         else effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, BadTimeout));
     }
 

@@ -82,9 +82,9 @@ public sealed partial record OrderAnswered(
 }
 
 /// <summary>Changes nothing, and is answered as a command: done when the coordinator has nothing left to do.</summary>
-/// <param name="Patience">The time within which it is answered, at most an hour.</param>
+/// <param name="Timeout">The time within which it is answered, at most an hour.</param>
 [Wire(7, 46), Since(3)]
-public sealed partial record AwaitSettled(TimeSpan Patience) : ClientRequest
+public sealed partial record AwaitSettled(TimeSpan Timeout) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 }
