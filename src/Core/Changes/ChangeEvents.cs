@@ -16,6 +16,10 @@ public sealed partial record RemovalProofWanted(NodeSet Nodes) : Message;
 [Wire(40, 9), Since(3)]
 public sealed partial record RemovalProof(NodeId Node, ulong Incarnation) : Message;
 
+/// <summary>That committed revision lacks the receiver, and the sender cannot apply it beside the receiver.</summary>
+[Wire(40, 10), Since(3)]
+internal sealed partial record NodeRemoved(ulong Revision) : Message;
+
 /// <summary>What this node answers as a <see cref="RemovalProof"/>. It is durable before the removal is.</summary>
 [Wire(40, 32), Since(3)]
 public sealed partial record RemovalRecord(NodeId Node, ulong Incarnation) : Record

@@ -44,7 +44,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         Messages =
         [
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
-            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire,
+            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire,
         ],
         Records = [RemovalRecord.Wire],
         Hears =
@@ -52,7 +52,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised),
         ],
-        Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced)],
+        Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress)],
         Commands = [typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange)],
     };
@@ -72,23 +72,14 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             case FencingChanged changed:
                 _context.Take(changed);
                 break;
-            case Started started:
-                foreach (var (node, over) in started.Records.OfType<RemovalRecord>()) _removal.Learn(node, over);
-                break;
             case ConfigurationAgreed agreed:
                 _follower.OnAgreed(agreed);
                 break;
-            case RevisionSettled settled:
-                _removal.Settled = settled.Change;
+            case NodeRemoved removed:
+                _removal.OnRemoved(input.From, removed, _follower.Newest, effects);
                 break;
-            case JoinersPromised promised:
-                _removal.Promised = promised;
-                break;
-            case RemovalProofWanted wanted:
-                _removal.OnProofWanted(input.From, wanted, effects);
-                break;
-            case RemovalProof proof:
-                _removal.Learn(proof.Node, proof.Incarnation);
+            case Started or RevisionSettled or JoinersPromised or RemovalProofWanted or RemovalProof:
+                _removal.Step(input, effects);
                 break;
             case ChangeConfiguration change:
                 OnChange(change, effects);

@@ -2,6 +2,7 @@ using Ocf.Configuration;
 using Ocf.Groups;
 using Ocf.Kernel;
 using Ocf.Nodes;
+using Ocf.Resources;
 
 namespace Ocf.Changes;
 
@@ -24,12 +25,33 @@ internal sealed class RemovalGuard(ChangeContext context)
     private NodeSet _dismissed;
     private NodeSet _asked;
     private NodeSet _answered;
-
-    public ChangeSettled? Settled { get; set; }
-
-    public JoinersPromised? Promised { get; set; }
+    private bool _isLeaving;
+    private ChangeSettled? _settled;
+    private JoinersPromised? _promised;
 
     private bool UsesProofs => context is { Level: >= ProofLevel, Configuration.Properties.FencingEnabled: true };
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                foreach (var (node, over) in started.Records.OfType<RemovalRecord>()) Learn(node, over);
+                break;
+            case RevisionSettled settled:
+                _settled = settled.Change;
+                break;
+            case JoinersPromised promised:
+                _promised = promised;
+                break;
+            case RemovalProofWanted wanted:
+                OnProofWanted(input.From, wanted, effects);
+                break;
+            case RemovalProof proof:
+                Learn(proof.Node, proof.Incarnation);
+                break;
+        }
+    }
 
     /// <summary>Keeps the nodes that the configuration lacks out of all further views, if they are off.</summary>
     public bool TryDismiss(ClusterConfiguration next, Effects effects)
@@ -58,7 +80,27 @@ internal sealed class RemovalGuard(ChangeContext context)
         if (UsesProofs) effects.Send((nodes & next.MemberNodes) - context.Self, new RemovalProofWanted(_asked));
     }
 
-    public void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
+    /// <summary>
+    /// Without quorum no fencing ends the wait for a removed node that is back, and the members that have applied the
+    /// removal stay apart (a-removed-node-that-returns-leaves-by-itself).
+    /// </summary>
+    public void TellRemoved(ulong revision, Effects effects)
+    {
+        if (context is { IsQuorate: false, Level: >= ProofLevel } && _asked.Overlaps(context.Present))
+            effects.Send(_asked & context.Present, new NodeRemoved(revision));
+    }
+
+    /// <summary>A later revision may have added this node again.</summary>
+    public void OnRemoved(NodeId from, NodeRemoved removed, ulong newest, Effects effects)
+    {
+        if (_isLeaving || context.IsQuorate || !context.Present.Contains(from) || removed.Revision < newest) return;
+        _isLeaving = true;
+        effects.Raise(new RevisionProgress(
+            $"change {removed.Revision} of the configuration has removed this node, so it leaves", IsError: true));
+        effects.Raise(new LeaveRequired());
+    }
+
+    private void OnProofWanted(NodeId from, RemovalProofWanted wanted, Effects effects)
     {
         if (context.Level < ProofLevel) return;
         foreach (var node in wanted.Nodes - context.Configuration.AllNodes)
@@ -67,7 +109,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     }
 
     /// <returns>The last incarnation that is known to be over.</returns>
-    public ulong Learn(NodeId node, ulong incarnation)
+    private ulong Learn(NodeId node, ulong incarnation)
     {
         NodeSet.Of(node).MakeRoomIn(ref _over);
         var last = Math.Max(incarnation, _over[node.Index] ?? 0);
@@ -77,7 +119,7 @@ internal sealed class RemovalGuard(ChangeContext context)
     }
 
     /// <summary>A member that alone refused the view that it has accepted would be left out, and fenced.</summary>
-    private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && Promised is var (joiners, installed)
+    private bool MayJoin(NodeSet nodes) => !nodes.IsEmpty && _promised is var (joiners, installed)
         && (joiners.Overlaps(nodes) || installed.CompareTo(context.View?.Id ?? ViewId.None) > 0);
 
     private NodeSet FindOff(NodeSet nodes)
@@ -95,7 +137,7 @@ internal sealed class RemovalGuard(ChangeContext context)
 
     /// <summary>A majority has formed a view without them, so no later incarnation of them can have quorum.</summary>
     private bool AreForgotten(NodeSet nodes) =>
-        Settled is var (number, rest) && number > context.Revision && !rest.Overlaps(nodes);
+        _settled is var (number, rest) && number > context.Revision && !rest.Overlaps(nodes);
 
     private void Dismiss(NodeSet nodes, Effects effects)
     {

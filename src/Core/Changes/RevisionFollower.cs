@@ -41,6 +41,9 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
     /// <summary>The revision of that file.</summary>
     public AgreedText RunningRevision { get; private set; } = context.Configuration.Agreed;
 
+    /// <summary>The newest revision that this node knows.</summary>
+    public ulong Newest => _pending.LastOrDefault()?.Revision.Number ?? context.Revision;
+
     /// <summary>The node has applied all that it can apply by itself.</summary>
     public bool IsAtRest => _phase is Phase.Idle or Phase.AwaitingRemoval;
 
@@ -97,8 +100,14 @@ internal sealed class RevisionFollower(ChangeContext context, RemovalGuard remov
             foreach (var each in _pending)
                 each.IsSkipped &= each.File is null;
         if (id != _awaited || _current is not { File: { } file } current) return;
-        if (_phase == Phase.AwaitingPeers) Install(current, file, effects);
-        else AwaitRemoval(file, effects);
+        if (_phase == Phase.AwaitingPeers)
+        {
+            Install(current, file, effects);
+            return;
+        }
+
+        AwaitRemoval(file, effects);
+        removal.TellRemoved(current.Revision.Number, effects);
     }
 
     /// <param name="needsFile">A client waits for <see cref="Running"/>.</param>

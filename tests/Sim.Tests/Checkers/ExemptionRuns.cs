@@ -69,6 +69,11 @@ internal static class ExemptionRuns
         ["unfencing-before-level-3"] = Text(
             "nodes: [n1, n2, n3], fencing: [{id: san, agent: 'sim:storage', off-takes: 1s..2s, status-takes: 2s}]",
             "{at: 10s, kill: {node: n1, down-for: 10s}}, {at: 3m, upgrade: all}"),
+        ["reboot-before-level-3"] = Text(
+            $"{Pair}, constraints: [{{location: app if not_defined ready, score: -INFINITY}}]",
+            "{at: 3s, attribute: {node: n2, name: ready, value: '1', until-boot: true}}, "
+            + "{at: 6s, disk: {node: n2, how: slow, takes: 100ms}}, {at: 8s, crash: {node: all, down-for: 1s}}, "
+            + "{at: 1m, upgrade: all}") + "\nprotocol-levels: {from: 2, to: 3}",
         ["unclear-core"] = Text(Trio, "{at: 5s, link: {from: all, loss: 99%}}"),
         ["node-change-unknown"] = Text($"nodes: [n1, n2, n3, n4], {Switch}",
             "{at: 5s, reconfigure: {without: [n4]}}, {when: change(n1) == 1, power-off: all}, "

@@ -22,7 +22,7 @@ internal sealed record StateCurrent(ViewId View, bool HaveJoinersCaughtUp) : Eve
 internal sealed class CatchUp(NodeId self, ReplicatedLog log, StateMachine machine, RequestsUnderWay requests)
 {
     /// <summary>The protocol level since which members send markers.</summary>
-    private const int MarkerLevel = 3;
+    public const int MarkerLevel = 3;
 
     private View? _view;
     private bool _isQuorate;

@@ -37,9 +37,15 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     public void OnLockedOut(NodeId from, LockedOut locked, Effects effects)
     {
         if (!view.IsFromCoordinator(from, locked.View) || coordinator.Departure.IsLeaving) return;
+        effects.Raise(new LockObeyed());
+        LeaveUnasked(effects);
+    }
+
+    public void LeaveUnasked(Effects effects)
+    {
+        if (coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
         _asksPrograms = true;
-        effects.Raise(new LockObeyed());
         effects.Raise(new LeaveProposed(MayBeVetoed: false, OperatorCommand.UsualPatience));
     }
 
@@ -72,3 +78,6 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         public string Veto { get; set; } = "";
     }
 }
+
+/// <summary>Another component has found that this node must leave.</summary>
+internal sealed record LeaveRequired : Event;

@@ -37,7 +37,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
-            typeof(RestartsAwaited), typeof(AttributesCurrent),
+            typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired),
         ],
         Raises =
         [
@@ -199,7 +199,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall or AwaitSettled:
+            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall or AwaitSettled or LeaveRequired:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest:
@@ -286,6 +286,9 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case LockedOut locked:
                 _leaveOrders.OnLockedOut(input.From, locked, effects);
+                break;
+            case LeaveRequired:
+                _leaveOrders.LeaveUnasked(effects);
                 break;
             case RollCall call:
                 _leaveOrders.OnRollCall(input.From, call, effects);

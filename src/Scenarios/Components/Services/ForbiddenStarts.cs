@@ -1,4 +1,5 @@
 using Ocf.Configuration;
+using Ocf.Groups;
 using Ocf.Hosting;
 
 namespace Ocf.Scenarios;
@@ -51,6 +52,8 @@ internal sealed class ForbiddenStarts(IServiceTruth truth) : IChecker
             return ServiceExemptions.LonePartition;
         if (isHalf && !prohibition.IsTicket && prohibition.MissedBy.Contains(order.From))
             return ServiceExemptions.ReturnedSurvivor;
+        if (prohibition.FollowsFromBoot && truth.ViewOf(order.From) is { Level: < CatchUp.MarkerLevel })
+            return ServiceExemptions.UnmarkedBoot;
         return truth.MayHaveLostState ? ServiceExemptions.StateLost : null;
     }
 }

@@ -21,6 +21,10 @@ internal static class ServiceExemptions
         "partition-acts-alone",
         "With `no-quorum-policy: ignore`, and in a pair without fencing, a partition lacks what others committed.");
 
+    public static Exemption UnmarkedBoot { get; } = new(
+        "reboot-before-level-3",
+        "Below protocol level 3 a coordinator cannot wait for a rebooted node to remove its transient attributes.");
+
     public static Exemption PlacedPrimary { get; } = new(
         "primary-placed-by-constraints",
         "A location, ticket, node health, utilization or a dependency on another resource may move the promoted "
