@@ -20,6 +20,7 @@ internal sealed class Coordinator
     private WhatIsSaid _said;
     private FencingChanged _fencing = new(ViewId.None, NodeSet.Empty, NodeSet.Empty);
     private NodeSet _condemned;
+    private NodeSet _offWithQuorum;
     private bool _awaitsOrphans;
 
     public Coordinator(ManagerView view, OperatorDecisions decisions)
@@ -232,6 +233,7 @@ internal sealed class Coordinator
 
     public void Replan(Effects effects)
     {
+        if (_view.Decided is { Quorate: true } && _fencing.View == _view.Id) _offWithQuorum = _fencing.KnownOff;
         if (!_view.IsCoordinator || _view.Current is not { } view)
         {
             _condemned = NodeSet.Empty;
@@ -304,7 +306,7 @@ internal sealed class Coordinator
         Members = _view.Members,
         Quorate = _view.IsQuorate,
         Reported = reports.Reported,
-        KnownOff = _fencing.KnownOff & Configuration.AllNodes,
+        KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
@@ -330,6 +332,14 @@ internal sealed class Coordinator
         Locks = Locks.All,
         Orphans = reports.Orphans.All,
     };
+
+    /// <summary>
+    /// Only a quorum knows whether a node has worked again since it was off. A partition that acts without one trusts
+    /// nothing from before its own start (a-restarted-minority-does-not-take-the-others-for-off).
+    /// </summary>
+    private NodeSet TrustedOff(MemberReports reports) => _view is { IsQuorate: true, Decided.Quorate: false }
+        ? _fencing.KnownOff & (reports.Seen | _offWithQuorum)
+        : _fencing.KnownOff;
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
     public MemberReport Report(ViewId view) => new(view, Reports.Seen, Departure.IsLeaving, _decisions.State);
