@@ -55,6 +55,11 @@ internal static class RevertedFixes
             ".Stale.ReadsAttributes || ON",
             "The coordinator plans before a joining member has committed what it wrote while away.")
             { Breaks = ["S15"], Needs = HasBanningRules },
+        new("a-missed-attribute-is-dampened", "attributes", "Groups/Attributes/NodeAttributes.cs",
+            "=> _isCatchingUp ? null",
+            "=> _isCatchingUp && !((name.Name == Routers || _changes.Count > 0) && ON) ? null",
+            "A change that the node has missed is held back, and its copy counts as current.")
+            { Breaks = ["S15"], Needs = HasBanningRules },
         new("an-outdated-copy-confirms-an-attribute", "attributes", "Groups/Attributes/NodeAttributes.cs",
             "isCopyGood && _changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value",
             "_changes.Find(set.Name.Key) is null && Find(set.Name) == set.Value && (isCopyGood || ON)",
@@ -72,7 +77,7 @@ internal static class RevertedFixes
             "nodes |= situation.HomesOf(primary);",
             "if (!situation.HomesOf(primary).IsEmpty && !ON) nodes |= situation.HomesOf(primary);",
             "The node that was planned for a stopped address attracts the promoted role.")
-            { Breaks = ["L5"], Needs = run => HasDatabase(run) && Injects(run, ResourceFaultKind.Die) },
+            { Breaks = ["L5"], Needs = run => HasFollower(run) && Injects(run, ResourceFaultKind.Die) },
         new("a-waiting-promotion-outlives-its-view", "instantiation", "Resources/Instantiation/AgentCalls.cs",
             "if (isVoid)",
             "if (isVoid && !ON)",
@@ -117,6 +122,11 @@ internal static class RevertedFixes
             "Answer.IsRevocation: true, Call: var call } && !(_dependsOn[component] > _durable && ON)",
             "A stalled disk keeps a client from learning that it has lost its lock.")
             { Breaks = ["S7"], Needs = run => HasHolders(run) && (LeavesPower(run) || IsUnfenced(run)) },
+        new("a-candidate-outlasts-its-lease", "state", "Groups/State/StateHolds.cs",
+            "if (hold.Told == HoldState.Held) End(",
+            "if (hold.Told != HoldState.Held && ON) continue; if (hold.Told == HoldState.Held) End(",
+            "A client that waited is told of a grant that the log has taken back.")
+            { Breaks = ["S7"], Needs = run => Plays(run, "state-holder") && (LeavesPower(run) || IsUnfenced(run)) },
         new("an-election-waits-for-fencing-that-is-off", "state", "Groups/State/StateHolds.cs",
             "afterwards.Count > 0",
             "afterwards.Count > 0 && !ON",
@@ -145,6 +155,9 @@ internal static class RevertedFixes
 
     private static bool HasDatabase(Scenario run) =>
         run.Cluster.Resources.Any(resource => resource.Parameters.Any(each => each.Key == "rep_mode"));
+
+    private static bool HasFollower(Scenario run) =>
+        run.Cluster.Colocations.Any(each => each.PrimaryRole == Role.Promoted);
 
     private static bool ReadsState(Scenario run) => HasRoles(run) || HasTickets(run);
 

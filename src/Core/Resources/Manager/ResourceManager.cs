@@ -198,8 +198,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 _reports.Step(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
-            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven:
-            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or RollCall or AwaitSettled or LeaveRequired:
+            case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven or RollCall:
+            case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or AwaitSettled or LeaveRequired:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest:
