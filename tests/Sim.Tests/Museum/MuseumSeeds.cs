@@ -18,11 +18,21 @@ public sealed class MuseumSeeds
             var seed = Search(bug).FirstOrDefault();
             if (seed == 0) lost.Enqueue(bug.Id);
             else seeds[bug.Id] = new StoredSeed(bug.Id, seed, TraceOf(bug, seed));
+            Write(seeds);
         });
-        var rows = MuseumTests.Bugs.Join(
-            seeds.Values, bug => bug.Id, row => row.Id, (_, row) => $"{row.Id},{row.Seed},{row.Trace}");
-        File.WriteAllLines(FileName, rows.Prepend("bug,seed,trace"));
         Assert.True(lost.IsEmpty, $"none of {StoredSeed.MostRuns} seeds shows {string.Join(", ", lost)}");
+    }
+
+    /// <summary>After each bug, so that a search which is interrupted keeps what it has found.</summary>
+    private static void Write(ConcurrentDictionary<string, StoredSeed> seeds)
+    {
+        lock (seeds)
+        {
+            var rows = MuseumTests.Bugs.Join(
+                seeds.Values, bug => bug.Id, row => row.Id, (_, row) => $"{row.Id},{row.Seed},{row.Trace}");
+            File.WriteAllLines(FileName + ".new", rows.Prepend("bug,seed,trace"));
+            File.Move(FileName + ".new", FileName, overwrite: true);
+        }
     }
 
     internal static Dictionary<string, StoredSeed> Read() => File.ReadLines(FileName).Skip(1)

@@ -99,7 +99,10 @@ internal sealed class RecoveryDoubts(
         (truth as IExactTruth)?.IsAgentBroken(resource.Index) ?? truth.MayRun(resource.Index, Member) != true;
 
     private bool MayBeLocked(Resource resource) =>
-        truth.Resource(resource.Index).StartedOn.Overlaps(mayHoldLock - core);
+        truth.Resource(resource.Index).StartedOn.Overlaps((mayHoldLock - core) | core.Those(LeavesWithLock));
+
+    private bool LeavesWithLock(NodeId node) => truth.Cluster.Properties.ShutdownLock
+        && truth.StatusOf(node, "manager")?.Warnings.Contains("is leaving the cluster") == true;
 
     private bool LacksState() => truth.WaitsForAbsentState(Member);
 

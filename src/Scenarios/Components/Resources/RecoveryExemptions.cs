@@ -62,7 +62,7 @@ internal static class RecoveryExemptions
         "frozen-by-ticket", "A tied resource with `loss-policy: freeze` has run, and has lost its ticket.");
 
     public static Exemption ShutdownLock { get; } = new(
-        "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that has left and is still away.");
+        "shutdown-lock", "With `shutdown-lock`, the resource has run on a node that is leaving, or is still away.");
 
     public static Exemption CommandInDoubt { get; } = new(
         "command-in-doubt",

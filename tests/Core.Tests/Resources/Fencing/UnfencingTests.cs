@@ -80,7 +80,7 @@ public sealed class UnfencingTests
 
     /// <summary>Else the others see an incarnation vanish, and fence each of them in turn.</summary>
     [Fact]
-    public void A_node_that_is_unfenced_before_its_first_view_announces_its_restart_in_that_view()
+    public void A_node_that_is_unfenced_without_quorum_restarts_once_it_can_announce_that()
     {
         var node = Start(joins: false);
         Answer(node, PowerOutcome.Off);
@@ -90,7 +90,8 @@ public sealed class UnfencingTests
 
         var view = View(1, 0, 1, 2);
         node.Tell(new ViewInstalled(new View(view.Id, view.Members, view.LastSeen, StorageRestart.Level)));
-        Assert.Single(node.Take<StorageRestart>());
+        Assert.Empty(node.Tell(new QuorumDecided(view, false)).Take<StorageRestart>());
+        Assert.Single(node.Tell(new QuorumDecided(view, true)).Take<StorageRestart>());
         Assert.Single(node.Tell(new RestartDue()).Take<StorageLifeOver>());
     }
 
@@ -112,7 +113,8 @@ public sealed class UnfencingTests
     {
         var cluster = TestConfiguration.Of(3, new QuorumOptions());
         cluster = cluster with { Fencing = [cluster.Fencing[0] with { Cuts = FencingScope.Storage }] };
-        var node = new ComponentBench(new Unfencing(Self, cluster), Self).Tell(new Started(1, []));
+        var node = new ComponentBench(new Unfencing(Self, cluster), Self)
+            .Tell(new Started(1, []) { Level = StorageRestart.Level });
         Assert.Equal(StorageAccess.Asked, Assert.Single(node.Take<StorageChanged>()).Access);
         if (!joins) return node;
         node.Take<PowerCall>();

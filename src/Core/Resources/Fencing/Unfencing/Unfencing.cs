@@ -23,10 +23,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan JoinTimeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
-    private readonly TimeSpan _joinTimeout;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private View? _view;
@@ -36,12 +36,13 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private int _toldCuts;
     private bool _isUnused;
     private bool _hasJoined;
+    private bool _isQuorate;
+    private int _startLevel;
     private long _lastCall;
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
         (_self, _policy) = (self, configuration.Properties.NoQuorumPolicy);
-        _joinTimeout = configuration.Timing.Patience;
         Invariant.That(configuration.AllNodes.Contains(self));
         foreach (var device in configuration.Fencing)
             if (device.LeavesPower && device.Targets.Contains(self))
@@ -67,6 +68,8 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             : "it is let in again when all that used the storage here has stopped"
         select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} cut off by {gate.Device.Id}: {why}";
 
+    private bool MayAct => _isQuorate || _policy == NoQuorumPolicy.Ignore;
+
     public void Describe(StateText state)
     {
         foreach (var gate in _gates) state.Add(gate.Device.Id, gate.Access);
@@ -76,19 +79,21 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         switch (input.Event)
         {
-            case Started:
+            case Started started:
+                _startLevel = started.Level;
                 foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
                 break;
             case ViewInstalled installed:
                 _restarts.OnView(_view = installed.View, effects);
-                if (_end is not null) End(_end, effects);
                 break;
             case QuorumDecided decided:
-                CheckAgain(decided.Quorate, effects);
+                _isQuorate = decided.Quorate;
+                CheckAgain(effects);
+                if (_end is not null && MayAct) End(_end, effects);
                 break;
             case Reconfigured changed:
                 _policy = changed.Next.Properties.NoQuorumPolicy;
-                if (!_hasJoined) CheckAgain(isQuorate: false, effects);
+                if (!_hasJoined) CheckAgain(effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
                 OnReply(gate, reply, effects);
@@ -120,9 +125,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     /// Fencing that was meant for the last incarnation may hit this one at any time before it joins. So only a check
     /// that begins afterwards shows that its resources still have their storage, and their roles.
     /// </summary>
-    private void CheckAgain(bool isQuorate, Effects effects)
+    private void CheckAgain(Effects effects)
     {
-        var joins = (isQuorate || _policy == NoQuorumPolicy.Ignore) && !_hasJoined;
+        var joins = MayAct && !_hasJoined;
         _hasJoined |= joins;
         foreach (var gate in _gates)
             if (gate.Access == StorageAccess.Open || (joins && gate.Access == StorageAccess.Asked))
@@ -148,10 +153,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         switch (gate.Action, reply.Outcome)
         {
             case (PowerAction.On, PowerOutcome.On):
-                _end = new StorageLifeOver("has its storage back");
-                // The others may be about to propose a view with this incarnation, and would fence it if it were gone.
-                if (_view is null && !_hasJoined) effects.After(_joinTimeout, new RestartDue());
-                else End(_end, effects);
+                OnUnfenced(effects);
                 return;
             case (PowerAction.Check, PowerOutcome.Off) when before == StorageAccess.Open:
                 End(_end = new StorageLifeOver("has lost its storage"), effects);
@@ -170,6 +172,17 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         gate.IsCurrent = _hasJoined;
         Invariant.That(before != StorageAccess.Cut || gate.Access == StorageAccess.Cut);
         effects.After(gate.Access == StorageAccess.Open ? Interval : Pause, new AccessDue(gate.Call));
+    }
+
+    /// <summary>
+    /// The restart waits until it can be announced to a quorum, which would fence an incarnation that vanished. And the
+    /// next one would unfence itself again, before an attempt to fence this node is confirmed.
+    /// </summary>
+    private void OnUnfenced(Effects effects)
+    {
+        _end = new StorageLifeOver("has its storage back");
+        if (MayAct || (_view?.Level ?? _startLevel) < StorageRestart.Level) End(_end, effects);
+        else effects.After(JoinTimeout, new RestartDue());
     }
 
     /// <summary>The notice costs no safety, because the device might as well have answered that much later.</summary>
