@@ -171,7 +171,7 @@ public sealed class ObservedTests
 
     [Fact]
     public void Of_equal_instances_the_one_that_is_well_is_promoted() => Assert.Equal(
-        "c:0@n1, c:1@n2!",
+        "c:0@n2!, c:1@n1",
         new SmallCluster { Nodes = 2 }.Clone("C", "c", "promotable=true").Attribute("n1", "master-c", "5")
             .Attribute("n2", "master-c", "5").Running("c", "n1", "n2").Then("c", "n1", "monitor", code: 1).Places());
 
