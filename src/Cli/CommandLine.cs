@@ -29,6 +29,7 @@ internal static class CommandLine
         ("doctor", DoctorCommand.Create),
         ("import", ImportCommand.Create),
         OfTestbed("real", "Run scenarios on real nodes in a lab of namespaces"),
+        ("cluster", ClusterCommands.Create),
         ("node", NodeCommand.Create),
         ("resource", ResourceCommand.Create),
         ("constraint", ConstraintCommand.Create),
