@@ -1,5 +1,5 @@
 # Two nodes with PostgreSQL: a primary, a replica, and an address that follows the primary.
-# The paths are those of Debian 12. docs/POSTGRESQL.md prepares the machines.
+# The paths are those of Debian 12. docs/operate/postgresql.md prepares the machines.
 name: postgresql-pair
 key-file: cluster.key
 nodes:

@@ -1,5 +1,5 @@
 # Three nodes with PostgreSQL: one primary, two replicas, and an address that follows the primary.
-# The paths are those of Debian 12. docs/POSTGRESQL.md prepares the machines.
+# The paths are those of Debian 12. docs/operate/postgresql.md prepares the machines.
 name: postgresql
 key-file: cluster.key
 nodes:

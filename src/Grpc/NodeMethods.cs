@@ -34,6 +34,6 @@ internal sealed class NodeMethods : IServiceMethodProvider<NodeCalls>
         writer.UInt(number);
         return Composition.Codec.DecodeMessage([.. writer.Written, .. fields]) as ClientRequest
             ?? throw new RpcException(new Status(
-                StatusCode.InvalidArgument, "a field is longer or larger than it may be; see docs/PROTOCOL.md"));
+                StatusCode.InvalidArgument, "a field exceeds its limit; see docs/reference/protocol.md"));
     }
 }

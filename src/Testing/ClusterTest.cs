@@ -22,7 +22,7 @@ public sealed class ClusterTest
     public string FailureFolder { get; init; } = Path.Combine(AppContext.BaseDirectory, "failures");
 
     /// <summary>Runs a scenario with all its seeds, on all processors.</summary>
-    /// <param name="scenario">The text of the file: <c>docs/SCENARIOS.md</c> explains it.</param>
+    /// <param name="scenario">The text of the file: <c>docs/reference/scenarios.md</c> explains it.</param>
     /// <exception cref="ScenarioException">The scenario cannot be read. The message has place and cure.</exception>
     /// <exception cref="ClusterTestException">
     /// A claim of the scenario, or a promise of a component, does not hold. The message has the causes, and the

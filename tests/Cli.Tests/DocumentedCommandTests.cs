@@ -62,8 +62,8 @@ public sealed class DocumentedCommandTests
     /// <summary>The tutorial changes the tree, so it has a test of its own, in a copy.</summary>
     private static IEnumerable<string> Pages() => Directory
         .EnumerateFiles(ProgramRun.Root, "*.md")
-        .Concat(Directory.EnumerateFiles(Path.Combine(ProgramRun.Root, "docs"), "*.md"))
-        .Where(page => Path.GetFileName(page) != "TUTORIAL.md");
+        .Concat(Directory.EnumerateFiles(Path.Combine(ProgramRun.Root, "docs"), "*.md", SearchOption.AllDirectories))
+        .Where(page => Path.GetFileName(page) != "tutorial.md");
 
     private static string[] Arguments(string command) =>
         [.. command.Split(' ').Skip(1).Select(word => Written.Contains(word) ? Temporary(word) : word)];

@@ -25,7 +25,7 @@ public sealed partial class TutorialTests : IDisposable
         Shell("git init -q && git add -A && git commit -q -m 'As it is'", 0);
         var said = "";
         var commands = 0;
-        var blocks = DocumentedPage.BlocksOf(Path.Combine(ProgramRun.Root, "docs", "TUTORIAL.md"));
+        var blocks = DocumentedPage.BlocksOf(Path.Combine(ProgramRun.Root, "docs/test/tutorial.md"));
         foreach (var (i, block) in blocks.Index())
         {
             if (block.Language == "yaml" && Saved().Match(block.Before) is { Success: true } file)

@@ -8,7 +8,7 @@ internal static class ProtoFile
     private const string Head = """
         // What the nodes of a cluster say to each other and keep on their disks, for any language that knows Protocol
         // Buffers. This file is normative. tests/Generator.Tests writes it from the declarations in src/Core, and
-        // PROTOCOL.md explains it.
+        // reference/protocol.md explains it.
         syntax = "proto3";
 
         package ocf;

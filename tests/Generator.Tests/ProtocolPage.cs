@@ -3,14 +3,14 @@ using Ocf.Plugins;
 
 namespace Ocf.Generator.Tests;
 
-/// <summary>Writes <c>PROTOCOL.md</c>: what each message and record is for, by component.</summary>
+/// <summary>Writes <c>protocol.md</c>: what each message and record is for, by component.</summary>
 internal static class ProtocolPage
 {
     private const string Head = """
         # The protocol
 
         What the nodes of a cluster say to each other, and what they keep on their disks. This page and
-        [ocf.proto](ocf.proto), which is normative, are written from the declarations in `src/Core`; a test holds them
+        [ocf.proto](../ocf.proto), which is normative, are made from the declarations in `src/Core`; a test holds them
         together.
 
         A message is its number as a varint, and then its fields in the encoding of

@@ -11,5 +11,5 @@ public sealed class ProtocolPagesTests
 
     [Fact]
     public void The_page_is_what_the_declarations_say() =>
-        GeneratedFile.AssertCurrent(ProtocolPage.Text(), SourceFiles.Path("docs/PROTOCOL.md"));
+        GeneratedFile.AssertCurrent(ProtocolPage.Text(), SourceFiles.Path("docs/reference/protocol.md"));
 }

@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Ocf.Tests;
 
-/// <summary>The layers of docs/ARCHITECTURE.md: what is deployed on a node contains nothing of the testbed.</summary>
+/// <summary>The layers of docs/internals/architecture.md: a deployed node contains nothing of the testbed.</summary>
 public sealed class LayerTests
 {
     private static readonly string[] Clients = ["Client", "Client.Hosting", "Protobuf", "Grpc"];

@@ -11,7 +11,7 @@ internal sealed class LiveCondition(string text, string? socket)
 
     public static Argument<string> Argument() => new("CONDITION")
     {
-        Description = "Such as 'running(vip) and quorate(alice)'; docs/SCENARIOS.md lists what can be asked",
+        Description = "Such as 'running(vip) and quorate(alice)'; docs/reference/scenarios.md lists what can be asked",
     };
 
     /// <summary>Null while the node cannot tell, since another member has not told what it runs.</summary>

@@ -85,7 +85,7 @@ internal static class GroupReport
         "namespace of its own. Each sender is on a node of its own. The delays are those until the slowest sender",
         "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
         "The stacks take turns for several rounds, and each figure is the median of its rounds.",
-        "[Groups](../docs/GROUPS.md#where-the-time-goes) says where the time goes.", "",
+        "[Groups](../docs/develop/groups.md#where-the-time-goes) says where the time goes.", "",
         "![Messages a second and delays, with each window](groups.png)", "",
         "## The bars", "",
         "A sender has a *window* of messages under way. A larger window gives a higher rate and longer delays, so each",

@@ -8,7 +8,7 @@ internal static class HistoryCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var file = new Argument<string>("HISTORY") { Description = "One JSON object a line, as docs/GROUPS.md says" };
+        var file = new Argument<string>("HISTORY") { Description = "JSON lines; see docs/develop/groups.md" };
         var sameView = new Option<bool>("--same-view")
         {
             Description = "A message may arrive in a later view than that in which it was sent",

@@ -1,7 +1,7 @@
 namespace Ocf.Tests;
 
 /// <summary>
-/// The samples with PostgreSQL as they are, after the preparation of <c>docs/POSTGRESQL.md</c>, with Debian's resource
+/// The samples with PostgreSQL as they are, prepared by <c>docs/operate/postgresql.md</c>, with Debian's resource
 /// agents and fence agents. Needs root, and the packages that <c>./test</c> installs.
 /// </summary>
 [Slow(BeginsFirst = true)]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A sample of samples/clusters as it is, prepared by the commands of docs/POSTGRESQL.md, under writing clients. The
+# A sample of samples/clusters as it is, prepared by the commands of docs/operate/postgresql.md, under writing clients. The
 # machines n1.. have the host names db1.., two power supplies and a management board each.
 #
 #   unshare --net --pid --mount --ipc --fork --kill-child --mount-proc --propagation private \
@@ -91,7 +91,7 @@ switch_on() {
 
 # Runs on a machine the block of the page that begins with this comment.
 follow_page() {
-    commands=$(sed -n "/^# $2\$/,/^\`\`\`/p" "$root/docs/POSTGRESQL.md" | sed '$d')
+    commands=$(sed -n "/^# $2\$/,/^\`\`\`/p" "$root/docs/operate/postgresql.md" | sed '$d')
     on "$1" bash -ec "${commands:?the page has no block: $2}"
 }
 

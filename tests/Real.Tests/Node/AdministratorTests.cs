@@ -262,7 +262,7 @@ public sealed class AdministratorTests : ChangingCluster
 
     private static string[] PageCommands([CallerFilePath] string file = "") =>
     [
-        .. from page in Directory.GetFiles(Path.Combine(Path.GetDirectoryName(file) ?? "", "../../../docs"), "*.md")
+        .. from page in Directory.GetFiles(Path.Combine(Path.GetDirectoryName(file) ?? "", "../../../docs/operate"))
            from line in File.ReadLines(page)
            where line.Split(' ') is ["./ocf", "resource" or "constraint" or "property" or "ticket", ..]
            select line,

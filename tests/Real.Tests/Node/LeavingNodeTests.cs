@@ -4,7 +4,7 @@ using Ocf.Nodes;
 
 namespace Ocf.Tests;
 
-/// <summary>MB8, MB9: programs, such as that of docs/MEMBERSHIP.md, are asked before real nodes leave.</summary>
+/// <summary>MB8, MB9: clients, such as that of the manual, are asked before real nodes leave.</summary>
 [Slow]
 public sealed class LeavingNodeTests : ChangingCluster
 {
@@ -12,7 +12,7 @@ public sealed class LeavingNodeTests : ChangingCluster
     public async Task A_program_vetoes_an_order_to_leave_and_delays_a_forced_one_and_a_signal()
     {
         using var folder = new TemporaryFolder();
-        DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/MEMBERSHIP.md", 0), folder);
+        DocumentedProgram.Compile(DocumentedProgram.ProgramOf("docs/internals/membership.md", 0), folder);
         await StartAsync("a b", Text("a b", "web", network: 186) + "timing: {token: 2s}\n");
         var backup = folder.At("backup.running");
         await File.WriteAllTextAsync(backup, "");

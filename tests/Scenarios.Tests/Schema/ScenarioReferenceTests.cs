@@ -12,7 +12,7 @@ public sealed class ScenarioReferenceTests
 
     [Fact]
     public void The_page_in_the_tree_is_the_one_that_is_made() => GeneratedFile.AssertCurrent(
-        ScenarioReference.Markdown(), Path.Combine(Repository.Root, "docs", "SCENARIOS.md"));
+        ScenarioReference.Markdown(), Path.Combine(Repository.Root, "docs/reference/scenarios.md"));
 
     [Fact]
     public void Every_key_says_what_it_means_and_every_word_too() => Assert.Empty(Unexplained("the file", Schema));

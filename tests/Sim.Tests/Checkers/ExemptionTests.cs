@@ -45,7 +45,7 @@ public sealed class ExemptionTests
     [Fact]
     public void The_manual_lists_them_all()
     {
-        var path = Path.Combine(Root, "docs", "VERDICTS.md");
+        var path = Path.Combine(Root, "docs/test/verdicts.md");
         var rows = Declared.Select(each => $"| `{each.Key.Name}` | {Invariants(each)} | {each.Key.Reason} |\n");
         var invariants = Testbed.Promises.Select(each => $"| {each.Id} | `{each.Word}` | {each.Sentence} |\n");
         GeneratedFile.AssertCurrent(

@@ -3,7 +3,7 @@ using Ocf.Cli;
 
 namespace Ocf.Tests;
 
-/// <summary>The recipes of docs/campaign, run here shard by shard as their engines would run them elsewhere.</summary>
+/// <summary>The recipes of docs/test/campaign, run here shard by shard as their engines would run them.</summary>
 [Slow]
 public sealed class CampaignRecipeTests
 {
@@ -65,5 +65,5 @@ public sealed class CampaignRecipeTests
         return string.Join('\n', script.Select(line => line[indent.Length..]));
     }
 
-    private static string Recipe(string name) => Path.Combine(ProgramRun.Root, "docs", "campaign", name);
+    private static string Recipe(string name) => Path.Combine(ProgramRun.Root, "docs/test/campaign", name);
 }
