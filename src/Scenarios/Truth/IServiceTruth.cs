@@ -24,6 +24,9 @@ internal interface IServiceTruth : IExactTruth
     /// <summary>When a fault or command last began, ended or made an agent fail.</summary>
     long LastFaultAt { get; }
 
+    /// <summary>The nodes that no longer have their first disk.</summary>
+    NodeSet ReplacedDisks { get; }
+
     /// <summary>So many disks were replaced that a commit may be on none of those that are left.</summary>
     bool MayHaveLostState { get; }
 

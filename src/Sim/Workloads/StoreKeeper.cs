@@ -16,6 +16,8 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
     private ClientCall _call;
     private bool _isOver;
 
+    public bool HasSuccessor { get; init; } = true;
+
     public void Begin()
     {
         _call = node.Programs.Connect(this);
@@ -50,7 +52,7 @@ internal sealed class StoreKeeper(TransactionWorkload workload, SimNode node, Di
         if (_isOver) return;
         _isOver = true;
         node.Programs.Disconnect(_call);
-        workload.BeginAnother(dice);
+        if (HasSuccessor) workload.BeginAnother(dice);
     }
 
     private void Ask()

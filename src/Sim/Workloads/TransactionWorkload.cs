@@ -11,11 +11,15 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
     /// <summary>No program joins this group, so no transaction that names it may commit.</summary>
     public const string EmptyGroup = "empty";
 
+    /// <summary>For so many rounds after the last transaction, recovery is left to chance.</summary>
+    private const int RandomRounds = 12;
+
     private static readonly long Round = TimeSpan.FromSeconds(5).Ticks;
 
     private readonly SimStore[] _stores;
     private readonly bool _namesGroups;
     private int _open;
+    private int _settlingRounds;
     private bool _hasBegunAny;
     private Dice? _spare;
 
@@ -49,7 +53,18 @@ internal sealed class TransactionWorkload : SimWorkload, IWorker
         _spare ??= new Dice(World.Choices, "workload", $"{Id}/spare");
         if (!_hasBegunAny && World.Transactions.InDoubt is not null) BeginAnother(_spare.Value);
         _hasBegunAny = false;
+        if (IsSettling && ++_settlingRounds > RandomRounds) RecoverAll(_spare.Value);
         if (HasMore) Stage.Wake(Round, this);
+    }
+
+    /// <summary>A random choice of nodes and stores may miss a branch for longer than S8 waits.</summary>
+    private void RecoverAll(Dice dice)
+    {
+        if (Stage.DrawRunning(dice) is not { } id) return;
+        var node = World.Nodes[id.Index];
+        Superior.Recover(node, static () => { });
+        foreach (var store in _stores.Where(each => each.Prepared.Any()))
+            new StoreKeeper(this, node, dice, store) { HasSuccessor = false }.Begin();
     }
 
     protected override void BeginOn(SimNode node, Dice dice)

@@ -66,9 +66,9 @@ internal static class ExemptionRuns
         ["fenced-for-lasting-fault"] = Text(
             "nodes: [n1, n2, n3], fencing: [{id: pdu, agent: 'sim:power-switch', action: reboot}]",
             "{at: 5s, link: {from: n3, loss: 35%}}, " + Later),
-        ["unfencing-before-level-3"] = Text(
-            "nodes: [n1, n2, n3], fencing: [{id: san, agent: 'sim:storage', off-takes: 1s..2s, status-takes: 2s}]",
-            "{at: 10s, kill: {node: n1, down-for: 10s}}, {at: 3m, upgrade: all}"),
+        ["numbering-before-level-3"] = Text(Pair,
+            "{at: 4s, disk: {node: n1, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
+            workload: "{id: w, kind: quorum-members, clients: 3, keys: 4, think: exp(500ms), until: 30s}"),
         ["reboot-before-level-3"] = Text(
             $"{Pair}, constraints: [{{location: app if not_defined ready, score: -INFINITY}}]",
             "{at: 3s, attribute: {node: n2, name: ready, value: '1', until-boot: true}}, "

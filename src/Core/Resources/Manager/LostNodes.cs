@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 using Ocf.Nodes;
 
@@ -16,7 +17,6 @@ internal sealed class LostNodes(ManagerView view)
     private readonly NodeSet[] _mayRun =
         [.. Enumerable.Repeat(view.Configuration.AllNodes, view.Configuration.Resources.Count)];
 
-
     // By resource: the members that did not run it when the last view began.
     private readonly NodeSet[] _idle = new NodeSet[view.Configuration.Resources.Count];
     private View? _last = view.Current;
@@ -27,7 +27,7 @@ internal sealed class LostNodes(ManagerView view)
     /// <summary>Takes what the members of the last view reported, before these reports are forgotten.</summary>
     public void Begin(View begun, MemberReports reports, OrderedActions actions)
     {
-        var isKnown = _last is { } last && last.Coordinator == view.Self && begun.After == last.Id.Packed;
+        var follows = _last is { } last && last.Coordinator == view.Self && begun.After == last.Id.Packed;
         Invariant.That(_last is null || begun.Id.CompareTo(_last.Id) > 0);
         Invariant.That(_last is null || _last.Nodes.Contains(reports.Reported));
         var reported = _last is null ? NodeSet.Empty : _last.Nodes & reports.Reported;
@@ -37,6 +37,7 @@ internal sealed class LostNodes(ManagerView view)
                 staying += node;
         for (var i = 0; i < _mayRun.Length; i++)
         {
+            var isKnown = follows && !MayStartElsewhere(view.Configuration.Resources[i], begun);
             if (!isKnown) (_mayRun[i], _idle[i]) = (view.Configuration.AllNodes, NodeSet.Empty);
             _mayRun[i] |= begun.Nodes;
             if (!isKnown) continue;
@@ -53,4 +54,12 @@ internal sealed class LostNodes(ManagerView view)
 
         _last = begun;
     }
+
+    /// <summary>
+    /// In a pair, or where quorum is ignored, the missing members may act too. They count each node of this view as
+    /// one copy, which may leave them room for a clone (a-split-pair-keeps-to-clone-max).
+    /// </summary>
+    private bool MayStartElsewhere(Resource resource, View begun) => resource.MaxActive > 1
+        && view.Configuration is { Quorum.TwoNode: true } or { Properties.NoQuorumPolicy: NoQuorumPolicy.Ignore }
+        && !begun.Nodes.Contains(view.Configuration.MemberNodes);
 }

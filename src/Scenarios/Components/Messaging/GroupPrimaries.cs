@@ -7,7 +7,7 @@ namespace Ocf.Scenarios;
 /// S3 for groups with dynamic voting: their primaries follow each other in one line. Each has a number of its own, and
 /// most of the nodes of the last one.
 /// </summary>
-internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
+internal sealed class GroupPrimaries(IServiceTruth truth) : IChecker
 {
     /// <summary>Since this protocol level a node on a new disk uses no number of its old one.</summary>
     private const int NumberingLevel = 3;
@@ -15,6 +15,11 @@ internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
     private readonly HashSet<(string Group, ulong Number, NodeId Node)> _formed = [];
     private readonly SortedDictionary<string, SortedDictionary<ulong, GroupPrimary>> _groups =
         new(StringComparer.Ordinal);
+
+    public static Exemption NumberReused { get; } = new(
+        "numbering-before-level-3",
+        "Below protocol level 3 a group's primary may get the number of an earlier one that had a node whose disk is "
+        + "replaced.");
 
     public Aspect Judges => Aspect.Raised;
 
@@ -32,7 +37,16 @@ internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
     {
         if (!_groups.TryGetValue(formed.Group, out var primaries)) _groups.Add(formed.Group, primaries = []);
         var primary = formed.Primary;
-        if (!_formed.Add((formed.Group, primary.Number, node)) && truth.ViewOf(node)?.Level >= NumberingLevel)
+        var key = (formed.Group, primary.Number, node);
+        if (primaries.TryGetValue(primary.Number, out var same) && (same != primary || _formed.Contains(key))
+            && truth.ViewOf(node)?.Level < NumberingLevel && same.Nodes.Overlaps(truth.ReplacedDisks)
+            && truth.Exemptions.Grant(NumberReused))
+        {
+            foreach (var lost in primaries.Keys.Where(each => each >= primary.Number).ToList()) primaries.Remove(lost);
+            _formed.RemoveWhere(each => each.Group == formed.Group && each.Number >= primary.Number);
+        }
+
+        if (!_formed.Add(key))
             return $"has a second primary with number {primary.Number} on {truth.Cluster.NameOf(node)}";
         if (!primaries.TryAdd(primary.Number, primary))
             return primaries[primary.Number] == primary
@@ -43,7 +57,7 @@ internal sealed class GroupPrimaries(IExactTruth truth) : IChecker
         foreach (var (number, other) in primaries)
         {
             var (earlier, later) = number < primary.Number ? (other, primary) : (primary, other);
-            if (number == primary.Number || primaries.Keys.Any(key => key > earlier.Number && key < later.Number))
+            if (number == primary.Number || primaries.Keys.Any(each => each > earlier.Number && each < later.Number))
                 continue;
             if (!earlier.IsContinuedBy(later.Nodes))
                 return $"has the primary {NamesOf(later)} after {NamesOf(earlier)}, which may still act";

@@ -23,8 +23,9 @@ public static class MessagingTestbed
         FailureKind.Safety,
         "at most one partition has the quorum of a group",
         "Members of a group could act in two partitions at once. Look at what each node knew of the last primary.",
-        static truth => truth is IExactTruth exact ? new GroupPrimaries(exact) : null)
+        static truth => truth is IServiceTruth exact ? new GroupPrimaries(exact) : null)
     {
+        Exemptions = [Scenarios.GroupPrimaries.NumberReused],
         WhyUnknown = "the reports of the nodes do not name the quorum of groups",
     };
 

@@ -1,5 +1,4 @@
 using Ocf.Kernel;
-using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -32,7 +31,7 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
             if (entries[i].Kind == FencingKind.Restored) _off -= node;
             if (!TakesEffect(entries[i]) || _off.Contains(node)) continue;
             (_off, IsExercised) = (_off + node, true);
-            if (++_fenced[node.Index] > Most && !truth.Exempts(FindExemption(entries[i])))
+            if (++_fenced[node.Index] > Most && !(IsStillFaulty(node) && truth.Exempts(ServiceExemptions.LastingFault)))
                 return $"{truth.Cluster.NameOf(node)} is fenced {_fenced[node.Index]} times without a new fault";
         }
 
@@ -42,12 +41,6 @@ internal sealed class FenceLoops(IServiceTruth truth) : IChecker
     /// <summary>A watchdog answers for its own node.</summary>
     private bool TakesEffect(FencingEntry entry) => entry.Time > truth.LastFaultAt && (entry.Kind == FencingKind.Cut
         || (entry.Kind == FencingKind.Answered && entry.By == entry.Target && !truth.HasPower(entry.Target)));
-
-    private Exemption? FindExemption(FencingEntry entry) =>
-        IsStillFaulty(entry.Target) ? ServiceExemptions.LastingFault
-        : truth.HasPower(entry.Target) && truth.ViewOf(entry.By) is { Level: < StorageRestart.Level }
-            ? ServiceExemptions.UnannouncedRestart
-        : null;
 
     /// <summary>
     /// A node with a degraded link or machine joins and drops out again, and a degraded member keeps it out. A node

@@ -34,10 +34,6 @@ internal static class ServiceExemptions
         "fenced-for-lasting-fault",
         "A node may be fenced after each return while one of its links, a machine or a fence device stays degraded.");
 
-    public static Exemption UnannouncedRestart { get; } = new(
-        "unfencing-before-level-3",
-        "Below protocol level 3 a node cannot announce the restart that unfencing needs, and may be fenced for it.");
-
     /// <summary>Whether there is an exemption, and it is granted.</summary>
     public static bool Exempts(this ITruth truth, Exemption? exemption) =>
         exemption is not null && truth.Exemptions.Grant(exemption);

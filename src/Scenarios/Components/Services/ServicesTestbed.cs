@@ -52,7 +52,7 @@ internal static class ServicesTestbed
         "The return of a fenced node had it fenced again. Look at what it does between its start and the next fencing.",
         static truth => truth is IServiceTruth exact ? new FenceLoops(exact) : null)
     {
-        Exemptions = [LastingFault, UnannouncedRestart],
+        Exemptions = [LastingFault],
         WhyUnknown = "no report shows whether a node had a new fault when it was fenced",
     };
 

@@ -33,6 +33,18 @@ internal sealed class AwaitedRestarts
                 Tell(_nodes - node, effects);
     }
 
+    /// <summary>
+    /// An older protocol level has no announcement. There each of these nodes that has just restarted counts as if it
+    /// had announced another restart (unfencing-ends-during-an-upgrade).
+    /// </summary>
+    public void Presume(NodeSet nodes, View former, View view, Effects effects)
+    {
+        if (view.Level >= StorageRestart.Level) return;
+        foreach (var node in nodes & (view.Nodes | view.Remotes))
+            if (view.LastLifeOf(node) > former.LastLifeOf(node))
+                OnAnnounced(node, view.LastLifeOf(node), view, effects);
+    }
+
     public void OnOverdue(RestartOverdue overdue, Effects effects)
     {
         Invariant.That(overdue.Life <= _lives[overdue.Node.Index]);

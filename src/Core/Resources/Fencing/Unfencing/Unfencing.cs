@@ -27,6 +27,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
+    private readonly NodeSet _unfencingPeers;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private View? _view;
@@ -44,9 +45,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     {
         (_self, _policy) = (self, configuration.Properties.NoQuorumPolicy);
         Invariant.That(configuration.AllNodes.Contains(self));
-        foreach (var device in configuration.Fencing)
-            if (device.LeavesPower && device.Targets.Contains(self))
-                _gates.Add(new Gate(device));
+        foreach (var device in configuration.Fencing.Where(static each => each.LeavesPower))
+        {
+            _unfencingPeers |= device.Targets - self;
+            if (device.Targets.Contains(self)) _gates.Add(new Gate(device));
+        }
     }
 
     public static ComponentKind Kind { get; } = new("unfencing", "storage", 18)
@@ -84,6 +87,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
                 break;
             case ViewInstalled installed:
+                if (_view is not null) _restarts.Presume(_unfencingPeers, _view, installed.View, effects);
                 _restarts.OnView(_view = installed.View, effects);
                 break;
             case QuorumDecided decided:
