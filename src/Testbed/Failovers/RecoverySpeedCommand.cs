@@ -41,7 +41,7 @@ internal static class RecoverySpeedCommand
                 nodes and their agents share one core and one disk. The agent notes when it begins and ends, so the
                 time to start its shell counts against the cluster. A move lasts from the call of a program until the
                 resource runs on the next node. A failure counts from the end of the last good monitor, which is the
-                worst moment for it. The aim is 30 ms for each.
+                worst moment for it.
 
                 {table}
                 """));

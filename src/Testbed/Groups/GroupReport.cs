@@ -79,21 +79,21 @@ internal static class GroupReport
 
     private static IEnumerable<string> PageOf(GroupFigure[] figures) =>
     [
-        "# Messages that all members of a group hear in one order", "",
+        "# Ordered group messages", "",
         "Made by `tests/Testbed.Tests/Groups/against-corosync.sh`, in one sitting: three nodes on "
         + $"{Environment.ProcessorCount} processors, each in a",
         "namespace of its own. Each sender is on a node of its own. The delays are those until the slowest sender",
-        "hears its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
+        "receives its own messages. Ocf encrypts, and so does Corosync over `knet`, but not over `udpu`.",
         "The stacks take turns for several rounds, and each figure is the median of its rounds.",
-        "[Groups](../docs/develop/groups.md#where-the-time-goes) says where the time goes.", "",
+        "[Replication](../docs/internals/replication.md#group-messaging) shows where the time goes.", "",
         "![Messages a second and delays, with each window](groups.png)", "",
-        "## The bars", "",
+        "## Peak rates", "",
         "A sender has a *window* of messages under way. A larger window gives a higher rate and longer delays, so each",
         "stack is measured with the same windows. Corosync's figures are those of the transport and window with the",
         "highest rate. Ocf's are those of its fastest window that has a lower p99 than that.", "",
-        "| bytes | senders | Corosync at its fastest | Ocf | window | times the rate | bar, at a lower p99 |",
-        "|--:|--:|--:|--:|--:|--:|---|",
-        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(BarOf),
+        "| bytes | senders | Corosync at its fastest | Ocf | window | times the rate |",
+        "|--:|--:|--:|--:|--:|--:|",
+        .. figures.Where(each => each.Offered == 0).GroupBy(each => (each.Bytes, each.Senders)).Select(PeakOf),
         "", "## The same load for both", "",
         "Each line compares Ocf with the transport of Corosync that is faster under that load, or at a fixed rate with",
         "the one that has the lower p99.", "",
@@ -108,16 +108,14 @@ internal static class GroupReport
     private static string PlaceOf(GroupFigure figure) =>
         $"| {figure.Bytes} | {figure.Senders} | {figure.Window} | {(figure.Offered == 0 ? "all" : figure.Offered)} |";
 
-    private static string BarOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
+    private static string PeakOf(IGrouping<(int Bytes, int Senders), GroupFigure> load)
     {
         var place = $"| {load.Key.Bytes} | {load.Key.Senders} |";
         var theirs = load.Where(each => !each.IsOurs).MaxBy(each => each.Rate);
         var ours = load.Where(each => each.IsOurs).MaxBy(each => (each.Most < theirs?.Most, each.Rate));
-        if (ours is null || theirs is null) return $"{place} | | | | not measured |";
-        int? bar = load.Key.Bytes switch { <= 1024 => 5, <= 16384 => 2, _ => null };
-        var isMet = ours.Rate >= bar * theirs.Rate && ours.Most < theirs.Most;
+        if (ours is null || theirs is null) return $"{place} | | | not measured |";
         return $"{place} {theirs.Rate}/s, p99 {theirs.Most} us | {ours.Rate}/s, p99 {ours.Most} us | {ours.Window} | "
-            + $"{RatioOf(ours, theirs)} | {(bar is null ? "none" : $"{bar}: {(isMet ? "met" : "missed")}")} |";
+            + $"{RatioOf(ours, theirs)} |";
     }
 
     private static string Compare(GroupFigure[] load)

@@ -98,7 +98,7 @@ public sealed class DebianAgentTests : IDisposable
     [Fact]
     public async Task The_page_names_them_with_what_is_known()
     {
-        var page = await File.ReadAllLinesAsync(Path.Combine(Root(), "docs/operate/agents.md"));
+        var page = await File.ReadAllLinesAsync(Path.Combine(Root(), "docs/reference/tested-agents.md"));
         foreach (var agent in Agents)
             Assert.Contains(page, line =>
                 line.StartsWith($"| {agent.Type} |", StringComparison.Ordinal) && line.Contains(agent.Known));

@@ -20,18 +20,18 @@ public sealed class DocumentedProgramTests : IDisposable
     [Theory]
     [InlineData("docs/develop/events.md", 0, "/var is full")]
     [InlineData("docs/develop/votes-and-barriers.md", 0, "schema 12")]
-    [InlineData("docs/develop/clients.md", 0, "only")]
-    [InlineData("docs/develop/clients.md", 1, "working")]
-    [InlineData("docs/develop/clients.md", 2, "done")]
-    [InlineData("docs/develop/clients.md", 3, "5")]
-    [InlineData("docs/develop/clients.md", 4, "changed")]
-    [InlineData("docs/develop/clients.md", 5, "changing order 17")]
-    [InlineData("docs/develop/clients.md", 6, "nodes: only")]
+    [InlineData("docs/develop/clients.md", 1, "only")]
+    [InlineData("docs/develop/clients.md", 2, "working")]
+    [InlineData("docs/develop/clients.md", 3, "done")]
+    [InlineData("docs/develop/groups.md", 0, "5")]
+    [InlineData("docs/develop/state.md", 0, "changed")]
+    [InlineData("docs/develop/locks.md", 0, "changing order 17")]
+    [InlineData("docs/develop/clients.md", 4, "nodes: only")]
     [InlineData("docs/develop/transactions.md", 2, "committed")]
     [InlineData("docs/develop/transactions.md", 3, "committed")]
     [InlineData("docs/develop/transactions.md", 4, "committed")]
-    [InlineData("docs/develop/locks.md", 0, "changing order 17")]
-    [InlineData("docs/develop/locks.md", 1, "Granted")]
+    [InlineData("docs/develop/locks.md", 1, "changing order 17")]
+    [InlineData("docs/develop/locks.md", 2, "Granted")]
     public async Task Does_what_the_page_says(string page, int place, string says)
     {
         Compile(ProgramOf(page, place), _folder);
@@ -61,7 +61,7 @@ public sealed class DocumentedProgramTests : IDisposable
         using var local = new LocalNode().Start(new AccessOptions(Read: group));
         foreach (var folder in new[] { _folder.Path, Path.GetDirectoryName(local.Socket) ?? "" })
             File.SetUnixFileMode(folder, all);
-        Compile(ProgramOf("docs/develop/clients.md", 0), _folder);
+        Compile(ProgramOf("docs/develop/clients.md", 1), _folder);
         using var program = Process.Start(new ProcessStartInfo(
             "setpriv",
             ["--reuid=65534", "--regid=65534", "--clear-groups", "dotnet", _folder.At("program.dll")])

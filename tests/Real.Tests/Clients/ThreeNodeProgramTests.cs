@@ -9,7 +9,7 @@ public sealed class ThreeNodeProgramTests : ChangingCluster
     private static readonly string[] Names = ["a", "b", "c"];
 
     [Fact]
-    public async Task The_programs_of_the_readme_do_what_it_says()
+    public async Task The_programs_of_the_manual_do_what_it_says()
     {
         await StartAsync(network: 174);
         await RunOnAllAsync("A group", said => said.All(lines => lines.Contains("3 at work")));
@@ -53,10 +53,10 @@ public sealed class ThreeNodeProgramTests : ChangingCluster
     private Task StartAsync(int network) =>
         StartAsync("a b c", Text("a b c", "web", network) + "timing: {token: 10s}\n");
 
-    /// <summary>Runs a part of the README's program on each node, until the lines that they print are right.</summary>
+    /// <summary>Runs a part of the manual's program on each node, until the lines that they print are right.</summary>
     private async Task RunOnAllAsync(string part, Func<string[][], bool> isRight)
     {
-        var parts = DocumentedProgram.ProgramOf("README.md", 0).Split("\n\n");
+        var parts = DocumentedProgram.ProgramOf("docs/develop/clients.md", 0).Split("\n\n");
         using var folder = new TemporaryFolder();
         DocumentedProgram.Compile($"{parts[0]}\n{parts.Single(each => each.StartsWith($"// {part}"))}", folder);
         var programs = Array.ConvertAll(Names, node => new OcfProgram(

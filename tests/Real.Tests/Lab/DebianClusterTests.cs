@@ -50,7 +50,7 @@ public sealed partial class DebianClusterTests(ITestOutputHelper output) : IDisp
     [Fact]
     public void The_page_names_them()
     {
-        var page = File.ReadAllText(Beside.Me("../../../docs/operate/agents.md"));
+        var page = File.ReadAllText(Beside.Me("../../../docs/reference/tested-agents.md"));
         var chapter = page.Split("\n## ").Single(each => each.StartsWith("Agents that fail over"));
         Assert.All(Agents, agent => Assert.Contains($"`{agent[4..].Replace("heartbeat:", "")}`", chapter));
     }

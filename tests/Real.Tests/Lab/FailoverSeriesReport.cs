@@ -39,7 +39,7 @@ internal static class FailoverSeriesReport
         return string.Create(CultureInfo.InvariantCulture, $"""
             # Real failovers in a row
 
-            Made by `FailoverSeriesTests`, as [Fencing](../docs/operate/fencing.md#a-series-of-failovers) describes it.
+            Made by [`FailoverSeriesTests`](../docs/internals/test-suite.md#a-series-of-failovers).
             {(ours.Rounds.Count < Wanted ? $"This series is shorter than the {Wanted} failovers of a full one." : "")}
             Ocf and {rival} over Corosync began at the same time, on three machines each. Both have the same agents,
             the same power switch, and a token of one second. Corosync's default token is longer.

@@ -36,7 +36,7 @@ furnish() {
     # Redis waits for the address of a host that does not exist, and no name server answers here.
     printf '%s: files\n' passwd group shadow hosts > /run/nsswitch.conf
     mount --bind /run/nsswitch.conf /etc/nsswitch.conf
-    # The agent storage-mon calls this path, as docs/operate/agents.md says.
+    # The agent storage-mon calls this path, as docs/reference/tested-agents.md says.
     printf '%s\n' '#!/bin/sh' 'exec "$HA_SBIN_DIR/attrd_updater" "$@"' | install /dev/stdin /run/attrd_updater
     mount --bind /run/attrd_updater /usr/sbin/attrd_updater
     # The agent "anything" logs in as root. What the shell of the host's root does then is no part of the test.

@@ -9,25 +9,25 @@ public sealed class GroupReportTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Theory]
-    [InlineData(1000, 7, "1000/s, p99 7 us | 4 | 5.0 | 5: met |")]
-    [InlineData(900, 7, "900/s, p99 7 us | 4 | 4.5 | 5: missed |")]
-    [InlineData(1000, 8, "2000/s, p99 50 us | 9 | 10.0 | 5: missed |")]
-    public async Task A_bar_needs_its_rate_and_a_lower_p99_with_one_window(int rate, int most, string verdict)
+    [InlineData(1000, 7, "1000/s, p99 7 us | 4 | 5.0 |")]
+    [InlineData(900, 7, "900/s, p99 7 us | 4 | 4.5 |")]
+    [InlineData(1000, 8, "2000/s, p99 50 us | 9 | 10.0 |")]
+    public async Task The_peak_is_that_of_the_fastest_window_with_a_lower_p99(int rate, int most, string cells)
     {
         var run = await ReportAsync(
             $"Ocf,1,1024,1,4,0,{rate},1,{most}", "Ocf,1,1024,1,9,0,2000,1,50", "knet,1,1024,1,9,0,100,1,1",
             "udpu,1,1024,1,9,0,200,1,8", "udpu,1,1024,1,4,0,150,1,2");
-        Assert.Contains($"| 1024 | 1 | 200/s, p99 8 us | {verdict}", run.Output);
+        Assert.Contains($"| 1024 | 1 | 200/s, p99 8 us | {cells}", run.Output);
         Assert.Contains("| 1024 | 1 | 9 | all | 10.0 | 50 : 8 us, not lower |", run.Output);
         Assert.True(File.Exists(Path.Combine(_folder, "groups.png")));
     }
 
     [Fact]
-    public async Task The_bar_follows_the_highest_rate_of_any_window()
+    public async Task The_peak_of_Corosync_is_the_highest_rate_of_any_window()
     {
         var run = await ReportAsync(
             "Ocf,1,1024,1,4,0,1000,1,1", "udpu,1,1024,1,9,0,200,1,8", "knet,1,1024,1,4,0,250,1,2");
-        Assert.Contains("| 250/s, p99 2 us | 1000/s, p99 1 us | 4 | 4.0 | 5: missed |", run.Output);
+        Assert.Contains("| 250/s, p99 2 us | 1000/s, p99 1 us | 4 | 4.0 |", run.Output);
     }
 
     [Fact]

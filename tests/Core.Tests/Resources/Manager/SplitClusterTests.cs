@@ -2,7 +2,7 @@ using Ocf.Configuration;
 
 namespace Ocf.Tests.Resources;
 
-/// <summary>RM9: two nodes, even halves and clusters without fencing do what docs/operate/resources.md says.</summary>
+/// <summary>RM9: two nodes, even halves and clusters without fencing do what docs/operate/quorum.md says.</summary>
 public sealed class SplitClusterTests
 {
     [Theory]

@@ -5,11 +5,11 @@ using System.Text.RegularExpressions;
 namespace Ocf.Tests;
 
 /// <summary>
-/// The real cluster of the README, set up as it says, each node on a machine with the address named there.
+/// The real cluster of the manual, set up as it says, each node on a machine with the address named there.
 /// </summary>
 [Needs(Need.Namespaces, Need.NetworkTools, Need.ResourceAgents)]
 [Slow]
-public sealed partial class ReadmeClusterTests : IDisposable
+public sealed partial class DocumentedClusterTests : IDisposable
 {
     /// <summary>Runs in namespaces of its own, which end with it. All machines hang on one wire.</summary>
     private const string Machines = """
@@ -43,7 +43,7 @@ public sealed partial class ReadmeClusterTests : IDisposable
     [Fact]
     public async Task It_runs_as_the_page_says()
     {
-        var page = await File.ReadAllTextAsync(Readme());
+        var page = await File.ReadAllTextAsync(Page());
         await File.WriteAllTextAsync(_folder.At("cluster.yaml"), Configuration().Match(page).Groups[1].Value);
         await File.WriteAllTextAsync(_folder.At("machines"), Machines);
         foreach (var command in new[] { "node keygen cluster.key", "sim validate cluster.yaml" })
@@ -80,11 +80,11 @@ public sealed partial class ReadmeClusterTests : IDisposable
         return output;
     }
 
-    private static string Readme()
+    private static string Page()
     {
         var folder = AppContext.BaseDirectory;
         while (!File.Exists(Path.Combine(folder, "Ocf.sln"))) folder = Path.GetDirectoryName(folder) ?? "";
-        return Path.Combine(folder, "README.md");
+        return Path.Combine(folder, "docs/start/concepts.md");
     }
 
     [GeneratedRegex("```yaml\n(name: .*?)```", RegexOptions.Singleline)]
