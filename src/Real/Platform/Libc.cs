@@ -92,8 +92,15 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
     public static partial int Wait(int process, out int status, int options);
 
-    [LibraryImport("libc", EntryPoint = "pidfd_open", SetLastError = true)]
-    public static partial int OpenProcess(int process, uint flags);
+    /// <summary>pidfd_open(2), for which glibc has a wrapper only since 2.36.</summary>
+    public static int OpenProcess(int process, uint flags)
+    {
+        const int pidfdOpen = 434; // The same on every architecture that .NET supports.
+        return (int)SystemCall(pidfdOpen, process, flags);
+    }
+
+    [LibraryImport("libc", EntryPoint = "syscall", SetLastError = true)]
+    private static partial nint SystemCall(nint number, nint first, nuint second);
 
     [LibraryImport("libc", EntryPoint = "waitid", SetLastError = true)]
     private static partial int WaitId(int kind, int id, Span<byte> info, int options);
