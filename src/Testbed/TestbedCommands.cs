@@ -8,8 +8,16 @@ namespace Ocf.Cli;
 /// <summary>The program <c>ocf-testbed</c>: the commands of <c>ocf</c>, with those that it hands over.</summary>
 internal sealed class TestbedCommands : ITestbed
 {
-    public static Task<int> Main(string[] args) =>
-        CommandLine.RunAsync(args, Terminal.OfProcess(new TestbedCommands()));
+    public static async Task<int> Main(string[] args)
+    {
+        var terminal = Terminal.OfProcess(new TestbedCommands());
+        if (args is not ["--write-man-pages", var folder, var date]) return await CommandLine.RunAsync(args, terminal);
+
+        // A step of ./package, and no command for users. Only this program has the whole command tree.
+        foreach (var (name, text) in ManPage.All(CommandLine.Tree(terminal), date))
+            await File.WriteAllTextAsync(Path.Combine(folder, $"{name}.1"), text);
+        return ExitCode.Success;
+    }
 
     public Command CreateCommand(string path, Terminal terminal) => path switch
     {

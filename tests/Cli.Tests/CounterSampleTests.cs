@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.IO.Compression;
 
 namespace Ocf.Tests;
 
@@ -18,6 +19,7 @@ public sealed class CounterSampleTests : IDisposable
         var services = _folder.CreateSubdirectory("services").FullName;
         File.Copy(Path.Combine(ProgramRun.Root, "samples", "nuget.config"), Path.Combine(services, "nuget.config"));
         var packages = Path.Combine(_folder.FullName, "artifacts/packages");
+        Assert.All(Directory.GetFiles(packages), AssertDescribed);
         var template = Directory.GetFiles(packages, "Ocf.Templates.*").Single();
         // Templates of this machine's user stay as they are.
         string[] hive = ["--debug:custom-hive", Path.Combine(_folder.FullName, "hive")];
@@ -28,6 +30,15 @@ public sealed class CounterSampleTests : IDisposable
         Assert.Contains("COUNTER fails", said);
         Assert.Contains("The smallest scenario that fails", said);
         Assert.Contains("Total: 2, Errors: 0, Failed: 0", said);
+    }
+
+    private static void AssertDescribed(string package)
+    {
+        using var archive = ZipFile.OpenRead(package);
+        using var reader = new StreamReader(archive.Entries.Single(entry => entry.Name.EndsWith(".nuspec")).Open());
+        var manifest = reader.ReadToEnd();
+        Assert.Contains("<readme>README.md</readme>", manifest);
+        Assert.DoesNotContain("Package Description", manifest); // The default of the SDK.
     }
 
     /// <summary>The sample expects its planted bug within so many.</summary>

@@ -24,4 +24,6 @@ public enum Need
     FenceAgents,
     Pacemaker,
     Qemu,
+    Lintian,
+    Debootstrap,
 }

@@ -63,6 +63,8 @@ internal static class TestMachine
             "has crm_simulate xmllint"),
         Need.Qemu => ("an emulator", "apt-get install qemu-system-x86 busybox-static cpio kmod",
             "has qemu-system-x86_64 busybox cpio modprobe apt-get"),
+        Need.Lintian => ("lintian", "apt-get install lintian", "has lintian dpkg-deb man"),
+        Need.Debootstrap => ("debootstrap", "apt-get install debootstrap", "has debootstrap"),
         _ => throw new ArgumentOutOfRangeException(nameof(need)),
     };
 

@@ -23,7 +23,7 @@ internal static partial class TestbedProgram
         if (!IsInstalled)
         {
             terminal.Error.WriteLine($"ocf: this command needs the testbed, and {Location} is not installed");
-            terminal.Error.WriteLine("Copy the files of 'dotnet publish src/Testbed' to that folder.");
+            terminal.Error.WriteLine("Install the package or the tarball ocf-testbed of the same version.");
             return ExitCode.Unavailable;
         }
 

@@ -36,7 +36,7 @@ public sealed class HandoverTests : IDisposable
         var run = await RunAsync(InstallAlone(), args);
         Assert.Equal((ExitCode.Unavailable, ""), (run.ExitCode, run.Output));
         Assert.Contains($"{_alone.FullName}/ocf-testbed is not installed", run.Error);
-        Assert.Contains("dotnet publish src/Testbed", run.Error);
+        Assert.Contains("Install the package or the tarball ocf-testbed", run.Error);
     }
 
     [Theory]

@@ -1,0 +1,1 @@
+complete --command ocf --arguments '(ocf completion --of (commandline --current-process --cut-at-cursor) 2> /dev/null)'

@@ -1,0 +1,165 @@
+using System.CommandLine;
+using System.Globalization;
+using System.Text;
+
+namespace Ocf.Cli;
+
+/// <summary>A page in the format of man(7), made of the same declarations as the help.</summary>
+internal sealed class ManPage
+{
+    private static readonly (int Code, string Meaning)[] ExitCodes =
+    [
+        (ExitCode.Success, "Success."),
+        (ExitCode.ClaimFailed, "A claim failed, or a condition does not hold."),
+        (ExitCode.Undecided, "A run did not get far enough for a verdict."),
+        (ExitCode.Nondeterministic, "The same scenario and seed gave two different runs."),
+        (ExitCode.NotRunning, "The change is in force, and a resource has failed."),
+        (ExitCode.Usage, "Wrong arguments, or a scenario with errors."),
+        (ExitCode.Unavailable, "Something that must be installed or running is not."),
+        (ExitCode.InternalError, "A bug in Ocf."),
+        (ExitCode.CannotCreate, "A file could not be written."),
+        (Real.NodeExitCode.Store, "The node cannot read or write its data directory."),
+        (Real.NodeExitCode.NotLeft, "The node stopped without leaving the cluster, and will be fenced."),
+        (ExitCode.BadConfiguration, "The configuration has errors."),
+        (ExitCode.NotConnected, "No node answers."),
+        (ExitCode.NoSuchObject, "The named object does not exist."),
+        (ExitCode.Exists, "The object exists already."),
+        (ExitCode.Expired, "The requested data has expired."),
+        (ExitCode.Indeterminate, "It is unknown whether the command has taken effect."),
+        (ExitCode.Unsatisfied, "The cluster refused the command, and nothing has changed."),
+        (ExitCode.Timeout, "A timeout expired."),
+    ];
+
+    private readonly StringBuilder _text = new();
+
+    private ManPage(string name, Command command, string date)
+    {
+        _text.Append($".TH {name.ToUpperInvariant()} 1 {date} \"Ocf {VersionAction.Version}\" \"Ocf Manual\"\n");
+        _text.Append($".nh\n.ad l\n.SH NAME\n{name} \\- {Escape(command.Description)}\n");
+    }
+
+    /// <summary>A page for the program, and one for each of its commands with all that are below it.</summary>
+    public static IEnumerable<(string Name, string Text)> All(Command program, string date)
+    {
+        yield return ("ocf", new ManPage("ocf", program, date).OfProgram(program));
+        foreach (var command in Visible(program.Subcommands))
+            yield return ($"ocf-{command.Name}", new ManPage($"ocf-{command.Name}", command, date).OfCommand(command));
+    }
+
+    private string OfProgram(Command program)
+    {
+        Section("SYNOPSIS");
+        Synopsis("ocf", program);
+        Section("DESCRIPTION");
+        Paragraph("Ocf keeps services running on a cluster of machines: it detects failures, fences lost nodes and "
+            + "moves their resources. The same code runs in a deterministic simulator. "
+            + "Commands that simulate or benchmark need the package ocf-testbed.");
+        Section("COMMANDS");
+        foreach (var command in Visible(program.Subcommands)) Item($"ocf-{command.Name}(1)", command.Description);
+        Section("OPTIONS");
+        Parameters(program);
+        Section("EXIT STATUS");
+        foreach (var (code, meaning) in ExitCodes) Item($"{code}", meaning);
+        Section("FILES");
+        Item("/etc/ocf/cluster.yaml", "The cluster file of ocf.service.");
+        Item("/var/lib/ocf/CLUSTER/NODE", "The data directory of a node.");
+        Item("/run/ocf/NODE.sock", "The socket for clients. OCF_SOCKET names another.");
+        Section("SEE ALSO");
+        Paragraph("The manual is in /usr/share/doc/ocf, or in share/doc/ocf of the tarball.");
+        return _text.ToString();
+    }
+
+    private string OfCommand(Command command)
+    {
+        Section("SYNOPSIS");
+        Synopsis($"ocf {command.Name}", command);
+        Section("DESCRIPTION");
+        Describe(command);
+        if (Visible(command.Subcommands).Any()) Section("COMMANDS");
+        Subcommands($"ocf {command.Name}", command);
+        Section("SEE ALSO");
+        Paragraph("ocf(1) has the common options and the exit codes.");
+        return _text.ToString();
+    }
+
+    private void Subcommands(string path, Command parent)
+    {
+        foreach (var command in Visible(parent.Subcommands))
+        {
+            var name = $"{path} {command.Name}";
+            _text.Append($".SS {Escape(name)}\n");
+            Synopsis(name, command);
+            Describe(command);
+            Subcommands(name, command);
+        }
+    }
+
+    private void Synopsis(string path, Command command)
+    {
+        if (command.Action is not null)
+        {
+            var required = Visible(command.Options).Where(option => option.Required)
+                .Select(option => option.Name + ValueOf(option));
+            string[] words = [.. Visible(command.Arguments).Select(UsageOf), .. required, "[OPTIONS]"];
+            _text.Append($"\\fB{Escape(path)}\\fR {Escape(string.Join(' ', words))}\n.br\n");
+        }
+
+        if (Visible(command.Subcommands).Any()) _text.Append($"\\fB{Escape(path)}\\fR COMMAND ...\n");
+    }
+
+    private void Describe(Command command)
+    {
+        Paragraph($"{command.Description?.TrimEnd('.')}.");
+        if (command.Aliases.Count > 0) Paragraph($"Alias: {string.Join(", ", command.Aliases.Order())}.");
+        Parameters(command);
+    }
+
+    private void Parameters(Command command)
+    {
+        foreach (var argument in Visible(command.Arguments))
+        {
+            var value = argument.HasDefaultValue ? argument.GetDefaultValue() : null;
+            Item(argument.HelpName ?? argument.Name, argument.Description + DefaultNote(value));
+        }
+
+        foreach (var option in Visible(command.Options))
+        {
+            var names = option.Aliases.Where(alias => alias.StartsWith('-')).Order().Append(option.Name);
+            var value = option.HasDefaultValue ? option.GetDefaultValue() : null;
+            Item(string.Join(", ", names) + ValueOf(option), option.Description + DefaultNote(value));
+        }
+    }
+
+    private static string UsageOf(Argument argument)
+    {
+        var name = (argument.HelpName ?? argument.Name) + (argument.Arity.MaximumNumberOfValues > 1 ? "..." : "");
+        return argument.Arity.MinimumNumberOfValues == 0 ? $"[{name}]" : name;
+    }
+
+    private static string ValueOf(Option option) =>
+        option.ValueType == typeof(bool) || option.Arity.MaximumNumberOfValues == 0
+            ? ""
+            : $" {option.HelpName ?? option.Name.TrimStart('-').ToUpperInvariant()}";
+
+    private static string DefaultNote(object? value) => value switch
+    {
+        null or false or "" or Array { Length: 0 } => "",
+        Array values => DefaultNote(string.Join(' ', values.Cast<object>())),
+        Enum choice => DefaultNote(choice.ToString().ToLowerInvariant()),
+        _ => string.Create(CultureInfo.InvariantCulture, $" (default: {value})"),
+    };
+
+    private void Section(string title) => _text.Append($".SH {title}\n");
+
+    // \& keeps a leading dot from being read as a request.
+    private void Paragraph(string text) => _text.Append($".PP\n\\&{Escape(text)}\n");
+
+    private void Item(string term, string? text) => _text.Append($".TP\n\\fB{Escape(term)}\\fR\n\\&{Escape(text)}\n");
+
+    /// <summary>Typographic hyphens and quotes could not be pasted into a shell.</summary>
+    private static string Escape(string? text) => (text ?? "")
+        .Replace("\\", "\\e").Replace("-", "\\-").Replace("'", "\\(aq").Replace("\n", "\n.br\n\\&");
+
+    private static IEnumerable<T> Visible<T>(IEnumerable<T> symbols) where T : Symbol =>
+        symbols.Where(symbol => !symbol.Hidden);
+}
