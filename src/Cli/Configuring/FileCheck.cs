@@ -48,6 +48,9 @@ internal static class FileCheck
             terminal.Error.WriteLine($"{path}: warning: no node can start with it here: {fault.Message}");
         }
 
+        var secrets = SecretCheck.Of(file.Cluster, path);
+        foreach (var fault in secrets.Unusable.Concat(secrets.Exposed))
+            terminal.Error.WriteLine($"{path}: warning: {fault}");
         return Size(file.Cluster);
     }
 

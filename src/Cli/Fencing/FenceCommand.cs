@@ -58,7 +58,11 @@ internal static class FenceCommand
         "history", "Print who was cut off, when, by whom and why, as all nodes keep it", [],
         async (_, cluster, stop) =>
         {
-            foreach (var entry in await cluster.State.ListAsync(FenceHistoryLine.Prefix, stop))
+            var (state, prefix) = (cluster.State, FenceHistoryLine.Prefix);
+            var isQuorate = (await cluster.GetMembershipAsync(stop)).IsQuorate;
+            if (!isQuorate) terminal.Error.WriteLine("warning: this node has no quorum, and may lack newer entries");
+            var entries = isQuorate ? state.ListAsync(prefix, stop) : state.ListKnownAsync(prefix, stop);
+            foreach (var entry in await entries)
                 terminal.Output.WriteLine(FenceHistoryLine.Of(entry.Value));
         });
 

@@ -43,6 +43,10 @@ internal static class StateCommand
                 var (state, below) = (cluster.State, parsed.GetRequiredValue(prefix));
                 var entries = parsed.GetValue(known) ? state.ListKnownAsync(below, stop) : state.ListAsync(below, stop);
                 foreach (var entry in await entries) terminal.Output.WriteLine(Text(entry));
+                if (below + "/" != ClusterEntry.Prefix || (await entries).Count > 0) return;
+                // The entries of the cluster were meant. This fails for a user who may not read them.
+                await state.ListKnownAsync(AttributeName.Prefix, stop);
+                terminal.Error.WriteLine($"the entries of the cluster itself need the prefix '{ClusterEntry.Prefix}'");
             }).With(known),
             Watch(prefix, terminal),
         };

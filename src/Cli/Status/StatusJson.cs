@@ -22,6 +22,7 @@ internal static class StatusJson
         json.WriteBoolean("quorate", status.Details.IsQuorate);
         json.WriteString("view", StatusText.ViewOf(status));
         json.WriteString("updatedAt", now.UtcDateTime);
+        WriteTime(json, "changedAt", status.Details.ChangedAt);
         Array(json, "nodes", status.Nodes, node =>
         {
             json.WriteString("name", node.Name);
@@ -45,6 +46,7 @@ internal static class StatusJson
             else if (resource.IsDisabled) json.WriteString("obstacle", "it is disabled");
         });
         WriteTroubles(json, status);
+        WriteWaits(json, status.Details.Waits);
         WriteLocations(json, "bans", status.Details.Bans);
         WriteLocations(json, "moves", status.Details.Moves);
         json.WriteStartObject("components");
@@ -62,8 +64,25 @@ internal static class StatusJson
             json.WriteString("node", each.Node);
             json.WriteNumber("score", each.Score);
             if (each.IsPromotedOnly) json.WriteBoolean("promotedOnly", true);
-            if (each.Until != 0) json.WriteString("until", DateTimeOffset.FromUnixTimeSeconds(each.Until).UtcDateTime);
+            WriteTime(json, "until", each.Until);
         });
+
+    private static void WriteWaits(Utf8JsonWriter json, IReadOnlyList<WaitSummary> all) =>
+        Array(json, "waits", all, wait =>
+        {
+            json.WriteString("subject", wait.Subject);
+            json.WriteString("reason", wait.Reason);
+            Array(json, "remedies", wait.Remedies, remedy =>
+            {
+                json.WriteString("condition", remedy.Condition);
+                json.WriteString("command", remedy.Command);
+            });
+        });
+
+    private static void WriteTime(Utf8JsonWriter json, string name, long seconds)
+    {
+        if (seconds != 0) json.WriteString(name, DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime);
+    }
 
     private static void WriteComponent(Utf8JsonWriter json, StatusSection component)
     {
@@ -86,6 +105,7 @@ internal static class StatusJson
             json.WriteString("node", failure.Instance.Node);
             json.WriteString("reason", failure.Instance.Reason);
             json.WriteNumber("count", failure.Instance.FailCount);
+            WriteTime(json, "at", failure.Instance.FailedAt);
         });
         Array(json, "fencing", status.Details.Fencing, action =>
         {
@@ -94,6 +114,8 @@ internal static class StatusJson
             json.WriteString("device", action.Device);
             json.WriteString("outcome", action.Outcome);
             json.WriteString("text", action.Text);
+            if (action.Why != "") json.WriteString("reason", action.Why);
+            WriteTime(json, "at", action.At / 1000);
         });
         Array(json, "fenceDevices", status.Details.Devices, device =>
         {

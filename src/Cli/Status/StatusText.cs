@@ -27,12 +27,17 @@ internal sealed class StatusText(TextWriter writer)
         : status.IsOfEarlierRelease ? $"{id.Epoch}"
         : $"{id.Epoch} by {status.NameOf(id.Founder)}";
 
+    /// <summary>Seconds since 1970, as <c>crm_mon</c> writes a time; in UTC.</summary>
+    public static string TimeOf(long seconds) =>
+        DateTimeOffset.FromUnixTimeSeconds(seconds).ToString("ddd MMM d HH:mm:ss yyyy", CultureInfo.InvariantCulture);
+
     public void Write(ClusterStatus status, DateTimeOffset now)
     {
         var rows = ResourceRow.AllOf(status);
         WriteSummary(status, rows, now);
         WriteNodes(status);
         WriteResources(rows);
+        WriteWaits(status);
         WriteFailures(status);
         WriteDevices(status);
         WriteFencing(status);
@@ -58,8 +63,9 @@ internal sealed class StatusText(TextWriter writer)
         var quorum = status.Details.IsQuorate ? "partition with quorum" : "partition WITHOUT quorum";
         var coordinator = $"{status.Coordinator} (view {ViewOf(status)}) - {quorum}";
         Item($"Current DC: {(status.Coordinator == "" ? "NONE" : coordinator)}");
-        var updated = now.ToString("ddd MMM d HH:mm:ss yyyy 'UTC'", CultureInfo.InvariantCulture);
-        Item($"Last updated: {updated} on {status.Details.Node}");
+        Item($"Last updated: {TimeOf(now.ToUnixTimeSeconds())} UTC on {status.Details.Node}");
+        if (status.Details is { ChangedAt: > 0 and var changed, ChangedBy: var by })
+            Item($"Last change: {TimeOf(changed)} UTC{(by == "" ? "" : $" by {by}")}");
         Item($"{Words.Count(status.Nodes.Count, "node")} configured");
         var disabled = rows.Count(row => row.Resource.IsDisabled) is > 0 and var count ? $" ({count} DISABLED)" : "";
         Item($"{Words.Count(rows.Count, "resource instance")} configured{disabled}");
@@ -98,6 +104,19 @@ internal sealed class StatusText(TextWriter writer)
         if (rows.Count == 0) Item("No resources");
     }
 
+    private void WriteWaits(ClusterStatus status)
+    {
+        if (status.Details.Waits.Count == 0) return;
+        writer.WriteLine();
+        Title("Waiting");
+        foreach (var wait in status.Details.Waits)
+        {
+            Item($"{wait.Subject}: {wait.Reason}{(wait.Remedies.Count == 0 ? " (needs no command)" : "")}");
+            foreach (var (condition, command) in wait.Remedies)
+                writer.WriteLine($"      {(condition == "" ? "run" : condition)}: {command}");
+        }
+    }
+
     private void WriteFailures(ClusterStatus status)
     {
         var failures = ResourceRow.FailuresOf(status);
@@ -105,7 +124,8 @@ internal sealed class StatusText(TextWriter writer)
         writer.WriteLine();
         Title("Failed Resource Actions");
         foreach (var (resource, failure) in failures)
-            Item($"{resource.Id} on {failure.Node}: {failure.Reason} ({Words.Count(failure.FailCount, "failure")})");
+            Item($"{resource.Id} on {failure.Node}: {failure.Reason} ({Words.Count(failure.FailCount, "failure")})"
+                + At(failure.FailedAt));
     }
 
     private void WriteDevices(ClusterStatus status)
@@ -125,7 +145,8 @@ internal sealed class StatusText(TextWriter writer)
         {
             var device = action.Device == "" ? "" : $" device={action.Device}";
             var origin = $"origin={action.Coordinator}{device}";
-            Item($"off of {action.Target} {action.Outcome}: {origin} {action.Text}".TrimEnd());
+            Item($"off of {action.Target} {action.Outcome}: {origin} {action.Text}".TrimEnd() + At(action.At / 1000));
+            if (action.Why != "") writer.WriteLine($"      reason: {action.Why}");
         }
     }
 
@@ -166,6 +187,8 @@ internal sealed class StatusText(TextWriter writer)
         ];
         return string.Join(' ', words.Where(word => word != ""));
     }
+
+    private static string At(long seconds) => seconds == 0 ? "" : $" at {TimeOf(seconds)} UTC";
 
     private void Title(string title) => writer.WriteLine(title + ":");
 

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 using Ocf.Client;
@@ -17,8 +16,6 @@ internal static class StatusXml
     private const string ApiVersion = "2.25";
 
     private const int GenericError = 1;
-
-    private const string TimeFormat = "ddd MMM d HH:mm:ss yyyy";
 
     public static void Write(ClusterStatus status, DateTimeOffset now, Stream stream)
     {
@@ -47,13 +44,23 @@ internal static class StatusXml
         status.Coordinator == "" ? Element("current_dc", ("present", false)) : Element(
             "current_dc", ("present", true), ("version", status.Details.Version), ("name", status.Coordinator),
             ("id", IdOf(status, status.Coordinator)), ("with_quorum", status.Details.IsQuorate)),
-        Element("last_update", ("time", now.ToString(TimeFormat, CultureInfo.InvariantCulture))),
-        // The schema wants both times or none; 'ocf config history' knows this one.
-        Element("last_change", ("time", ""), ("user", ""), ("client", ""), ("origin", "")),
+        Element("last_update", ("time", StatusText.TimeOf(now.ToUnixTimeSeconds()))),
+        LastChange(status.Details),
         Element("nodes_configured", ("number", status.Nodes.Count)),
         Element(
             "resources_configured", ("number", rows.Count), ("disabled", rows.Count(row => row.Resource.IsDisabled)),
             ("blocked", rows.Count(resource => resource.IsBlocked))));
+
+    private static XElement LastChange(StatusDetails details)
+    {
+        var by = details.ChangedBy.Split('@', 2);
+        return Element(
+            "last_change", ("time", details.ChangedAt == 0 ? "" : StatusText.TimeOf(details.ChangedAt)),
+            ("user", by[0]), ("client", by[0] == "" ? "" : "ocf"), ("origin", by.ElementAtOrDefault(1) ?? ""));
+    }
+
+    private static XAttribute? Time(string name, long seconds) =>
+        seconds == 0 ? null : new XAttribute(name, StatusText.TimeOf(seconds));
 
     private static XElement Node(ClusterStatus status, IReadOnlyList<ResourceRow> rows, NodeSummary node) => Element(
         "node", ("name", node.Name), ("id", node.Number),
@@ -105,7 +112,7 @@ internal static class StatusXml
         Element("node", ("name", node.Key), node.Select(failure => Element(
             "resource_history", ("id", failure.Resource.Id), ("orphan", false),
             ("migration-threshold", failure.Resource.MigrationThreshold is not 0 and var most ? most : Score.Infinity),
-            ("fail-count", failure.Instance.FailCount))));
+            ("fail-count", failure.Instance.FailCount), Time("last-failure", failure.Instance.FailedAt))));
 
     /// <summary>A failure without an exit code, such as a timeout, has the generic one, as in Pacemaker.</summary>
     private static XElement Failure(string resource, InstanceSummary failure)
@@ -128,7 +135,8 @@ internal static class StatusXml
         "fence_event", ("action", "off"), ("target", action.Target), ("client", "ocf"),
         ("origin", action.Coordinator),
         ("status", action.Outcome switch { "confirmed" => "success", "pending" => "pending", _ => "failed" }),
-        ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text));
+        ("extended-status", $"{action.Outcome} {action.Device}".TrimEnd()), ("exit-reason", action.Text),
+        Time("completed", action.At / 1000));
 
     private static XElement Ban(LocationSummary ban) => Element(
         "ban", ("id", ban.Id), ("resource", ban.Resource), ("node", ban.Node), ("weight", ban.Score),

@@ -42,6 +42,7 @@ public sealed record ClusterStatus(
                     yield return $"{resource.Id} on {instance.Node} is {instance.Reason}";
             foreach (var missing in Details.Missing) yield return $"{self} cannot run {missing}";
             foreach (var mismatch in Details.Mismatches) yield return $"{self}: {mismatch}";
+            foreach (var concern in Details.Concerns) yield return $"{self}: {concern}";
             if (Details.View is not null && !IsComplete)
                 yield return $"{self} knows its own resources only: another member has not told what it runs";
         }

@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>Reads <c>params</c>: what is handed to an agent, in the order of the file.</summary>
@@ -10,7 +12,8 @@ internal static class ParameterText
         foreach (var (key, value) in mapping.Mapping.Entries)
         {
             // It becomes OCF_RESKEY_name in the environment of a shell script.
-            if (key.Value.Length == 0 || !key.Value.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-'))
+            var name = ParameterName.ForAgent(key.Value);
+            if (name.Length == 0 || !name.All(each => char.IsAsciiLetterOrDigit(each) || each is '_' or '-'))
                 values.Diagnostics.Error(
                     key.Place,
                     Codes.BadName,
@@ -22,6 +25,12 @@ internal static class ParameterText
                         text.Place,
                         Codes.BadName,
                         $"parameter '{key.Value}' holds a zero character, which no agent can be given");
+                else if (name != key.Value && !text.Value.StartsWith('/'))
+                    values.Diagnostics.Error(
+                        text.Place, Codes.BadName, $"'{key.Value}' must be an absolute path, such as /etc/ocf/{name}");
+                else if (name != key.Value && mapping.Mapping.Find(name) is not null)
+                    values.Diagnostics.Error(
+                        key.Place, Codes.BadName, $"'{name}' and '{key.Value}' are the same parameter; remove one");
                 else parameters.Add(new KeyValuePair<string, string>(key.Value, text.Value));
             }
         }

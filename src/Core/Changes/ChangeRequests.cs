@@ -33,6 +33,8 @@ public sealed partial record ChangeConfiguration(
 
     /// <inheritdoc cref="ChangeState.Author"/>
     internal StateAuthor? Author { get; init; }
+
+    internal override string? Audited => IsDryRun ? null : $"config apply{(IsForced ? " --force" : "")}";
 }
 
 /// <summary>What became of a change of the configuration.</summary>
@@ -84,6 +86,9 @@ public sealed partial record ChangeDecided(
     public const int MaxListed = 20;
 
     public const int MaxReloadable = 1000;
+
+    // An objection may quote a parameter.
+    internal override string Audited => Worded(Outcome, $"the revision is {Revision}");
 }
 
 /// <summary>An administrator reads the cluster file that this node runs. That needs no quorum.</summary>

@@ -1,4 +1,5 @@
 using Ocf.Kernel;
+using Ocf.Resources;
 
 namespace Ocf.Configuration;
 
@@ -18,19 +19,11 @@ public readonly partial record struct Setting(
     /// <summary>In bytes.</summary>
     public const int MaxText = 800;
 
-    private static readonly string[] Secrets = ["pass", "secret", "key", "token", "community"];
-
     /// <summary>The value for a log or a screen, which never show a password.</summary>
-    public string Shown
-    {
-        get
-        {
-            var name = Path[(Path.LastIndexOf('.') + 1)..];
-            var isSecret = Path.Contains(".params.", StringComparison.Ordinal)
-                && Array.Exists(Secrets, word => name.Contains(word, StringComparison.OrdinalIgnoreCase));
-            return isSecret ? "(a secret)" : Value;
-        }
-    }
+    public string Shown => Path.Contains(".params.", StringComparison.Ordinal)
+        && ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..])
+            ? ParameterName.Redacted
+            : Value;
 
     public int CompareTo(Setting other) =>
         IsVital != other.IsVital ? (IsVital ? -1 : 1) : string.CompareOrdinal(Path, other.Path);

@@ -43,8 +43,11 @@ public sealed record ClusterTopic(
             @"node=(?<node>\S+) (lockspace=""(?<lockspace>[^""]*)"" change=(?<change>opened|closed)|"
             + @"recovered=(?<view>\S+) names=(?<names>\d+) stale=(?<stale>\d+)|deadlock=""(?<deadlock>[^""]*)"")"),
         new(
-            Topics.Audit, "each change of the replicated state by a program",
-            @"revision=(?<revision>\d+) change=(?<change>set|removed) key=""(?<key>[^""]*)""", IsSecret: true),
+            Topics.Audit, "each command of an operator, and each change of the replicated state by a client",
+            @"revision=(?<revision>\d+) change=(?<change>set|removed) key=""(?<key>[^""]*)""|"
+            + @"at=(?<at>\d+) node=(?<node>\S+) user=""(?<user>[^""]*)"" command=""(?<command>[^""]*)"" "
+            + @"outcome=""(?<outcome>[^""]*)""",
+            IsSecret: true),
         new("cluster/attributes", "attributes and tickets", Entries, IsSecret: true, AttributeName.Prefix),
         new("cluster/decisions", "decisions of operators", Entries, IsSecret: true, ClusterEntry.Decisions),
         new("cluster/transactions", "transactions", Entries, IsSecret: true, TransactionEntries.Prefix),

@@ -83,6 +83,10 @@ public sealed partial record UseTopic(
             ? ClientAccess.Administer
             : Act is TopicAct.Open or TopicAct.Bind && Cursor == "" && Once == "" && Session is null ? ClientAccess.Read
             : ClientAccess.Use;
+
+    internal override string? Audited => Act is TopicAct.Create or TopicAct.Unlink or TopicAct.Clear or TopicAct.Remove
+        ? $"event {Act.ToString().ToLowerInvariant()} {Topic}"
+        : null;
 }
 
 public enum TopicAct

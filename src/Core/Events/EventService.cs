@@ -32,6 +32,9 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
     // Null until this node has a line for the topic of the nodes.
     private NewsQueue? _own;
 
+    // Null until an operator gives a command on this node.
+    private NewsQueue? _audit;
+
     // The date at which the clock of this node was zero, and the present one, in seconds since 1970.
     private long _epoch;
     private long _now;
@@ -52,10 +55,11 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
         [
             typeof(MirroredEntriesChanged), typeof(QuorumDecided), typeof(LeaveBegun), typeof(CallEnded),
             typeof(GroupSizeChanged), typeof(GroupQuorumDecided), typeof(TopicNews), typeof(LastingEvent),
-            typeof(ComponentCommandDone), typeof(PeerJudged), typeof(ConfigurationDiffers),
+            typeof(ComponentCommandDone), typeof(PeerJudged), typeof(ConfigurationDiffers), typeof(CommandAudited),
         ],
         Raises = [typeof(ProgramCommand), typeof(ComponentCommand), typeof(LastingEventKept), typeof(NodeNewsWanted)],
-        Commands = [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded)],
+        Commands =
+            [typeof(PublishEvent), typeof(UseTopic), typeof(ReadEvents), typeof(CallEnded), typeof(CommandAudited)],
     };
 
     /// <summary>How many programs on this node wait for events.</summary>
@@ -208,10 +212,22 @@ public sealed class EventService(ComponentContext node) : IEvents, IDescribed
 
     private void Publish(Event happened, Effects effects)
     {
+        if (happened is CommandAudited command) Audit(command, effects);
         if (NewsOf(happened) is not { } news) return;
         Invariant.That(IsOpen(news.Topic)); // Else the event would open the topic.
         if (news.Topic == Topics.Nodes) (_own ??= new()).Add(news.ToCommand(_now), effects);
         else effects.Raise(new ProgramCommand(news.ToCommand(_now)));
+    }
+
+    /// <summary>No command waits for its line, because commands must work without quorum.</summary>
+    private void Audit(CommandAudited command, Effects effects)
+    {
+        var line = $"at={command.Date * 1000} node={node.Configuration.NameOf(node.Self)} "
+            + $"user={ClusterTopic.Quote(command.User)} command={ClusterTopic.Quote(command.Command)} "
+            + $"outcome={ClusterTopic.Quote(command.Outcome)}";
+        var priority = command.IsRestricted ? Topics.LowestPriority : 0;
+        var header = new EventHeader("command", command.User, priority, command.Date);
+        (_audit ??= new()).Add(header.Publishing(Topics.Audit, line), effects);
     }
 
     /// <summary>What this node says of itself. Null if the topic for that is not open.</summary>

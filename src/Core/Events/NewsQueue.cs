@@ -4,7 +4,7 @@ using Ocf.Kernel;
 namespace Ocf.Events;
 
 /// <summary>
-/// Lines for <see cref="Topics.Nodes"/> that wait for the log (paper 4.8.3). A node that loses quorum stops all its
+/// Lines for a topic of the cluster that wait for the log (paper 4.8.3). A node that loses quorum stops all its
 /// resources at once, and a command for each line would leave no room for the commands of programs.
 /// </summary>
 internal sealed class NewsQueue

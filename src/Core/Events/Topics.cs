@@ -47,7 +47,7 @@ public static class Topics
     /// <summary>Lockspaces, recoveries and deadlocks, once a program has opened the topic.</summary>
     public const string Locks = ClusterEntry.Prefix + "locks";
 
-    /// <summary>Which user has changed which entries of the replicated state, where and when.</summary>
+    /// <summary>Which user has given which command or changed which entries, where and when.</summary>
     public const string Audit = ClusterEntry.Prefix + "audit";
 
     public static readonly TimeSpan MaxRetention = TimeSpan.FromDays(3650);

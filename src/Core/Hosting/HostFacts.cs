@@ -14,6 +14,12 @@ public sealed record HostFacts(Stack Stack, long Date, MachineFacts Machine);
 public sealed record MachineFacts(string Version, IReadOnlyList<string> Missing, IReadOnlyList<string> Refused)
 {
     internal static MachineFacts Simulated { get; } = new("simulated", [], []);
+
+    /// <summary>What should be fixed, and keeps nothing from running.</summary>
+    public IReadOnlyList<string> Concerns { get; init; } = [];
+
+    /// <summary>When the configuration was changed, in seconds since 1970, and by whom.</summary>
+    public (long At, string By) LastChange { get; init; } = (0, "");
 }
 
 /// <summary>A request to which the host adds its <see cref="HostFacts"/> on arrival.</summary>

@@ -27,6 +27,7 @@ public sealed class NodeHost
     private readonly Effects _effects = new();
     private readonly Queue<Pending> _inbox = new(capacity: 64);
     private readonly HeldEffects _held = new(MaxHeld);
+    private readonly AuditedCalls _audited;
     private readonly long[] _dependsOn;
     private readonly long[] _hearsLateUpTo;
     private readonly long[] _answersWaitFor;
@@ -43,6 +44,7 @@ public sealed class NodeHost
         _routes = stack.Routes;
         _ports = ports;
         _observer = observer;
+        _audited = new AuditedCalls(ports.Clock);
         _dependsOn = new long[stack.Components.Length];
         _hearsLateUpTo = new long[stack.Components.Length];
         _answersWaitFor = new long[stack.Components.Length];
@@ -112,6 +114,12 @@ public sealed class NodeHost
         if (command is ClientRequest request)
         {
             if (request is HostedRequest hosted) request = hosted with { Host = Facts };
+            if (!IsHalted && ReaderOf(request.Tag) is >= 0 and var owner && _audited.OnRequest(request) is { } audited)
+            {
+                Audit(owner, audited);
+                Drain();
+            }
+
             if (ReaderOf(request.Tag) is >= 0 and var reader) Run(reader, Self, request);
             else if (!IsHalted) _ports.Clients.Lose(request.Call);
             return;
@@ -293,6 +301,7 @@ public sealed class NodeHost
     {
         if (effect.Event is not Message message)
         {
+            if (effect.Event is Answered answered && _audited.OnAnswer(answered) is { } end) Audit(component, end);
             _ports.Pass(component, effect.Event, _stack.Standing);
             return;
         }
@@ -302,6 +311,12 @@ public sealed class NodeHost
         if (others.IsEmpty) return;
         if (message.Channel == Channel.Datagram) _ports.Network.Send(others, message);
         else _inbox.Enqueue(new Pending(_routes.Link, Self, new Outgoing(others, message), 0));
+    }
+
+    private void Audit(int owner, CommandAudited command)
+    {
+        _observer?.OnRaised(Self, owner, command);
+        foreach (var hearer in _routes.HearersOf(typeof(CommandAudited))) Tell(hearer, command, 0);
     }
 
     private void Raise(int component, Event raised)

@@ -60,6 +60,9 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
     // The most open calls since no answer waited. A call that has ended still needs room for its last answer.
     private int _mostOpen;
 
+    /// <inheritdoc cref="ClientRequest.Caller"/>
+    public string Caller { get; init; } = "";
+
     /// <summary>The program may keep something in the cluster, such as a lock, that ends with its connection.</summary>
     public bool IsHolding => _hasUsed && _open.Count > 0;
 
@@ -85,7 +88,8 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
             return Refuse(call, ClientStatus.Invalid, "that is no request of a program");
-        if (!(access >= request.Needs)) return Refuse(call, ClientStatus.Forbidden, NotAllowed);
+        if (!(access >= request.Needs))
+            return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
         if (call <= _spent || _open.Contains(call))
         {
             var why = $"the number of a call is above {_spent} here, and no other open call has it";
@@ -101,7 +105,10 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         _open.Add(call);
         if (request.HasOwnRoom) _ownRooms[call] = new Room();
         _hasUsed |= request.Needs >= ClientAccess.Use;
-        return request with { Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer };
+        return request with
+        {
+            Call = new ClientCall(session, call), IsRestricted = access < ClientAccess.Administer, Caller = Caller,
+        };
     }
 
     /// <returns>What the program is to be told; null if it does not wait for that any more.</returns>

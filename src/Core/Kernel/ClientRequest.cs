@@ -24,6 +24,12 @@ public abstract record ClientRequest : Message
 
     /// <summary>Its user is no administrator. It does not travel either, so no program can choose it.</summary>
     public bool IsRestricted { get; init; }
+
+    /// <summary>The user and process that the kernel names; empty for the node itself. It does not travel.</summary>
+    public string Caller { get; init; } = "";
+
+    /// <summary>For the audit trail, without secrets; null unless it is a command of an operator.</summary>
+    internal virtual string? Audited => null;
 }
 
 /// <summary>What a user may do on the local socket; each includes those before it.</summary>
@@ -49,6 +55,12 @@ public abstract record ClientAnswer : Message
 
     /// <summary>It promises nothing, and is needed most while the disk hangs, so it waits for no write.</summary>
     internal virtual bool IsObservation => false;
+
+    /// <summary>The outcome of a command for the audit trail, without secrets.</summary>
+    internal virtual string Audited => "answered";
+
+    private protected static string Worded(Enum outcome, string why = "") =>
+        outcome.ToString().ToLowerInvariant() + (why == "" ? "" : $": {why}");
 }
 
 /// <summary>One request of one program, with all the answers to it.</summary>

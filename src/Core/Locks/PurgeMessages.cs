@@ -16,11 +16,17 @@ public sealed partial record PurgeLocks(
     ulong Parent,
     [Max(LockLimits.Name)] string Name,
     [Max(255)] string Node,
-    [Max(LockLimits.Text)] string Text) : LockRequest;
+    [Max(LockLimits.Text)] string Text) : LockRequest
+{
+    internal override string Audited => $"lock purge {Name}".TrimEnd();
+}
 
 /// <summary>The members have released so many orphans.</summary>
 [Wire(13, 26), Since(2)]
-public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : ClientAnswer;
+public sealed partial record LocksPurged([Max(int.MaxValue)] int Count) : ClientAnswer
+{
+    internal override string Audited => $"done: {Count} released";
+}
 
 /// <summary>A member asks another one to release its orphans that have a key, or are below that key.</summary>
 /// <param name="Number">Counts these requests of one life of a node.</param>

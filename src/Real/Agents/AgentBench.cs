@@ -34,7 +34,16 @@ public sealed class AgentBench : IDisposable
     public IReadOnlyList<AgentName> Installed()
     {
         var folder = new DirectoryInfo(Path.Combine(_root, "resource.d"));
-        if (!folder.Exists) return [];
+        try
+        {
+            // Unlike Exists, this tells a folder that is missing from one that the user may not see.
+            if (!File.GetAttributes(folder.FullName).HasFlag(FileAttributes.Directory)) return [];
+        }
+        catch (IOException missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return [];
+        }
+
         return
         [
             .. from provider in folder.EnumerateDirectories()

@@ -28,6 +28,7 @@ internal sealed class AgentHost(
     private const int MaxMetaData = 1 << 20;
 
     private readonly AgentEnvironment _environment = new(root, node, commands.Folder, socket);
+    private readonly ParameterFiles _files = new();
 
     /// <summary>Why an agent cannot be run here, in a sentence; null if it can.</summary>
     public string? WhyNotRunnable(AgentName agent) => ProgramFile.WhyNotRunnable(PathOf(agent));
@@ -53,6 +54,16 @@ internal sealed class AgentHost(
             return;
         }
 
+        _files.Resolve(call.Parameters, parameters =>
+        {
+            // "Not installed" would make a probe say that nothing runs.
+            if (parameters.Fault is { } why) done(new AgentRun(AgentOutcome.CouldNotRun, 0, why, "", TimeSpan.Zero));
+            else Start(path, call with { Parameters = parameters.All }, parameters, done);
+        });
+    }
+
+    private void Start(string path, AgentInvocation call, ResolvedParameters parameters, Action<AgentRun> done)
+    {
         var spec = new ChildSpec(
             path, [call.Action], _environment.For(call), "", call.EndAfter ?? call.Timeout, IsUrgent: false);
         if (call.Action == "meta-data") spec = spec with { MaxOutput = MaxMetaData };
@@ -60,7 +71,7 @@ internal sealed class AgentHost(
         var group = call.Process.HasCgroup ? ActionCgroup.TryCreate(commands.Home, call.Instance) : null;
         children.Run(Confinement.Of(spec, call.Process, group?.OfAction), result =>
         {
-            var run = AgentRun.Of(call, result, Stopwatch.GetElapsedTime(asked));
+            var run = AgentRun.Of(call, parameters.Redact(result), Stopwatch.GetElapsedTime(asked));
             if (group is null) done(run);
             else _ = group.EndAsync(call.Action, run, done);
         });

@@ -122,7 +122,7 @@ internal sealed class AgentRunner(ClusterConfiguration configuration, AgentHost 
             && changed.All(each => agent.Parameters.Any(known => known.Name == each && known.IsReloadable));
 
         static IEnumerable<string> NamesOf(Resource one, Resource other) =>
-            one.Parameters.Except(other.Parameters).Select(each => each.Key);
+            one.Parameters.Except(other.Parameters).Select(each => ParameterName.ForAgent(each.Key));
     }
 
     private void Run(int component, AgentCall call)

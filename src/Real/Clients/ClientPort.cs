@@ -61,7 +61,10 @@ internal sealed class ClientPort(Action<Event> post, Action<Action> call, Poller
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping)
     {
         var id = (ulong)Interlocked.Increment(ref _lastSession);
-        var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote);
+        var calls = new ProgramCalls(id, access, stack.Routes, stack.Context.IsRemote)
+        {
+            Caller = PeerAccess.Describe(program),
+        };
         using var watched = new WatchedSocket(poller, program, stopping);
         var session = new ClientSession(this, program, watched, calls, onAsked)
         {

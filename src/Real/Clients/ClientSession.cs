@@ -38,7 +38,6 @@ internal sealed class ClientSession(
     private int _together;
     private bool _hasLongAnswers;
     private bool _isEnlarged;
-    private string? _user;
     private ProgramProcess? _process;
 
     /// <summary>A program that may at most read gets little of the node's thread and of memory.</summary>
@@ -135,7 +134,7 @@ internal sealed class ClientSession(
         }
     }
 
-    private StateAuthor Sign() => new(_user ??= PeerAccess.Describe(socket), DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+    private StateAuthor Sign() => new(calls.Caller, DateTimeOffset.UtcNow.ToUnixTimeSeconds());
 
     private void Gather(ClientTold told)
     {

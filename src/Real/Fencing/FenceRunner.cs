@@ -31,6 +31,7 @@ internal sealed class FenceRunner(
     public const string DefaultFolder = "/usr/sbin";
 
     private readonly HardwareWatchdog _watchdog = new(Libc.Control, HardwareWatchdog.UsualAttributes);
+    private readonly ParameterFiles _files = new();
 
     // By the id of the device. No poison pill comes, goes or changes within a life of the node.
     private readonly Dictionary<string, PoisonPill> _pills = configuration.Fencing.Where(device => device.IsPoisonPill)
@@ -95,24 +96,34 @@ internal sealed class FenceRunner(
 
         var node = configuration.NameOf(call.Target);
         var spec = new ChildSpec(path, [], Environment, "", call.Timeout, IsUrgent: call.Action != PowerAction.Check);
-        MetaData.Get(spec, abilities =>
+        var rules = new FenceParameters(device);
+        var given = device.Parameters.Where(
+            each => !ParameterName.IsFromFile(each.Key) || rules.WhyIgnored(each.Key, each.Value) is null);
+        _files.Resolve([.. given], parameters => MetaData.Get(spec, abilities => Run(parameters, abilities)));
+
+        void Run(ResolvedParameters parameters, FenceAbilities abilities)
         {
-            var agent = new FenceAgent(device, abilities);
+            var agent = new FenceAgent(device with { Parameters = parameters.All }, abilities);
+            var unfit =
+                from each in parameters.All.Except(device.Parameters)
+                let why = rules.WhyIgnored(each.Key, each.Value)
+                where why is not null
+                select $"the file of '{each.Key}': {why}";
             var step = choose(agent);
-            if (step.Refusal is { } refusal)
+            if ((parameters.Fault ?? unfit.FirstOrDefault() ?? step.Refusal) is { } refusal)
             {
                 answer(component, new PowerReply(call.Id, PowerOutcome.Failed, refusal));
                 return;
             }
 
-            var input = agent.InputFor(step.Action, node);
-            children.Run(spec with { Input = input }, result => answer(component, Reply(call, step, result) with
+            var child = spec with { Input = agent.InputFor(step.Action, node) };
+            children.Run(child, result => answer(component, Reply(call, step, parameters.Redact(result)) with
             {
                 At = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
                 IsStateless = step.IsStateless,
                 ForbidsOn = step.ForbidsOn,
             }));
-        });
+        }
     }
 
     private static PowerReply Reply(

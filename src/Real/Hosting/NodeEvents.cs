@@ -81,8 +81,11 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case FenceWanted { Targets.IsEmpty: false } wanted:
                 log.Notice("fence", $"to be fenced: {Names(wanted.Targets)}: {wanted.Reason}");
                 break;
-            case FailureNoticed failure:
-                log.Notice("resource", $"{configuration.Resources[failure.Resource].Id} has failed: {failure.Reason}");
+            case FailuresChanged { Reason: not "" } failed:
+                log.Error("resource", $"{failed.Resource} has failed: {failed.Reason} (fail count {failed.FailCount})");
+                break;
+            case CommandAudited command:
+                log.Notice("audit", $"{command.User}: {command.Command}: {command.Outcome}");
                 break;
             case ConfigurationDiffers differs when differs.IsRelease || Environment.TickCount64 > _differUntil:
                 log.Error("config", differs.Describe(configuration));
@@ -147,7 +150,11 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
         var fact = action == AgentAction.Start && AgentVerdict.Exited(reply, 0)
             ? new LogFact(LogEvent.ResourceStarted, [resource.Id], took)
             : null;
-        log.Notice("resource", $"{text} ({took.TotalMilliseconds:F0} ms)", fact);
+        text += $" ({took.TotalMilliseconds:F0} ms)";
+        // Only the executor knows whether the answer to a monitor or a reload is a failure.
+        if (AgentVerdict.Exited(reply, 0) || action is AgentAction.Monitor or AgentAction.Reload)
+            log.Notice("resource", text, fact);
+        else log.Error("resource", text);
     }
 
     public void OnPacketsRefused(PacketRefusal refusal) => log.Error("network", _strangers.Of(refusal));
@@ -163,11 +170,10 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private void OnFenceEnded(FenceEntry entry)
     {
         var why = entry.Why == "" ? "" : $"; reason: {entry.Why}";
-        var fact = entry.Outcome == FenceOutcome.Confirmed
-            ? new LogFact(LogEvent.FenceConfirmed, [Name(entry.Target)], entry.Took)
-            : null;
-        log.Notice("fence", $"fencing {Name(entry.Target)} {Word(entry.Outcome)}: {entry.Text} (attempt " +
-            $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){why}", fact);
+        var text = $"fencing {Name(entry.Target)} {Word(entry.Outcome)}: {entry.Text} (attempt " +
+            $"{entry.Attempt}, {entry.Took.TotalMilliseconds:F0} ms){why}";
+        if (entry.Outcome != FenceOutcome.Confirmed) log.Error("fence", text);
+        else log.Notice("fence", text, new LogFact(LogEvent.FenceConfirmed, [Name(entry.Target)], entry.Took));
     }
 
     private void OnContactsChanged(NodeSet reachable)

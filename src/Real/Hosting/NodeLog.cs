@@ -20,6 +20,11 @@ internal sealed class NodeLog : IDisposable
 {
     private const int MaxWaiting = 1024;
 
+    /// <summary>The variable is inherited, so it counts only if it names the standard error (systemd.exec).</summary>
+    private static readonly bool IsJournal =
+        Environment.GetEnvironmentVariable("JOURNAL_STREAM")?.Split(':') is [_, var inode]
+        && new FileInfo("/proc/self/fd/2").LinkTarget == $"socket:[{inode}]";
+
     private readonly Channel<Line> _lines =
         Channel.CreateBounded<Line>(new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
 
@@ -38,6 +43,8 @@ internal sealed class NodeLog : IDisposable
     }
 
     public void Notice(string kind, string text, LogFact? fact = null) => Add("notice", kind, text, fact);
+
+    public void Warning(string kind, string text) => Add("warning", kind, text, null);
 
     public void Error(string kind, string text) => Add("error", kind, text, null);
 
@@ -70,7 +77,9 @@ internal sealed class NodeLog : IDisposable
     {
         try
         {
-            await _target.WriteAsync(_format == LogFormat.Json ? Json(line) : Text(line)).ConfigureAwait(false);
+            var bytes = _format == LogFormat.Json ? Json(line) : Text(line);
+            if (IsJournal) bytes = [.. PriorityOf(line), .. bytes];
+            await _target.WriteAsync(bytes).ConfigureAwait(false);
             await _target.FlushAsync().ConfigureAwait(false);
         }
         catch (IOException)
@@ -78,6 +87,14 @@ internal sealed class NodeLog : IDisposable
             // The log has no reader any more; the node goes on.
         }
     }
+
+    /// <summary>The journal removes this prefix, and <c>journalctl -p err</c> selects by it.</summary>
+    private static ReadOnlySpan<byte> PriorityOf(Line line) => line.Level switch
+    {
+        "error" => "<3>"u8,
+        "warning" => "<4>"u8,
+        _ => "<5>"u8,
+    };
 
     private byte[] Text(Line line)
     {

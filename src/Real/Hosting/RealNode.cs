@@ -181,6 +181,15 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// </summary>
     public IReadOnlyList<string> Missing { get; private set; } = [];
 
+    /// <summary>The result of the last check of the files that hold parameters.</summary>
+    public SecretCheck Secrets { get; set; } = new([], []);
+
+    /// <summary>Reads the time and the author of a revision.</summary>
+    public Func<AgreedText, (long At, string By)> LastChange { get; set; } = _ => (0, "");
+
+    /// <summary>An agent may work with them all the same, as an operator who has forced them expects.</summary>
+    private IReadOnlyList<string> WrongParameters { get; set; } = [];
+
     /// <summary>Finds out whether this node can run programs at all, and which ones it lacks.</summary>
     /// <exception cref="ConfigurationFault">
     /// It can run none. Such a node could neither start a resource nor stop one, so it must not become a member.
@@ -204,8 +213,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         var before = Missing;
         var faults = await _agents.FindWrongParametersAsync(doubt).ConfigureAwait(false);
         if (!ReferenceEquals(before, Missing)) return []; // Another configuration has come meanwhile.
-        Missing = [.. Missing, .. faults];
-        return faults;
+        return WrongParameters = faults;
     }
 
     void IClusterFile.Ask(int component, ConfigurationCall call) => ClusterFile?.Ask(component, call);
@@ -219,7 +227,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
     {
         _agents.Take(next);
         _voice?.Take(next);
-        Missing = FindMissing(next);
+        (Missing, WrongParameters) = (FindMissing(next), []);
         Pump.PostCall(() =>
         {
             if (addresses is not null) Move(addresses, next.Timing);
@@ -261,8 +269,13 @@ internal sealed class RealNode : IClusterFile, IDisposable
         _disk.Dispose();
     }
 
-    private MachineFacts ReadMachine() =>
-        new(Version, Missing, [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)]);
+    private MachineFacts ReadMachine() => new(
+        Version, [.. Missing, .. Secrets.Unusable],
+        [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
+    {
+        Concerns = [.. Secrets.Exposed, .. WrongParameters],
+        LastChange = LastChange(Configuration.Agreed),
+    };
 
     private List<string> FindMissing(ClusterConfiguration configuration) =>
         [.. _agents.Missing(), .. configuration.Fencing.Select(_power.WhyNotUsable).OfType<string>()];

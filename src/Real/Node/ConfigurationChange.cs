@@ -17,9 +17,7 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
     /// <summary>Null if that is no such text.</summary>
     public static ConfigurationChange? Parse(string text)
     {
-        if (text.Split(' ') is not [var time, var by, var packed]) return null;
-        if (!DateTimeOffset.TryParseExact(
-            time, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)) return null;
+        if (text.Split(' ') is not [_, _, var packed] || HeaderOf(text) is not var (at, by)) return null;
         var bytes = new byte[packed.Length];
         if (!Convert.TryFromBase64String(packed, bytes, out var length)) return null;
         var file = GC.AllocateUninitializedArray<byte>(MaxFile);
@@ -27,6 +25,13 @@ public sealed record ConfigurationChange(DateTimeOffset At, string By, byte[] Fi
             ? new ConfigurationChange(at, by, file[..written])
             : null;
     }
+
+    /// <summary>The time and the author, without unpacking the file.</summary>
+    internal static (DateTimeOffset At, string By)? HeaderOf(string text) =>
+        text[..(text.LastIndexOf(' ') + 1)].Split(' ') is [var time, var by, _] && DateTimeOffset.TryParseExact(
+            time, TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var at)
+            ? (at, by)
+            : null;
 
     /// <summary>The text that <see cref="Parse"/> reads.</summary>
     public override string ToString()

@@ -46,7 +46,7 @@ internal sealed class ControlCommands
         Socket program, ClientAccess? access, Action<ProgramCalls> onAsked, CancellationToken stopping) =>
         _node.Clients.ServeAsync(program, access, onAsked, stopping);
 
-    public Task<ControlAnswer> DoAsync(ControlRequest request) => request.Do switch
+    public Task<ControlAnswer> DoAsync(ControlRequest request, string caller) => request.Do switch
     {
         "status" => TellStatusAsync(request),
         "configuration" => Task.FromResult(Tell(_running())),
@@ -57,8 +57,8 @@ internal sealed class ControlCommands
         "foresee-loss" => PreviewAsync(new PreviewLoss(request.Node ?? "")),
         "foresee-attribute" => PreviewAsync(new PreviewAttribute(request.Resource ?? "", request.Command)),
         "foresee-change" or "reloadable" => JudgeChangeAsync(request),
-        "tell" => Task.FromResult(Tell(request.Message ?? [])),
-        _ => OperateAsync(request),
+        "tell" => Task.FromResult(Tell(request.Message ?? [], caller)),
+        _ => OperateAsync(request, caller),
     };
 
     public async IAsyncEnumerable<NodeStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellation)
@@ -92,7 +92,7 @@ internal sealed class ControlCommands
     private static ControlAnswer Tell(NextConfiguration running) =>
         new(Configuration: new RunningConfiguration(running.Agreed.Number, running.File));
 
-    private ControlAnswer Tell(byte[] bytes)
+    private ControlAnswer Tell(byte[] bytes, string caller)
     {
         var command = _node.Codec.DecodeMessage(bytes);
         if (command is null || !_node.Stack.Kinds.Any(kind => kind.Commands.Contains(command.GetType())))
@@ -100,7 +100,7 @@ internal sealed class ControlCommands
         if (command is ClientRequest request)
         {
             // Nobody waits for what becomes of it.
-            _node.Pump.PostCommand(request);
+            _node.Pump.PostCommand(request with { Caller = caller });
             return new ControlAnswer();
         }
 
@@ -109,7 +109,7 @@ internal sealed class ControlCommands
             : new ControlAnswer("this node has more to do than it can take up; try again");
     }
 
-    private Task<ControlAnswer> OperateAsync(ControlRequest request)
+    private Task<ControlAnswer> OperateAsync(ControlRequest request, string caller)
     {
         var isForeseen = request.Do == "foresee";
         var word = isForeseen || request.Do == "for-a-time" ? request.Command : request.Do;
@@ -125,7 +125,10 @@ internal sealed class ControlCommands
         if (isForeseen) return PreviewAsync(new PreviewCommand(kind.Action, node, id));
         return RunAsync(new OrderGiven(
             kind.Action, node, id, TimeSpan.FromSeconds(request.Seconds ?? UsualSeconds), !request.NoWait,
-            Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForced: request.Force, IsForAnyLife: true));
+            Lifetime: TimeSpan.FromSeconds(request.Lifetime ?? 0), IsForced: request.Force, IsForAnyLife: true)
+        {
+            Caller = caller,
+        });
     }
 
     private async Task<ControlAnswer> RunAsync(OrderGiven order)

@@ -106,7 +106,7 @@ internal sealed class ControlSession(
         IsBusy = true;
         var answer = request is null
             ? new ControlAnswer("not a request: one JSON object a line, with 'do'")
-            : await commands.DoAsync(request).ConfigureAwait(false);
+            : await commands.DoAsync(request, PeerAccess.Describe(client)).ConfigureAwait(false);
         await AnswerAsync(stream, answer).ConfigureAwait(false);
         IsBusy = false;
     }

@@ -99,6 +99,11 @@ internal sealed class NodeLife(
     {
         events.Left += () => End(NodeExitCode.Left);
         events.Overruled += () => _ended.TrySetResult(null);
+        var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
+        node.LastChange = revision => ConfigurationChange.HeaderOf(revision.Text) is var (at, by)
+            ? (at.ToUnixTimeSeconds(), by)
+            : (Math.Max(0, edited), "");
+        _ = Task.Run(() => WatchSecretsAsync(node, log));
         port.Installed += _ => TellFaults(node, log);
         port.RestartDue += next => _ended.TrySetResult(new LifeEnd(0, next));
         node.Ended += (why, reason) =>
@@ -114,13 +119,26 @@ internal sealed class NodeLife(
         _ = Task.Run(() => CheckParametersAsync(node, log));
     }
 
+    /// <summary>Files change without the node, and a warning must end when its advice is followed.</summary>
+    private async Task WatchSecretsAsync(RealNode node, NodeLog log)
+    {
+        while (!_ended.Task.IsCompleted)
+        {
+            var found = SecretCheck.Of(node.Configuration, options.ConfigPath);
+            foreach (var fault in found.Unusable.Except(node.Secrets.Unusable)) log.Error("agents", fault);
+            foreach (var fault in found.Exposed.Except(node.Secrets.Exposed)) log.Warning("config", fault);
+            node.Secrets = found;
+            await Task.Delay(TimeSpan.FromSeconds(5)).ConfigureAwait(false);
+        }
+    }
+
     private async Task CheckParametersAsync(RealNode node, NodeLog log)
     {
         var doubts = new List<string>();
         var faults = await node.CheckParametersAsync(doubts.Add).ConfigureAwait(false);
         if (_ended.Task.IsCompleted) return;
         foreach (var doubt in doubts) log.Notice("agents", doubt);
-        foreach (var fault in faults) log.Error("agents", fault);
+        foreach (var fault in faults) log.Warning("agents", fault);
     }
 
     private static async Task PartAsync(RealNode node, ControlServer control)

@@ -53,7 +53,7 @@ internal sealed class OrderWorkload(World world, Workload workload) : SimWorkloa
             }
 
             _call = _node.Programs.Connect(this);
-            _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call, IsRetry = isLate });
+            _node.Schedule(0, NodeInput.Command, 0, order with { Call = _call, IsRetry = isLate, Caller = "uid=0" });
         }
 
         public void Told(ClientAnswer answer, bool isLast)

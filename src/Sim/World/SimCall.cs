@@ -19,7 +19,7 @@ internal sealed class SimCall(SimNode node, Action<ClientAnswer?> then) : IProgr
         }
 
         _call = node.Programs.Connect(this);
-        node.Schedule(0, NodeInput.Command, 0, request with { Call = _call });
+        node.Schedule(0, NodeInput.Command, 0, request with { Call = _call, Caller = "uid=0" });
     }
 
     /// <summary>The client dies.</summary>

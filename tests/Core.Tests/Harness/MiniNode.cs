@@ -62,6 +62,8 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
     /// <summary>Another text for each boot of its machine.</summary>
     public string Machine { get; set; } = "boot-id 1"; // Two words, as on a real node.
 
+    public long StartDate { get; set; }
+
     /// <summary>The protocol level by which it sends and writes.</summary>
     public int Level
     {
@@ -82,7 +84,7 @@ public sealed class MiniNode(MiniCluster cluster, NodeId id)
         _host.Start(
             [.. _disk.Changes.Select(each =>
                 Composition.Codec.DecodeRecord(each.Bytes) ?? throw new InvalidDataException())],
-            _leastLife, Machine);
+            _leastLife, Machine, StartDate);
     }
 
     /// <summary>Ends the node once, right after that effect and before the next.</summary>

@@ -74,6 +74,9 @@ public sealed class NodeStartTests : IDisposable
         await Patience.UntilAsync(() => node.Error.Contains(sentence) || node.HasExited, "it is told");
         using var status = await OcfProgram.RunAsync(90, "status", "--socket", _folder.At("control.sock"));
         Assert.Contains(sentence, status.Output);
+        using var line = await OcfProgram.RunAsync(
+            90, "status", "-o", "oneline", "--socket", _folder.At("control.sock"));
+        Assert.DoesNotContain(sentence, line.Output);
     }
 
     [Fact]

@@ -42,7 +42,10 @@ public enum SessionStep
 /// <summary>The last answer to a request that is not carried out, or to a session that is lost.</summary>
 /// <param name="Why">A clause for people.</param>
 [Wire(10, 22), Since(2)]
-public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] string Why) : ClientAnswer;
+public sealed partial record ProgramRefused(RefusalReason Reason, [Max(1000)] string Why) : ClientAnswer
+{
+    internal override string Audited => $"refused: {Why}";
+}
 
 public enum RefusalReason
 {

@@ -56,7 +56,10 @@ public readonly partial record struct StateWrite(
 
 /// <summary>What became of a <see cref="ChangeState"/>.</summary>
 [Wire(10, 17), Since(2)]
-public sealed partial record StateChanged(StateResult Result) : ClientAnswer;
+public sealed partial record StateChanged(StateResult Result) : ClientAnswer
+{
+    internal override string Audited => Worded(Result.Outcome);
+}
 
 /// <summary>A program reads the replicated state.</summary>
 /// <param name="IsPrefix">

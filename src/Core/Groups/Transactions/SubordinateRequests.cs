@@ -22,6 +22,9 @@ public sealed partial record DecideSubordinate(
     bool IsHeuristic) : ClientRequest
 {
     public override ClientAccess Needs => IsHeuristic ? ClientAccess.Administer : ClientAccess.Use;
+
+    internal override string? Audited =>
+        IsHeuristic ? $"transaction force {Participant} {Branch} {(IsCommit ? "commit" : "rollback")}" : null;
 }
 
 /// <summary>A superior coordinator recovers: which of its branches wait for its decision?</summary>

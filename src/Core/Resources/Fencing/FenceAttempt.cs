@@ -24,6 +24,9 @@ internal sealed class FenceAttempt(NodeId target, ulong id)
 
     public Instant Since { get; set; }
 
+    /// <summary>Kept from the start of the try: the target is known off, and unwanted, before the try ends.</summary>
+    public string Reason { get; set; } = "";
+
     public bool IsExecuting { get; set; }
 
     /// <summary>

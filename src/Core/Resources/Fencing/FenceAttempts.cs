@@ -213,6 +213,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         // Each try is an order of its own, against the lives that are known when it is given.
         attempt.Life = view.LastLifeOf(attempt.Target);
         attempt.Since = now;
+        attempt.Reason = ReasonFor(attempt.Target);
         attempt.Number++;
         attempt.Id = NextId();
         var levels = configuration.LevelsOf(attempt.Target);
@@ -236,7 +237,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         attempt.CutsPower = level.Devices.Any(device => !device.IsWatchdog && !device.LeavesPower);
         effects.Raise(new FenceBegun(attempt.Target, attempt.Executor, level.Id, attempt.Number));
         var order = new FenceExecute(
-            view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, ReasonFor(attempt.Target));
+            view.Id, attempt.Id, attempt.Target, attempt.Life, level.Id, attempt.Number, attempt.Reason);
         effects.Send(executor, order, staleAfter: configuration.Timing.Heartbeat);
         var limit = level.Timeout + level.Timeout + configuration.Timing.Token;
         effects.After(limit, new FenceOverdue(attempt.Target, attempt.Id));
@@ -251,7 +252,7 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         var level = attempt.LevelAmong(configuration.LevelsOf(attempt.Target))?.Id ?? "";
         var entry = new FenceEntry(
             attempt.Target, off.Self, attempt.Executor, level, attempt.Number, outcome, now - attempt.Since, text,
-            ReasonFor(attempt.Target), at, attempt.Id);
+            attempt.Reason, at, attempt.Id);
         FenceNews.Tell(entry, off.View, off.Self, effects);
         if (outcome == FenceOutcome.Confirmed)
         {

@@ -31,17 +31,33 @@ public static class FenceHistory
         string[] values = [.. parts[0].Split(' ').Select(field => field[(field.IndexOf('=') + 1)..])];
         return parts.Length == 5 && values.Length == 9
             && int.TryParse(values[5], CultureInfo.InvariantCulture, out var attempt)
-            ? [new FenceLine(values[1], values[7], values[3], values[4], attempt, values[2], parts[1])]
+            && long.TryParse(values[0], CultureInfo.InvariantCulture, out var at)
+            ? [new FenceLine(values[1], values[7], values[3], values[4], attempt, values[2], parts[1], parts[3], at)]
             : [];
     }
 }
 
 /// <summary>A <see cref="FenceEntry"/> with names, which stay true when its nodes are removed.</summary>
 /// <param name="Outcome"><c>confirmed</c>, <c>failed</c> or <c>unknown</c>; in a status also <c>pending</c>.</param>
+/// <param name="Why">Why the target was to be fenced.</param>
+/// <param name="At">When the last device answered, in milliseconds since 1970; zero if none did.</param>
 [Wire]
 public sealed partial record FenceLine(
     [Max(255)] string Target, [Max(255)] string Coordinator, [Max(255)] string Executor, [Max(500)] string Device,
-    int Attempt, [Max(WireBounds.Id)] string Outcome, [Max(WireBounds.Text)] string Text)
+    int Attempt, [Max(WireBounds.Id)] string Outcome, [Max(WireBounds.Text)] string Text,
+    [Max(WireBounds.Text)] string Why, long At)
 {
     public const string Pending = "pending";
+
+    /// <summary>Without a reason and a time.</summary>
+    public FenceLine(
+        string Target, string Coordinator, string Executor, string Device, int Attempt, string Outcome, string Text)
+        : this(Target, Coordinator, Executor, Device, Attempt, Outcome, Text, "", 0)
+    {
+    }
+
+    public void Deconstruct(
+        out string Target, out string Coordinator, out string Executor, out string Device, out int Attempt,
+        out string Outcome, out string Text) =>
+        (Target, Coordinator, Executor, Device, Attempt, Outcome, Text, _, _) = this;
 }

@@ -22,6 +22,8 @@ public sealed partial record FenceNode(
     public static readonly TimeSpan MaxPatience = TimeSpan.FromHours(1);
 
     public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string? Audited => Life is null ? null : $"fence {(IsOff ? "confirm " : "")}{Node}";
 }
 
 /// <summary>What became of a <see cref="FenceNode"/>.</summary>
@@ -29,7 +31,10 @@ public sealed partial record FenceNode(
 /// <param name="Life">Only for an order without a life: the newest life of the node, zero if none was a member.</param>
 [Wire(5, 17), Since(2)]
 public sealed partial record NodeFenced(
-    FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer;
+    FenceOutcome Outcome, [Max(FenceEntry.MaxText)] string Why, ulong? Life = null) : ClientAnswer
+{
+    internal override string Audited => Worded(Outcome, Why);
+}
 
 /// <summary>An operator on another node wants a node cut off, told to the coordinator until it is.</summary>
 /// <param name="Life">The newest life of the target that was known when the operator said so.</param>

@@ -78,6 +78,8 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public FailedAction? FailedActionOf(int resource) => _resources[resource].Failed;
 
+    public long FailedAt(int resource) => _resources[resource].FailedAt;
+
     public bool IsDegraded(int resource) => _resources[resource].IsDegraded;
 
     public void Describe(StateText state)
@@ -94,6 +96,7 @@ public sealed class Executor : IInstantiation, IDescribed
 
     public void Step(in Input input, Effects effects)
     {
+        _resources.Date = _watch.SecondsAt(input.Now);
         switch (input.Event)
         {
             case Started started:

@@ -45,11 +45,19 @@ public sealed record CareChanged(IReadOnlyList<bool> IsManaged, bool IsUnderMain
 /// <summary>Told by the executor: what counts against a resource on this node, and what that asks for until a cleanup.
 /// </summary>
 public sealed record FailuresChanged(
-    string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event;
+    string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event
+{
+    /// <summary>The time of the last failure, in seconds since 1970.</summary>
+    internal long At { get; init; }
+}
 
 /// <summary>Told to the executor: the same, as an earlier life of this node's process has left it.</summary>
 public sealed record FailuresRecalled(
-    string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event;
+    string Resource, int FailCount, ResourceBan Ban, OnFail Demands, string Reason, FailedAction? Failed) : Event
+{
+    /// <summary>The time of the last failure, in seconds since 1970.</summary>
+    internal long At { get; init; }
+}
 
 /// <summary>Told by the executor after <see cref="NodeLeaving"/>: nothing runs here any more.</summary>
 public sealed record EverythingStopped : Event;

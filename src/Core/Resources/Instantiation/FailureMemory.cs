@@ -64,13 +64,13 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         if (!isClean) _kept.Add(changed.Resource);
     }
 
-    /// <summary>The digest is part of the first word, which an earlier release ignores on other nodes.</summary>
+    /// <summary>Digest and time are part of the first word, which an earlier release ignores on other nodes.</summary>
     private string TextOf(FailuresChanged changed)
     {
         var digest = configuration.Resources[configuration.FindResource(changed.Resource)].Digest();
         var count = changed.FailCount.ToString(CultureInfo.InvariantCulture);
         var why = $"{FailedAction.WordOf(changed.Failed)} {changed.Reason}";
-        return $"{_boot}@{digest} {count} {changed.Ban} {changed.Demands} {why}";
+        return $"{_boot}@{digest}@{changed.At} {count} {changed.Ban} {changed.Demands} {why}";
     }
 
     /// <summary>
@@ -112,11 +112,13 @@ public sealed class FailureMemory(string self, ClusterConfiguration configuratio
         boot = "";
         if (value?.Split(' ', 6) is not [var machine, var count, var ban, var demands, var failed, var reason])
             return null;
-        boot = machine.Split('@')[0];
-        if (machine != boot && machine != $"{boot}@{resource.Digest()}") return null;
+        var parts = machine.Split('@');
+        boot = parts[0];
+        if (parts is [_, var digest, ..] && digest != resource.Digest()) return null;
+        _ = uint.TryParse(parts.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var at);
         return int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var failures)
             && Enum.TryParse<ResourceBan>(ban, out var where) && Enum.TryParse<OnFail>(demands, out var what)
-            ? new FailuresRecalled(resource.Id, failures, where, what, reason, FailedAction.Read(failed))
+            ? new FailuresRecalled(resource.Id, failures, where, what, reason, FailedAction.Read(failed)) { At = at }
             : null;
     }
 }

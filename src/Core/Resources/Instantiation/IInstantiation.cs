@@ -15,6 +15,9 @@ public interface IInstantiation : IComponent
     /// <summary>The action of the agent that failed last; null if none did.</summary>
     FailedAction? FailedActionOf(int resource);
 
+    /// <summary>The time of the last failure, in seconds since 1970; zero if unknown.</summary>
+    long FailedAt(int resource) => 0;
+
     /// <summary>Whether the resource runs here, but not as it should.</summary>
     bool IsDegraded(int resource);
 }

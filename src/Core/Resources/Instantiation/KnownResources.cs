@@ -35,6 +35,9 @@ internal abstract class KnownResources
     /// <summary>What operators want to be left alone.</summary>
     public CareChanged Care { get; private set; }
 
+    /// <summary>Of the present step, in seconds since 1970; zero on a host without a calendar.</summary>
+    public long Date { get; set; }
+
     /// <summary>Without the orphans.</summary>
     public int Count => _all.Length;
 
@@ -196,7 +199,7 @@ internal abstract class KnownResources
 
     private LocalResource Create(Resource definition, bool isUnprobed)
     {
-        var resource = new LocalResource(definition, Self, _numbers++, isUnprobed);
+        var resource = new LocalResource(definition, Self, _numbers++, isUnprobed, () => Date);
         _byNumber.Add(resource.Number, resource);
         return resource;
     }

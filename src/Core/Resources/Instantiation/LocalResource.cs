@@ -9,7 +9,8 @@ namespace Ocf.Resources;
 /// way, of which there is at most one.
 /// </summary>
 /// <param name="number">Names the resource in timers. No other resource of this incarnation has it.</param>
-internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed)
+/// <param name="date">Reads the date of the present step.</param>
+internal sealed class LocalResource(Resource definition, NodeId self, int number, bool isUnprobed, Func<long> date)
 {
     private long _lastCall;
     private bool _hasOtherWatch;
@@ -86,6 +87,9 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
 
     /// <summary>The action that <see cref="Reason"/> is about, if there is one.</summary>
     public FailedAction? Failed { get; private set; }
+
+    /// <summary>In seconds since 1970; zero without a failure.</summary>
+    public long FailedAt { get => Reason == "" ? 0 : field; private set; }
 
     /// <summary>The call under way, or zero. A reply with another id is late or not ours.</summary>
     public long CallId { get; private set; }
@@ -358,7 +362,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(CallId == 0);
         _failure++;
-        (Reason, Failed) = (reason, failed);
+        (Reason, Failed, FailedAt) = (reason, failed, date());
         Invariant.That(Reason != ""); // That stands for no failure.
         if (ban > Ban) Ban = ban;
     }
@@ -384,7 +388,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
     {
         Invariant.That(FailCount == 0 && Ban == ResourceBan.None);
         (FailCount, Ban, Reason, Demands) = (recalled.FailCount, recalled.Ban, recalled.Reason, recalled.Demands);
-        Failed = recalled.Failed;
+        (Failed, FailedAt) = (recalled.Failed, recalled.At);
         _keptFailure = ++_failure;
         ArmExpiry(effects);
     }
@@ -413,7 +417,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         if (_keptFailure == _failure || IsOrphan) return;
         _keptFailure = _failure;
         var lasting = Demands is OnFail.Block or OnFail.Stop or OnFail.Standby ? Demands : OnFail.Ignore;
-        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lasting, Reason, Failed));
+        effects.Raise(new FailuresChanged(Definition.Id, FailCount, Ban, lasting, Reason, Failed) { At = FailedAt });
     }
 
     /// <param name="isManaged">An unmanaged instance goes on with its definition, and counts as healthy.</param>
@@ -423,7 +427,7 @@ internal sealed class LocalResource(Resource definition, NodeId self, int number
         var restarts = isManaged && Demands == OnFail.Ignore && MustRestart && State.IsRunning();
         return new ResourceStatus(
             _isDoubted ? ResourceState.Unknown : State, FailCount, Ban, LastActionIn(view), Remark,
-            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated);
+            restarts ? OnFail.Restart : Demands, IsDegraded, Failed, IsOutdated, FailedAt: FailedAt);
     }
 
     /// <summary>Files and processes that are watched belong to the instance too.</summary>

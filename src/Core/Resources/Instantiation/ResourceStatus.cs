@@ -80,6 +80,7 @@ public enum ResourceBan
 /// <param name="Failed">The action that failed last; absent if none did, or a watch has found the failure.</param>
 /// <param name="IsOutdated">The instance has another agent or other parameters than are configured now.</param>
 /// <param name="MayBeFenced">A fence device does not say whether the instance still has its storage.</param>
+/// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
 [Wire]
 public readonly partial record struct ResourceStatus(
     ResourceState State,
@@ -91,7 +92,8 @@ public readonly partial record struct ResourceStatus(
     [Since(2)] bool IsDegraded = false,
     [Since(2)] FailedAction? Failed = null,
     [Since(DefinitionRecord.Level)] bool IsOutdated = false,
-    [Since(3)] bool MayBeFenced = false)
+    [Since(3)] bool MayBeFenced = false,
+    [Since(3)] long FailedAt = 0)
 {
     /// <summary>A longer reason is cut, so that a report of many failures still fits a datagram.</summary>
     public const int MaxReason = 100;
@@ -110,7 +112,7 @@ public readonly partial record struct ResourceStatus(
     public void Deconstruct(
         out ResourceState State, out int FailCount, out ResourceBan Ban, out long ActionId, out string Reason,
         out OnFail Demands, out bool IsDegraded, out FailedAction? Failed) =>
-        (State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, _, _) = this;
+        (State, FailCount, Ban, ActionId, Reason, Demands, IsDegraded, Failed, _, _, _) = this;
 
     public static ResourceStatus Unknown => new(ResourceState.Unknown, 0, ResourceBan.None, 0, "");
 

@@ -22,6 +22,8 @@ internal sealed class ResourceWatch(LocalResources resources, AgentCalls calls, 
     public void Begin(Instant now, Started started) =>
         (_started, _lastInstance) = ((now, started.Date), started.Incarnation << InstanceBits);
 
+    public long SecondsAt(Instant now) => _started.Date == 0 ? 0 : DateOf(now) / 1000;
+
     public void ForgetEvidence(LocalResource resource) => _traces?.Forget(resource.Number);
 
     public void ForgetDeleted(Effects effects) =>

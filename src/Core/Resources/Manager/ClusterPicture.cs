@@ -84,7 +84,7 @@ internal sealed class ClusterPicture(ManagerView view, Coordinator coordinator)
         TellOnceWhole(effects);
     }
 
-    private Obstacle ObstacleOf(ResourceGroup group)
+    public Obstacle ObstacleOf(ResourceGroup group)
     {
         Invariant.That(view.Configuration.Groups[group.Index] == group);
         if (view.IsCoordinator) return coordinator.Plan.Obstacles[group.Index];

@@ -59,6 +59,10 @@ public sealed partial record OrderGiven(
         (Action, Node, Subject, Patience, IsToBeCarriedOut, Once, Life, _, _, _, _) = this;
 
     public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string Audited => $"{OperatorActionKind.Of(Action).Word} {$"{Subject} {Node}".Trim()}".Trim()
+        + (Lifetime == TimeSpan.Zero ? "" : $" --lifetime {Lifetime.Ticks / TimeSpan.TicksPerSecond}s")
+        + (IsForced ? " --force" : "");
 }
 
 /// <summary>What became of a program's command.</summary>
@@ -79,6 +83,8 @@ public sealed partial record OrderAnswered(
 
     public void Deconstruct(out OperatorOutcome Outcome, out string Why, out bool WasSoAlready) =>
         (Outcome, Why, WasSoAlready, _) = this;
+
+    internal override string Audited => Worded(Outcome, Why);
 }
 
 /// <summary>Changes nothing, and is answered as a command: done when the coordinator has nothing left to do.</summary>

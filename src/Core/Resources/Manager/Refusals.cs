@@ -16,8 +16,8 @@ public static class Refusals
             if (!first) text += "; ";
             first = false;
             var reason = Reason(situation, group, node)
-                ?? (situation.Condemned.Contains(node)
-                    ? "is to be fenced"
+                ?? (situation.Condemned.Contains(node) ? "is to be fenced"
+                    : situation.Maintenance.Contains(node) ? "is in maintenance"
                     : "is ruled out by a resource that it depends on");
             text += $"{situation.Configuration.NameOf(node)} {reason}";
         }
@@ -82,7 +82,7 @@ public static class Refusals
     }
 
     /// <summary>Null if no location that names nodes keeps the group from this one.</summary>
-    private static string? WhatIsWritten(ClusterConfiguration configuration, ResourceGroup group, NodeId node)
+    internal static string? WhatIsWritten(ClusterConfiguration configuration, ResourceGroup group, NodeId node)
     {
         Invariant.That(group.Scores[node.Index] >= 0);
         if (configuration.UnprobedBy(group).Contains(node)) return "is ruled out by resource-discovery";

@@ -115,6 +115,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
 
     public bool KnowsAll => _picture.IsWhole;
 
+    internal ClusterPicture Picture => _picture;
+
     public Scheduling.SchedulerInput? Description => _picture.Now is { } now ? ClusterDescription.Of(now) : null;
 
     private ClusterConfiguration Configuration => _view.Configuration;

@@ -80,9 +80,11 @@ public sealed class StatusBuilder
         if (node == Self)
             return new(
                 name, _executor.StateOf(resource), _executor.FailCountOf(resource), _executor.ReasonOf(resource),
-                _executor.IsDegraded(resource), _executor.FailedActionOf(resource));
+                _executor.IsDegraded(resource), _executor.FailedActionOf(resource), _executor.FailedAt(resource));
         var status = _manager.StatusOf(node, resource);
-        return new(name, status.State, status.FailCount, status.Reason ?? "", status.IsDegraded, status.Failed);
+        return new(
+            name, status.State, status.FailCount, status.Reason ?? "", status.IsDegraded, status.Failed,
+            status.FailedAt);
     }
 
     private StatusDetails Details(string explained, Instant now)
@@ -103,7 +105,21 @@ public sealed class StatusBuilder
             [.. places.Select(each => new PlaceSummary(_cluster.NameOf(each.Node), each.Text, each.Score))],
             [.. Stack.Status.Select(Summarize)],
             _host.Machine.Missing,
-            [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused]);
+            [.. differences.Select(each => each.Describe(_cluster)), .. _host.Machine.Refused],
+            _host.Machine.Concerns,
+            [.. FindWaits().Take(WaitSummary.MaxListed)],
+            _host.Machine.LastChange.At, _host.Machine.LastChange.By);
+    }
+
+    private IEnumerable<WaitSummary> FindWaits()
+    {
+        if (_view is null) return [];
+        var waits = new Waits(_cluster, _members);
+        if (_reported == _members && _manager is ResourceManager { Picture: { Now: { } now } picture })
+            return waits.In(now, picture);
+        return Stack.Context.IsRemote || Stack.Of<IQuorum>().IsQuorate || _members.Contains(_cluster.MemberNodes)
+            ? []
+            : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff)];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(

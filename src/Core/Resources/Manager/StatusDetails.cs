@@ -18,6 +18,10 @@ namespace Ocf.Resources;
 /// <param name="Components">Lowest layer first.</param>
 /// <param name="Missing">Agents of the configuration that this node cannot run, each with the reason.</param>
 /// <param name="Mismatches">Nodes and packets with another configuration, release or key.</param>
+/// <param name="Concerns">What should be fixed on this node, and keeps nothing from running.</param>
+/// <param name="Waits">That of the cluster first, then those of resources; at most 50.</param>
+/// <param name="ChangedAt">When the configuration was changed, in seconds since 1970; zero if unknown.</param>
+/// <param name="ChangedBy">Such as <c>root@alice</c>; empty for a file that was edited by hand.</param>
 [Wire]
 public sealed partial record StatusDetails(
     [Max(WireBounds.Text)] string Cluster,
@@ -36,14 +40,18 @@ public sealed partial record StatusDetails(
     [Max(NodeSet.Capacity)] IReadOnlyList<PlaceSummary> Places,
     [Max(1)] IReadOnlyList<StatusSection> Components,
     [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Missing,
-    [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Mismatches)
+    [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Mismatches,
+    [Max(StatusDetails.MaxItems, WireBounds.Text)] IReadOnlyList<string> Concerns,
+    [Max(WaitSummary.MaxListed)] IReadOnlyList<WaitSummary> Waits,
+    long ChangedAt,
+    [Max(255)] string ChangedBy)
 {
-    // A part has only one list, and so many of the longest items fit a frame.
+    // A part has only one long list, and so many of the longest items fit a frame.
     private const int MaxItems = 400;
     private const int MaxDevices = 40;
 
     public static StatusDetails Empty { get; } =
-        new("", "", "", 0, null, false, false, false, false, [], [], [], [], [], [], [], []);
+        new("", "", "", 0, null, false, false, false, false, [], [], [], [], [], [], [], [], [], [], 0, "");
 
     internal static StatusDetails? Join(IReadOnlyList<StatusDetails> parts) =>
         parts is [var first, ..] ? first.WithListsOf(parts) : null;
@@ -53,7 +61,7 @@ public sealed partial record StatusDetails(
         var bare = WithListsOf([]);
         return
         [
-            bare with { Places = Places },
+            bare with { Places = Places, Waits = Waits },
             .. Fencing.Chunk(MaxItems).Select(some => bare with { Fencing = some }),
             .. Devices.Chunk(MaxDevices).Select(some => bare with { Devices = some }),
             .. Bans.Chunk(MaxItems).Select(some => bare with { Bans = some }),
@@ -61,6 +69,7 @@ public sealed partial record StatusDetails(
             .. Components.Select(one => bare with { Components = [one] }),
             .. Missing.Chunk(MaxItems).Select(some => bare with { Missing = some }),
             .. Mismatches.Chunk(MaxItems).Select(some => bare with { Mismatches = some }),
+            .. Concerns.Chunk(MaxItems).Select(some => bare with { Concerns = some }),
         ];
     }
 
@@ -74,6 +83,8 @@ public sealed partial record StatusDetails(
         Components = [.. parts.SelectMany(part => part.Components)],
         Missing = [.. parts.SelectMany(part => part.Missing)],
         Mismatches = [.. parts.SelectMany(part => part.Mismatches)],
+        Concerns = [.. parts.SelectMany(part => part.Concerns)],
+        Waits = [.. parts.SelectMany(part => part.Waits)],
     };
 }
 
@@ -108,3 +119,24 @@ public sealed partial record LocationSummary(
 [Wire]
 public sealed partial record PlaceSummary(
     [Max(MemberTold.MaxName)] string Node, [Max(WireBounds.Text)] string Text, int? Score);
+
+/// <summary>Something that waits.</summary>
+/// <param name="Subject"><c>cluster</c>, or the id of a resource or group.</param>
+/// <param name="Remedies">Each removes one cause. Empty if the wait ends by itself.</param>
+[Wire]
+public sealed partial record WaitSummary(
+    [Max(WireBounds.Id)] string Subject,
+    [Max(WireBounds.Text)] string Reason,
+    [Max(WaitSummary.MaxRemedies)] IReadOnlyList<Remedy> Remedies)
+{
+    internal const int MaxRemedies = 8;
+
+    /// <summary>A status has the first so many waits. Each resource has its obstacle besides.</summary>
+    internal const int MaxListed = 50;
+}
+
+/// <summary>A command that ends a wait.</summary>
+/// <param name="Condition">Where to run it, or what to make sure of first; may be empty.</param>
+/// <param name="Command">For a shell. The operator fills in <c>FILE</c> and <c>NODE</c>.</param>
+[Wire]
+public sealed partial record Remedy([Max(500)] string Condition, [Max(500)] string Command);

@@ -175,6 +175,7 @@ public sealed partial record CloneSummary([Max(2 * WireBounds.Id)] string Id, bo
 /// <param name="Reason">Why the resource failed there last; empty if it has not.</param>
 /// <param name="IsDegraded">It runs, but not as it should; the reason says how.</param>
 /// <param name="Failed">The action of the agent that failed last.</param>
+/// <param name="FailedAt">The time of the last failure, in seconds since 1970; zero if unknown.</param>
 [Wire]
 public readonly partial record struct InstanceSummary(
     [Max(MemberTold.MaxName)] string Node,
@@ -182,7 +183,8 @@ public readonly partial record struct InstanceSummary(
     [Max(int.MaxValue)] int FailCount,
     [Max(ResourceStatus.MaxReason * 4)] string Reason,
     [Since(3)] bool IsDegraded,
-    [Since(3)] FailedAction? Failed)
+    [Since(3)] FailedAction? Failed,
+    [Since(3)] long FailedAt = 0)
 {
     /// <summary>With the fields of protocol level 2.</summary>
     public InstanceSummary(string Node, ResourceState State, int FailCount, string Reason)
@@ -191,7 +193,7 @@ public readonly partial record struct InstanceSummary(
     }
 
     public void Deconstruct(out string Node, out ResourceState State, out int FailCount, out string Reason) =>
-        (Node, State, FailCount, Reason, _, _) = this;
+        (Node, State, FailCount, Reason, _, _, _) = this;
 }
 
 /// <summary>A client may have waited long enough for the reports of the members.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Ocf.Resources;
 
 namespace Ocf.Real;
 
@@ -15,7 +16,8 @@ public static class ParameterCheck
         Func<string, IEnumerable<string>, string?>? nearest = null)
     {
         if (agent.VersionFault is { } foreign) yield return foreign;
-        foreach (var (name, _) in given)
+        string[] names = [.. given.Select(each => ParameterName.ForAgent(each.Key))];
+        foreach (var name in names)
         {
             if (agent.Parameters.Any(each => each.Name == name)) continue;
             var near = nearest?.Invoke(name, agent.Parameters.Select(each => each.Name));
@@ -23,7 +25,7 @@ public static class ParameterCheck
         }
 
         foreach (var missing in agent.Parameters)
-            if (missing.IsRequired && missing.Default is null or "" && !given.Any(each => each.Key == missing.Name))
+            if (missing.IsRequired && missing.Default is null or "" && !names.Contains(missing.Name))
                 yield return $"the parameter '{missing.Name}' is missing" +
                     (missing.ShortText == "" ? "" : $": {missing.ShortText}");
     }

@@ -10,7 +10,7 @@ namespace Ocf.Tests.Resources;
 /// <summary>FE12: the history of fencing is a part of the replicated state, and fencing does not wait for it.</summary>
 public sealed class FenceHistoryTests
 {
-    private static readonly FenceLine Fenced = new("n2", "n0", "n0", "switch", 1, "confirmed", "off");
+    private static readonly FenceLine Fenced = new("n2", "n0", "n0", "switch", 1, "confirmed", "off", "a 'test'", 0);
 
     [Fact]
     public void A_node_that_was_away_and_a_node_on_an_empty_disk_have_the_same_history()

@@ -54,6 +54,10 @@ public sealed class FenceParameters(FencingDevice device)
     public string? WhyIgnored(string name, string value)
     {
         value = value.TrimEnd('\r', '\n');
+        if (ParameterName.IsFromFile(name))
+            return IsReadByCluster(ParameterName.ForAgent(name))
+                ? "the cluster itself needs its value; write that into the cluster file"
+                : WhyIgnored(ParameterName.ForAgent(name), "1");
         if (!IsWord(name)) return "it is no name of a parameter; use letters, digits and '_'";
         if (ActionNames.Contains(Plain(name)))
             return "the cluster chooses the action of each call; remove it, or write 'action: reboot' beside 'agent'";
@@ -105,6 +109,11 @@ public sealed class FenceParameters(FencingDevice device)
         [_, _, "timeout"] => "write 'timeout' beside 'agent' instead",
         _ => "Ocf has no such option; remove it",
     };
+
+    private bool IsReadByCluster(string name) =>
+        device.IsWatchdog || name.StartsWith(OwnPrefix, StringComparison.Ordinal)
+        || name is "plug" or "port" or "nodename"
+        || device.Parameters.Any(each => each.Key == HostArgument && IsSame(each.Value, name));
 
     private bool Cuts(string word) =>
         Cutting.Contains(Plain(word)) || IsCustom(word, "off") || IsCustom(word, "reboot");

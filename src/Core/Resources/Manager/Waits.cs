@@ -1,0 +1,165 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Resources;
+
+/// <summary>What the cluster and its resources wait for, and the commands that end each wait.</summary>
+/// <param name="members">Of the view, with the remote nodes.</param>
+internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
+{
+    private const string OfCluster = "cluster";
+
+    private static readonly Remedy EndMaintenanceMode = new("", "ocf property set maintenance-mode=false");
+
+    private NodeSet Absent => cluster.MemberNodes - members;
+
+    private Remedy Recover => new(
+        "only if the absent nodes are off and permanently lost",
+        $"ocf cluster recover --lost {string.Join(',', Absent.Select(cluster.NameOf))}");
+
+    public WaitSummary ForQuorum(NodeSet knownOff)
+    {
+        Remedy[] without = NodeQuorum.WouldLast(cluster, members) && !(Absent - knownOff).IsEmpty
+            ? (Absent - knownOff).Select(Confirm)
+            : [Recover];
+        var starts = Absent.Select(Start).Take(WaitSummary.MaxRemedies / 2);
+        return Wait(OfCluster, $"no quorum without {Names(Absent)}", starts.Concat(without));
+    }
+
+    /// <summary>Those of a partition with quorum in which every member has reported.</summary>
+    public IEnumerable<WaitSummary> In(Situation now, ClusterPicture picture)
+    {
+        var fencing = new Plan(0);
+        FencingNeed.Find(now, fencing);
+        var unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff : NodeSet.Empty;
+        if (!unclean.IsEmpty)
+            yield return Wait(OfCluster, $"recovery needs the fencing of {Names(unclean)}", ForFencing(unclean));
+        foreach (var group in cluster.Groups)
+        {
+            var obstacle = picture.ObstacleOf(group);
+            // The wait of the cluster stands for all resources that a lost node holds back.
+            if (!obstacle.Nodes.IsEmpty && unclean.Contains(obstacle.Nodes)) continue;
+            if (picture.WhyNotAsWanted(group) is not "" and var why)
+                yield return Wait(group.Id, why, RemediesFor(obstacle, group, now));
+            else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
+                && now.HomesOf(group).IsEmpty)
+                yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now));
+        }
+    }
+
+    private static WaitSummary Wait(string subject, string reason, IEnumerable<Remedy> remedies) =>
+        new(subject, reason, [.. remedies.Distinct().Take(WaitSummary.MaxRemedies)]);
+
+    private IEnumerable<Remedy> RemediesFor(Obstacle obstacle, ResourceGroup group, Situation now)
+    {
+        var id = obstacle.Resource >= 0 ? cluster.Resources[obstacle.Resource].Id : group.Id;
+        var (where, refresh) = (Names(obstacle.Nodes), $"ocf resource refresh {id}");
+        return obstacle.Kind switch
+        {
+            ObstacleKind.None => [new("to cancel the move", $"ocf resource unmove {group.Id}")],
+            ObstacleKind.WaitsForFencing => ForFencing(obstacle.Nodes),
+            ObstacleKind.WaitsForState when now.IsStale && !Absent.IsEmpty => [.. Absent.Select(Start), Recover],
+            ObstacleKind.WaitsForProbe =>
+                from node in obstacle.Nodes.Select(each => each)
+                let reason = now.Table[node, obstacle.Resource].Reason
+                where !string.IsNullOrEmpty(reason)
+                select new Remedy($"after fixing {cluster.NameOf(node)} ({reason})", refresh),
+            ObstacleKind.Blocked or ObstacleKind.KeptDown or ObstacleKind.Invalid => [CleanUp(id)],
+            ObstacleKind.StopFailed => [CleanUp(id) with { Condition = $"after stopping it by hand on {where}" }],
+            ObstacleKind.RanTwice => [CleanUp(id) with { Condition = "after checking its data" }],
+            ObstacleKind.RunsTwice => [new("after stopping all but one by hand", refresh)],
+            ObstacleKind.ShutdownLock => [.. obstacle.Nodes.Select(Start), new("to run it elsewhere", refresh)],
+            ObstacleKind.NoTicket => [Grant(obstacle.Detail)],
+            ObstacleKind.AllStopped => [new("", "ocf property set stop-all-resources=false")],
+            ObstacleKind.Unmanaged => [Manage(group)],
+            ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now).DefaultIfEmpty(
+                new("after changing the constraints, node health or capacity that forbid it", "ocf config apply FILE")),
+            ObstacleKind.NoQuorum or ObstacleKind.NotCoordinator => [], // The plan of this view is yet to come.
+            _ when obstacle.IsPassing => [],
+            _ => throw new InvariantViolation($"the obstacle {obstacle.Kind} has no remedy"),
+        };
+    }
+
+    private IEnumerable<Remedy> ForFencing(NodeSet nodes) =>
+    [
+        .. (nodes - members).Select(Start), .. nodes.Select(Confirm),
+        .. cluster.Properties.MaintenanceMode ? [EndMaintenanceMode] : Array.Empty<Remedy>(),
+    ];
+
+    private IEnumerable<Remedy> ForPromotion(ResourceGroup group, Situation now)
+    {
+        if (!now.IsManaged[group.Index] || cluster.Properties.MaintenanceMode) return [Manage(group)];
+        foreach (var each in cluster.Tickets)
+            if (group.Has(each.Resource) && !now.Tickets.Any(held => held.Id == each.Ticket && !held.Standby))
+                return [Grant(each.Ticket)];
+        var score = new Remedy(
+            "if the agent sets no promotion score, and NODE is certain to have the newest data",
+            $"ocf node attribute master-{group.Members[0].Id} 100 --until-boot --node NODE");
+        return ForPlacement(group, now).Append(score);
+    }
+
+    /// <summary>A group also waits for whatever keeps down the groups that it needs.</summary>
+    private IEnumerable<Remedy> ForPlacement(ResourceGroup group, Situation now)
+    {
+        List<ResourceGroup> chain = [group];
+        for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
+        {
+            var each = chain[i];
+            var enabled = now.IsWanted[each.Index] ? now.EnabledMembersOf(each) : 0;
+            if (i > 0 && enabled < each.Members.Count)
+                yield return new(
+                    "", $"ocf resource enable {(now.IsWanted[each.Index] ? each.Members[enabled].Id : each.Id)}");
+            if (i > 0 && !now.IsManaged[each.Index]) yield return Manage(each);
+            if (Refusals.MissingTicket(now, each) is { } ticket) yield return Grant(ticket);
+            foreach (var node in cluster.AllNodes)
+                if (each.Scores[node.Index] >= 0 && Refusals.WhatIsWritten(cluster, each, node) is null)
+                    foreach (var remedy in ForNode(each, node, now))
+                        yield return remedy;
+            foreach (var needed in NeededBy(each))
+                if (now.Table.RunningOn(needed.Members[^1].Index).IsEmpty && !chain.Contains(needed))
+                    chain.Add(needed);
+        }
+    }
+
+    private IEnumerable<ResourceGroup> NeededBy(ResourceGroup group) =>
+        cluster.Colocations.Where(each => each.Score >= Score.Infinity && group.Has(each.Dependent))
+            .Select(each => each.Primary)
+            .Concat(cluster.Orders.Where(each => each.Kind == OrderKind.Mandatory && group.Has(each.Then))
+                .Select(each => each.First))
+            .Select(cluster.FindGroupWith).Where(index => index >= 0).Select(index => cluster.Groups[index]);
+
+    private IEnumerable<Remedy> ForNode(ResourceGroup group, NodeId node, Situation now)
+    {
+        var name = cluster.NameOf(node);
+        if (now.Locked.Contains(node)) yield return new("", $"ocf node unlock {name}");
+        else if (now.Standby.Contains(node)) yield return new("", $"ocf node unstandby {name}");
+        else if (!members.Contains(node)) yield return Start(node);
+        if (now.Maintenance.Contains(node)) yield return new("", $"ocf node unmaintenance {name}");
+        if (now.Banned[group.Index].Contains(node)) yield return new("", $"ocf resource unmove {group.Id}");
+        if (!members.Contains(node)) yield break;
+        foreach (var member in group.Members)
+            if (now.Table.BannedOn(member.Index).Contains(node)
+                || now.Table[node, member.Index].Demands is OnFail.Stop or OnFail.Block)
+                yield return CleanUp(member.Id);
+        foreach (var resource in cluster.Resources)
+            if (now.Table.Demanding(resource.Index, OnFail.Standby).Contains(node))
+                yield return CleanUp(resource.Id);
+    }
+
+    private Remedy Manage(ResourceGroup group) => cluster.Properties.MaintenanceMode ? EndMaintenanceMode
+        : group.IsUnderMaintenance ? new("", $"ocf resource update {group.Id} meta maintenance=false")
+        : new("", $"ocf resource manage {group.Id}");
+
+    private static Remedy CleanUp(string id) => new("after fixing the cause", $"ocf resource cleanup {id}");
+
+    private static Remedy Grant(string ticket) => new("if no other site holds it", $"ocf ticket grant {ticket}");
+
+    private Remedy Start(NodeId node) => new($"on {cluster.NameOf(node)}", "systemctl start ocf");
+
+    private Remedy Confirm(NodeId node) =>
+        new($"after making sure that {cluster.NameOf(node)} is off", $"ocf fence confirm {cluster.NameOf(node)}");
+
+    private string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+}

@@ -1,0 +1,56 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>What is wrong with the files of this machine that hold parameters, in sentences.</summary>
+/// <param name="Unusable">Resources and fence devices that lack the file of a parameter.</param>
+/// <param name="Exposed">Files with a password that every user can read.</param>
+internal sealed record SecretCheck(IReadOnlyList<string> Unusable, IReadOnlyList<string> Exposed)
+{
+    public static SecretCheck Of(ClusterConfiguration cluster, string clusterFile)
+    {
+        var parameters = cluster.Fencing.Select(each => (each.Id, each.Parameters))
+            .Concat(cluster.Resources.Select(each => (each.Id, each.Parameters)))
+            .SelectMany(owner => owner.Parameters.Select(each => (Owner: owner.Id, Name: each.Key, each.Value)))
+            .ToList();
+        var unusable =
+            from each in parameters.Where(one => ParameterName.IsFromFile(one.Name)).DistinctBy(one => one.Value)
+            let why = WhyUnusable(each.Value)
+            where why is not null
+            select $"the agent of {each.Owner}: {each.Name}: {why}";
+        var exposed =
+            from each in parameters
+            where each.Value != "" && ParameterName.IsPassword(ParameterName.ForAgent(each.Name))
+            group each by ParameterName.IsFromFile(each.Name) ? each.Value : Path.GetFullPath(clusterFile) into file
+            where IsWorldReadable(file.Key)
+            select $"{file.Key} is world-readable and has the '{ParameterName.ForAgent(file.First().Name)}' of "
+                + $"{file.First().Owner}: chmod o-r {file.Key}";
+        return new SecretCheck([.. unusable], [.. exposed]);
+    }
+
+    private static string? WhyUnusable(string path)
+    {
+        try
+        {
+            _ = ParameterFiles.Read(path);
+            return null;
+        }
+        catch (IOException fault)
+        {
+            return fault.Message;
+        }
+    }
+
+    private static bool IsWorldReadable(string path)
+    {
+        try
+        {
+            return !OperatingSystem.IsWindows() && File.GetUnixFileMode(path).HasFlag(UnixFileMode.OtherRead);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using System.Collections.Concurrent;
+using Ocf.Resources;
+
+namespace Ocf.Real;
+
+/// <summary>The parameters of one call of an agent, with the contents of the files that they name.</summary>
+/// <param name="Fault">Why a file cannot be used; null if all can.</param>
+internal sealed record ResolvedParameters(
+    IReadOnlyList<KeyValuePair<string, string>> All, IReadOnlyList<string> Secrets, string? Fault = null)
+{
+    /// <summary>A shorter value would match unrelated text.</summary>
+    public const int MinRedacted = 4;
+
+    /// <summary>What an agent prints reaches the log and the status.</summary>
+    public ChildResult Redact(ChildResult result) =>
+        result with { Output = Redact(result.Output), Error = Redact(result.Error) };
+
+    private string Redact(string text) => Secrets.Where(each => each.Length >= MinRedacted)
+        .OrderByDescending(each => each.Length)
+        .Aggregate(text, (rest, secret) => rest.Replace(secret, ParameterName.Redacted, StringComparison.Ordinal));
+}
+
+/// <summary>
+/// Reads the parameters that come from files (<c>NAME@file</c>), for each call anew. A file that has become unusable
+/// keeps its last value, because a stop that fails for lack of it would get the node fenced.
+/// </summary>
+internal sealed class ParameterFiles
+{
+    private const int MaxBytes = 64 << 10;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    private readonly ConcurrentDictionary<string, string> _last = new();
+
+    // One read of a path at a time, so a file system that hangs holds one thread.
+    private readonly Dictionary<string, Task<string>> _reads = [];
+
+    /// <param name="then">Called at once if no file is named, else on another thread.</param>
+    public void Resolve(IReadOnlyList<KeyValuePair<string, string>> given, Action<ResolvedParameters> then)
+    {
+        if (!given.Any(each => ParameterName.IsFromFile(each.Key))) then(new ResolvedParameters(given, []));
+        else _ = Task.Run(async () => then(await ResolveAsync(given)));
+    }
+
+    /// <summary>The content without its final line break.</summary>
+    /// <exception cref="IOException">The file cannot be a parameter.</exception>
+    public static string Read(string path)
+    {
+        try
+        {
+            var file = new FileInfo(path);
+            if (file.LinkTarget is not null && file.ResolveLinkTarget(true) is FileInfo target) file = target;
+            if (!file.Exists) throw new IOException($"{path} is missing");
+            // Pipes and devices have no length, and a read of them may never end.
+            if (file.Length is 0 or > MaxBytes)
+                throw new IOException($"{path} must be a regular file of 1 to {MaxBytes} bytes");
+            var text = File.ReadAllText(path).TrimEnd('\r', '\n');
+            return text.Contains('\0') ? throw new IOException($"{path} has a zero byte") : text;
+        }
+        catch (Exception fault) when (fault is UnauthorizedAccessException or ArgumentException)
+        {
+            throw new IOException($"{path} cannot be read by this user", fault);
+        }
+    }
+
+    private async Task<ResolvedParameters> ResolveAsync(IReadOnlyList<KeyValuePair<string, string>> given)
+    {
+        var (all, secrets) = (given.Where(each => !ParameterName.IsFromFile(each.Key)).ToList(), new List<string>());
+        foreach (var (name, path) in given.Where(each => ParameterName.IsFromFile(each.Key)))
+        {
+            try
+            {
+                _last[path] = await BeginRead(path).WaitAsync(Timeout);
+            }
+            catch (Exception fault) when (fault is IOException or TimeoutException)
+            {
+                if (!_last.ContainsKey(path)) return new ResolvedParameters([], [], $"{name}: {fault.Message}");
+            }
+
+            secrets.Add(_last[path]);
+            all.Add(new(ParameterName.ForAgent(name), secrets[^1]));
+        }
+
+        return new ResolvedParameters(all, secrets);
+    }
+
+    private Task<string> BeginRead(string path)
+    {
+        lock (_reads)
+            return _reads.GetValueOrDefault(path) is { IsCompleted: false } read
+                ? read
+                : _reads[path] = Task.Run(() => Read(path));
+    }
+}
