@@ -50,6 +50,7 @@ internal static class CommandLine
         OfTestbed("history", "Judge the history of a group of processes"),
         ("status", StatusCommand.Create),
         ("why", WhyCommand.Create),
+        ("report", terminal => ReportCommand.Create(terminal, RunAsync)),
         ("query", QueryCommand.Create),
         ("wait", WaitCommand.Create),
         ("completion", terminal => CompletionCommand.Create(terminal, () => Tree(terminal))),
@@ -96,6 +97,11 @@ internal static class CommandLine
         {
             await terminal.Error.WriteLineAsync($"ocf: {failure.Message}");
             return failure.ExitCode;
+        }
+        catch (UnauthorizedAccessException denied)
+        {
+            await terminal.Error.WriteLineAsync($"ocf: {denied.Message} Run the command as a user who has that right.");
+            return ExitCode.Unavailable;
         }
         catch (Exception bug) when (bug is not TestbedNeeded && !parsed.GetValue(Debug))
         {

@@ -34,6 +34,33 @@ public static class ClusterList
     /// <summary>The same keys and values as JSON; empty if the text is no YAML mapping.</summary>
     public static string AsJson(string text) => Read(text) is { } file ? $"{YamlJson.ToJson(file)}" : "";
 
+    /// <summary>The file with other values under <c>params</c>, without comments; null if it is no mapping.</summary>
+    /// <param name="replace">Gets the name and the value of each parameter.</param>
+    public static string? WithParameters(string text, Func<string, string, string> replace)
+    {
+        return Read(text) is { } file ? YamlWriter.Write(InMapping(file, isParameter: false)) : null;
+
+        YamlMapping InMapping(YamlMapping mapping, bool isParameter) => mapping with
+        {
+            Entries =
+            [
+                .. from each in mapping.Entries
+                   let key = each.Key.Value
+                   // A file with errors may have a password anywhere. The token is a time.
+                   let isMisplaced = Resources.ParameterName.IsPassword(key) && key != "token"
+                   select each with { Value = In(each.Value, key, isParameter || isMisplaced || key == "params") },
+            ],
+        };
+
+        YamlNode In(YamlNode node, string name, bool isParameter) => node switch
+        {
+            YamlMapping mapping => InMapping(mapping, isParameter),
+            YamlSequence list => list with { Items = [.. list.Items.Select(each => In(each, name, isParameter))] },
+            YamlScalar scalar when isParameter => scalar with { Value = replace(name, scalar.Value) },
+            _ => node,
+        };
+    }
+
     private static JsonElement PropertiesIn(JsonElement schema) => schema.GetProperty("definitions")
         .GetProperty("cluster").GetProperty("properties").GetProperty("properties").GetProperty("properties");
 

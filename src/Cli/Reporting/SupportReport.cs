@@ -1,0 +1,157 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Runtime.InteropServices;
+using System.Text;
+using Ocf.Client;
+using Ocf.Events;
+using Ocf.Groups;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary>The evidence of one node. It needs no quorum, and notes each part that it cannot get.</summary>
+/// <param name="run">Runs another command of this program.</param>
+internal sealed class SupportReport(Func<IReadOnlyList<string>, Terminal, Task<int>> run, CancellationToken stop)
+{
+    private const int MaxLogBytes = 16 << 20;
+    private const int MaxTraces = 50;
+
+    private readonly Redactor _redactor = new();
+    private readonly SortedDictionary<string, string> _files = new(StringComparer.Ordinal);
+    private bool _knowsSecrets;
+
+    public List<string> Gaps { get; } = [];
+
+    public bool IsEmpty => _files.Count == 0;
+
+    /// <exception cref="RequestRefusedException">The user is no administrator.</exception>
+    public async Task AddNodeAsync(string? socket)
+    {
+        try
+        {
+            var path = LocalNode.PathOf(socket);
+            using (var limit = ClientCommand.Limited(LocalNode.Patience, stop))
+                await AddReplicatedAsync(new Cluster(path), limit.Token);
+            await AddOutputAsync("status.txt", "status", "--socket", path);
+            await AddOutputAsync("status.json", "status", "-o", "json", "--socket", path);
+            await AddOutputAsync("liveness.txt", "node", "liveness", "--socket", path);
+            var status = await LocalNode.StatusAsync(path, stop);
+            var failed = status.Resources.Where(
+                each => each.Instances.Any(one => one.Node == status.Details.Node && one.Reason != ""));
+            foreach (var resource in failed.Take(MaxTraces))
+                await AddOutputAsync($"traces/{resource.Id}.txt", "resource", "trace", resource.Id, "--socket", path);
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            Gaps.Add("the state of the node: it does not answer");
+        }
+        catch (Exception fault) when (
+            fault is CommandFailure or NodeUnavailableException or OutcomeUnknownException
+                or RequestRefusedException { IsForbidden: false })
+        {
+            Gaps.Add($"the state of the node: {fault.Message}");
+        }
+    }
+
+    public void AddClusterFile(string path)
+    {
+        try
+        {
+            AddConfiguration("cluster-on-disk.yaml", InputFiles.ReadBytes(path));
+        }
+        catch (CommandFailure fault)
+        {
+            Gaps.Add($"the cluster file: {fault.Message}");
+        }
+    }
+
+    /// <param name="file">Null for the journal.</param>
+    public async Task AddLogAsync(string? file, string since)
+    {
+        try
+        {
+            if (!_knowsSecrets) throw new IOException("its secrets are unknown without the cluster file; see --config");
+            _files["node.log"] = file is null ? await ReadJournalAsync(since) : ReadTail(file);
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or NotSupportedException)
+        {
+            Gaps.Add($"the log: {fault.Message}");
+        }
+    }
+
+    public void Write(Stream stream, string folder)
+    {
+        _files["summary.txt"] = $"ocf {VersionAction.Version} on {Environment.MachineName}, {DateTimeOffset.UtcNow:u}\n"
+            + $"{RuntimeInformation.OSDescription}, kernel {Environment.OSVersion.Version}, "
+            + $"{RuntimeInformation.OSArchitecture}, {Words.Count(Environment.ProcessorCount, "processor")}\n"
+            + string.Concat(Gaps.Select(gap => $"missing: {gap}\n"));
+        using var packed = new GZipStream(stream, CompressionLevel.Optimal, leaveOpen: true);
+        using var archive = new TarWriter(packed);
+        foreach (var (name, text) in _files)
+            archive.WriteEntry(new PaxTarEntry(TarEntryType.RegularFile, $"{folder}/{name}")
+            {
+                DataStream = new MemoryStream(Encoding.UTF8.GetBytes(_redactor.RedactText(text))),
+            });
+    }
+
+    private async Task AddReplicatedAsync(Cluster node, CancellationToken limit)
+    {
+        AddConfiguration("cluster.yaml", (await node.Configuration.GetAsync(limit)).File);
+        var entries = await node.State.ListKnownAsync(ConfigurationChanges.Prefix, limit);
+        var history = ConfigurationChanges.HistoryOf(entries.Select(each => new ClusterEntry(each.Key, each.Value, 0)));
+        foreach (var (number, text) in history)
+            if (ConfigurationChange.Parse(text) is { } change)
+                AddConfiguration($"revisions/{number}.yaml", change.File, $"# {change.At:u} by {change.By}\n");
+        await AddAsync("fence-history.txt", FenceHistoryLine.Prefix, each => FenceHistoryLine.Of(each.Value));
+        await AddAsync("resource-history.txt", StateTopic.PrefixOf(ResourceHistory.Key), each => each.Value);
+        await AddAsync("attributes.txt", AttributeName.Prefix, each =>
+            $"{each.Key}: {(ParameterName.MayBeSecret(each.Key) ? ParameterName.Redacted : each.Value)}");
+        // The keys of applications are their data.
+        await AddAsync("audit.txt", StateTopic.PrefixOf(Topics.Audit), each => string.Join(
+            '\n',
+            from line in each.Value.Split('\n')
+            where line.StartsWith("at=", StringComparison.Ordinal) || line.Contains($"key=\"{ClusterEntry.Prefix}")
+            select FenceHistoryLine.Of(line)));
+
+        async Task AddAsync(string name, string prefix, Func<Entry, string> show) => _files[name] = string.Concat(
+            (await node.State.ListKnownAsync(prefix, limit)).Select(show).Select(all => all == "" ? "" : all + "\n"));
+    }
+
+    private void AddConfiguration(string name, byte[] file, string header = "")
+    {
+        if (_redactor.RedactClusterFile(Encoding.UTF8.GetString(file).TrimStart('\ufeff')) is { } text)
+            (_files[name], _knowsSecrets) = (header + text, true);
+        else Gaps.Add($"{name}: it is not valid YAML; see 'ocf config check'");
+    }
+
+    private async Task AddOutputAsync(string name, params string[] command)
+    {
+        var (output, error) = (new StringWriter(), new StringWriter());
+        if (await run(command, new Terminal(output, error)) == ExitCode.Success) _files[name] = $"{output}";
+        else Gaps.Add($"{name}: {error}".TrimEnd());
+    }
+
+    private static async Task<string> ReadJournalAsync(string since)
+    {
+        using var children = new ChildRunner();
+        string[] call = ["journalctl", "--unit=ocf", "--quiet", "--utc", "--output=short-iso", $"--since={since}"];
+        var path = $"PATH={Environment.GetEnvironmentVariable("PATH")}";
+        var result = await children.RunAsync(
+            new ChildSpec("/usr/bin/env", call, [path], "", TimeSpan.FromMinutes(1), true) { MaxOutput = MaxLogBytes });
+        if (result is { End: ChildEnd.Exited, Code: 0, Output: not "" }) return result.Output;
+        var why = result.LastWord == "" ? "the journal shows this user nothing of ocf.service" : result.LastWord;
+        throw new IOException($"{why}; run as root, or name a file with --log");
+    }
+
+    private static string ReadTail(string path)
+    {
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        var bytes = new byte[Math.Min(file.Length, MaxLogBytes)];
+        file.Seek(-bytes.Length, SeekOrigin.End);
+        file.ReadExactly(bytes);
+        // Half a line could have half a secret.
+        var start = bytes.Length < MaxLogBytes ? 0 : Array.IndexOf(bytes, (byte)'\n') + 1;
+        return Encoding.UTF8.GetString(bytes.AsSpan(start));
+    }
+}

@@ -1,0 +1,77 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+
+namespace Ocf.Tests;
+
+/// <summary>What a real node shows and logs when things go wrong, and that no secret is among it.</summary>
+[Slow]
+public sealed class EvidenceTests : ChangingCluster
+{
+    private const int Network = 231;
+
+    [Fact]
+    public async Task A_failure_leaves_evidence_and_advice_but_no_secret()
+    {
+        File.WriteAllText(Folder.At("secret"), "sesame-file\n");
+        var text = Text("a", "web", Network).Replace(
+            "state: web",
+            $"state: web, pin@file: {Folder.At("secret")}, password: sesame-plain, url: \"db://u:sesame-url@h\"");
+        await StartAsync("a", text + "# sesame-comment\n");
+        Folder.Script("a/ocf/resource.d/test/still", $$"""
+            case $1 in
+                monitor) [ -e {{Folder.At("a/running-web")}} ] || [ -e {{Folder.At("up")}} ] || exit 7 ;;
+                start) echo "$OCF_RESKEY_pin" > {{Folder.At("given")}}
+                    echo "ocf-exit-reason:$OCF_RESKEY_pin $OCF_RESKEY_password $OCF_RESKEY_url" >&2
+                    [ -e {{Folder.At("fixed")}} ] && touch {{Folder.At("up")}} ;;
+            esac
+            """);
+        await RunAsync("resource", "disable", "web");
+        File.Delete(Folder.At("a/running-web"));
+        File.Delete(Folder.At("secret"));
+        await RunAsync("resource", "enable", "web", "--no-wait");
+        await Nodes["a"].UntilLoggedAsync("error: resource: web has failed: start");
+        Assert.Equal("sesame-file\n", File.ReadAllText(Folder.At("given")));
+        Assert.DoesNotContain("sesame-file", Nodes["a"].Error);
+        await UntilStatusSaysAsync($"pin@file: {Folder.At("secret")} is missing");
+        await UntilStatusSaysAsync("after fixing the cause: ocf resource cleanup web\n");
+        Assert.Matches("(?s)<last_change time=\"\\w.* last-failure=\"\\w", await RunAsync("status", "-o", "xml"));
+
+        var report = await ReportAsync();
+        Assert.All(report.Values, content => Assert.DoesNotContain("sesame", content));
+        Assert.Matches("user=\"uid=\\d+ pid=\\d+\" command=\"disable web\" outcome=\"done\"", report["audit.txt"]);
+        Assert.Matches(@"\(1 failure\) at .* UTC", report["status.txt"]);
+        Assert.Contains("web has failed", report["node.log"]);
+        Assert.Contains("ocf:test:still", report["cluster.yaml"]);
+
+        File.WriteAllText(Folder.At("secret"), "changed");
+        File.WriteAllText(Folder.At("fixed"), "");
+        await RunAsync("resource", "cleanup", "web");
+        await UntilStartedAsync("web");
+        Assert.Equal("changed\n", File.ReadAllText(Folder.At("given")));
+    }
+
+    [Fact]
+    public async Task A_world_readable_password_has_a_warning_until_that_is_fixed()
+    {
+        var secret = Folder.At("secret");
+        File.WriteAllText(secret, "sesame\n");
+        File.SetUnixFileMode(secret, UnixFileMode.UserRead | UnixFileMode.OtherRead);
+        await StartAsync(
+            "a", Text("a", "web", Network).Replace("fence_test", $"fence_test, params: {{password@file: {secret}}}"));
+        await UntilStatusSaysAsync($"is world-readable and has the 'password' of pdu: chmod o-r {secret}");
+        File.SetUnixFileMode(secret, UnixFileMode.UserRead);
+        await Patience.UntilAsync(async () => !(await RunAsync("status")).Contains("chmod"), "the warning ends");
+    }
+
+    private async Task<Dictionary<string, string>> ReportAsync()
+    {
+        var (path, log, files) = (Folder.At("report.tar.gz"), Folder.At("log"), new Dictionary<string, string>());
+        File.WriteAllText(log, Nodes["a"].Error);
+        await RunAsync("report", path, "--config", Folder.At("a/cluster.yaml"), "--log", log);
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(path));
+        using var archive = new TarReader(new GZipStream(File.OpenRead(path), CompressionMode.Decompress));
+        while (archive.GetNextEntry() is { } entry)
+            files[Path.GetFileName(entry.Name)] = new StreamReader(entry.DataStream ?? Stream.Null).ReadToEnd();
+        return files;
+    }
+}
