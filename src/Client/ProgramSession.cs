@@ -96,7 +96,7 @@ internal sealed class ProgramSession : IAsyncDisposable
     {
         if (Interlocked.Exchange(ref _isDisposed, true)) return;
         await _turn.WaitAsync().ConfigureAwait(false);
-        _end ??= new ProgramRefused(RefusalReason.Lost, "the program has left");
+        _end ??= new ProgramRefused(RefusalReason.Lost, "the client has left");
         await LeaveAsync(_connection).ConfigureAwait(false);
         _turn.Release();
         await _hearing.ConfigureAwait(false);
@@ -141,7 +141,7 @@ internal sealed class ProgramSession : IAsyncDisposable
         while (await answers.Reader.WaitToReadAsync(stop).ConfigureAwait(false))
             if (answers.Reader.TryRead(out var answer))
                 return Checked(answer);
-        return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this program did not read in time"));
+        return Checked(_end ?? new ProgramRefused(RefusalReason.Lost, "this client did not read in time"));
     }
 
     private async Task HearAsync()
@@ -151,7 +151,7 @@ internal sealed class ProgramSession : IAsyncDisposable
             while (_end is null && await _connection.ReadAnyAsync(default).ConfigureAwait(false) is { } told)
             {
                 var answer = told.Answer ?? (told.Status == ClientStatus.Lost
-                    ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this program")
+                    ? new ProgramRefused(RefusalReason.Lost, "the node could not keep the answers of this client")
                     : new ProgramRefused(RefusalReason.Invalid, told.Why));
                 if (told is { Call: <= Place, IsLast: true }) _end = answer;
                 if (!_open.TryGetValue(told.Call, out var answers)) continue;

@@ -1,10 +1,11 @@
+using System.Text.RegularExpressions;
 using Ocf.Cli;
 
 namespace Ocf.Tests;
 
 /// <summary>Every command that a page tells its reader to type is one that works.</summary>
 [Slow]
-public sealed class DocumentedCommandTests
+public sealed partial class DocumentedCommandTests
 {
     /// <summary>Commands that no unit test can run, each with what runs it instead, or why nothing does.</summary>
     private static readonly Dictionary<string, string> Elsewhere = new()
@@ -48,6 +49,21 @@ public sealed class DocumentedCommandTests
     }
 
     [Fact]
+    public void Commands_for_an_installed_cluster_parse()
+    {
+        string[] commands =
+        [
+            .. from block in Pages().SelectMany(DocumentedPage.BlocksOf)
+               where block.Language == "bash"
+               from match in InstalledCommand().Matches(string.Join('\n', block.Lines).Replace("\\\n", " "))
+               select match.Groups[1].Value.Replace('\'', '"'),
+        ];
+        Assert.Contains("config history", commands);
+        var tree = ProgramRun.Tree();
+        Assert.All(commands, command => Assert.Empty(tree.Parse(command).Errors));
+    }
+
+    [Fact]
     public void The_readme_begins_with_a_rehearsal() => Assert.Equal(
         "./ocf rehearse samples/clusters/postgresql.yaml",
         DocumentedPage.CommandsOf(Path.Combine(ProgramRun.Root, "README.md")).First());
@@ -80,4 +96,8 @@ public sealed class DocumentedCommandTests
         var errors = tree.Parse(Arguments(command)).Errors;
         Assert.True(errors.Count == 0, $"{command}: {string.Join(", ", errors)}");
     }
+
+    /// <summary>The arguments of <c>ocf</c>, up to a comment or an operator of the shell.</summary>
+    [GeneratedRegex("""(?:^ *|&& |sudo )ocf ((?:'[^']*'|"[^"]*"|[^#&|;>\n])+)""", RegexOptions.Multiline)]
+    private static partial Regex InstalledCommand();
 }

@@ -20,6 +20,22 @@ public sealed partial class DocumentTests
         "These lead nowhere:");
 
     [Fact]
+    public void A_link_to_a_heading_leads_to_one() => SourceTree.AssertNone(
+        from page in Pages
+        from link in Link().Matches(SourceTree.Read(page))
+        let parts = link.Groups[1].Value.Split('#')
+        where parts.Length == 2 && !parts[0].Contains("://")
+        let target = parts[0] == "" ? page : Path.Combine(Path.GetDirectoryName(page) ?? "", parts[0])
+        where File.Exists(Path.Combine(SourceTree.Root, target)) && !HasAnchor(SourceTree.Read(target), parts[1])
+        select $"{page}: {link.Groups[1].Value}",
+        "These pages have no such heading:");
+
+    [Fact]
+    public void The_readme_lists_every_page_of_the_manual() => SourceTree.AssertNone(
+        Pages.Where(page => page.StartsWith("docs/") && !SourceTree.Read("README.md").Contains($"]({page})")),
+        "Add these to the README's table:");
+
+    [Fact]
     public void A_code_block_names_its_language() => SourceTree.AssertNone(
         from page in Pages
         from fence in SourceTree.Read(page).Split('\n').Where(line => line.StartsWith("```")).Index()
@@ -33,6 +49,13 @@ public sealed partial class DocumentTests
         Assert.True(File.Exists(Path.Combine(SourceTree.Root, "README.md")), "there is no README.md");
         Assert.InRange(SourceTree.Read("README.md").Split('\n').Length - 1, 20, MaxReadmeLines);
     }
+
+    private static bool HasAnchor(string page, string anchor) => page.Contains($"<a id=\"{anchor}\">")
+        || page.Split('\n').Any(line => line.StartsWith('#')
+            && Punctuation().Replace(line, "").Trim().Replace(' ', '-').ToLowerInvariant() is var id && id == anchor);
+
+    [GeneratedRegex(@"[^\w -]")]
+    private static partial Regex Punctuation();
 
     [GeneratedRegex(@"\]\(([^)\s]+)\)")]
     private static partial Regex Link();

@@ -66,7 +66,7 @@ internal static class DebugStartCommand
             && file.UnprobedBy(file.Groups[file.FindGroup(group)]).Contains(self))
             throw new CommandFailure(
                 ExitCode.Unsatisfied,
-                $"the cluster never looks for '{id}' on {local} (resource-discovery); start it on another node");
+                $"the cluster never probes '{id}' on {local} (resource-discovery); start it on another node");
         if (!status.IsComplete || !status.Details.IsQuorate)
             throw new CommandFailure(
                 ExitCode.Unsatisfied, $"this node does not know whether '{id}' runs elsewhere: it has no quorum");

@@ -24,7 +24,7 @@ internal static class HealthCommands
             HelpName = "TEXT",
         };
         var command = ClientCommand.Create(
-            "report", "Tell this node how a resource is; each report is a heartbeat", [id, health, reason],
+            "report", "Report the health of a resource; each report is a heartbeat", [id, health, reason],
             async (parsed, cluster, stop) =>
             {
                 var name = parsed.GetRequiredValue(id);
@@ -43,7 +43,7 @@ internal static class HealthCommands
     {
         var id = new Argument<string>("RESOURCE") { Description = "Its id" };
         id.CompleteResources();
-        var follow = new Option<bool>("--follow", "-f") { Description = "Go on with every action of its agent" };
+        var follow = new Option<bool>("--follow", "-f") { Description = "Also print each further action" };
         var command = ClientCommand.CreateEndless(
             "trace", "Print the failures of a resource on this node, with what its agent printed", [id],
             async (parsed, cluster, stop) =>

@@ -8,7 +8,7 @@ internal static class ResourceCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var command = new Command("resource", "Steer the resources of a real cluster");
+        var command = new Command("resource", "Manage resources");
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject != OperatorSubject.Node)
                 command.Add(ChangeCommand.Create(kind, terminal));

@@ -37,7 +37,7 @@ internal static class AgentCommand
     {
         var (agent, root, format) = (AgentArguments.Agent(), AgentArguments.Root(), Format());
         var full = new Option<bool>("--full") { Description = "Explain every parameter" };
-        var command = new Command("info", "Show what an agent says of itself: its parameters and actions")
+        var command = new Command("info", "Show the meta-data of an agent: its parameters and actions")
         {
             agent, root, format, full,
         };

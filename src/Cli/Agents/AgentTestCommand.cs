@@ -15,7 +15,7 @@ internal static class AgentTestCommand
             HelpName = "NAME=VALUE",
         };
         var timeout = NumberOption.Optional(
-            "--timeout", "SECONDS", "Seconds that each action may take (default: what the agent says)");
+            "--timeout", "SECONDS", "Seconds that each action may take (default: from the meta-data)");
         var plain = new Option<bool>("--without-roles") { Description = "Promote nothing, although the agent can" };
         var junit = new Option<string?>("--junit") { Description = "Write a JUnit report", HelpName = "FILE" };
         var command = new Command("test", "Start, stop and disturb a resource of this agent, and judge the agent")

@@ -9,7 +9,7 @@ internal static class QueryCommand
     {
         var text = LiveCondition.Argument();
         var socket = LocalNode.SocketOption();
-        var command = new Command("query", "Tell whether a condition holds in the cluster (exit code 0, or 1 if not)")
+        var command = new Command("query", "Check whether a condition holds in the cluster (exit code 0, or 1 if not)")
         {
             text, socket,
         };

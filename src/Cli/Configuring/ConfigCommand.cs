@@ -11,7 +11,7 @@ internal static class ConfigCommand
     public static Command Create(Terminal terminal)
     {
         var file = new Argument<string>("FILE") { Description = "The cluster file as it is to be" };
-        var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' tells it" };
+        var number = new Argument<ulong>("CHANGE") { Description = "Its number, as 'ocf config history' lists it" };
         var (force, noWait) = (ForceOption(), NoWaitOption());
         var dryRun = ChangeCommand.DryRunOption();
         var format = FormatOption.Create("yaml", "json", "xml");
@@ -22,15 +22,15 @@ internal static class ConfigCommand
             check,
             Make("show", "Print the cluster file that this node runs", [format], async (parsed, cluster) =>
                 terminal.Output.Write(Show(await cluster.ReadAsync(), parsed.GetValue(format)))),
-            Make("diff", "Say what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
+            Make("diff", "Show what a cluster file would change, and what forbids it", [file], (parsed, cluster) =>
                 ApplyFileAsync(parsed, cluster, isDryRun: true)),
             Make(
-                "apply", "Have all nodes run by a cluster file, while the resources go on",
+                "apply", "Apply a cluster file to the running cluster",
                 [file, force, dryRun, noWait],
                 (parsed, cluster) => ApplyFileAsync(parsed, cluster, parsed.GetValue(dryRun))),
             Make("history", "List the last changes: when, by which user, and what", [], (_, cluster) =>
                 TellHistoryAsync(cluster, terminal)),
-            Make("rollback", "Go back to what the configuration was after a change", [number, force, dryRun, noWait],
+            Make("rollback", "Return to an earlier revision of the configuration", [number, force, dryRun, noWait],
                 async (parsed, cluster) =>
                 {
                     var wanted = parsed.GetRequiredValue(number);

@@ -16,7 +16,7 @@ internal static class DeviceTestCommand
         device.CompleteDevices();
         var mode = new Option<string>("--mode")
         {
-            Description = "reach: it answers; status: this node finds a member on; dry: each order and its plug; "
+            Description = "reach: it answers; status: this node finds a member on; dry: each request and its plug; "
                 + "real: it switches --node off and on",
             DefaultValueFactory = _ => "status",
         };

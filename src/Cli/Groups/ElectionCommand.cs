@@ -11,15 +11,15 @@ internal static class ElectionCommand
     public static Command Create(Terminal terminal)
     {
         var name = new Argument<string>("ELECTION") { Description = "Its name" };
-        return new Command("election", "Have one program in the cluster lead")
+        return new Command("election", "Elect one leader in the cluster")
         {
             Run(),
-            ClientCommand.Create("leader", "Print the node whose program leads", [name],
+            ClientCommand.Create("leader", "Print the node of the leader", [name],
                 async (parsed, cluster, stop) =>
                 {
                     var wanted = parsed.GetRequiredValue(name);
                     var leader = await cluster.State.GetAsync($"elections/{wanted}", stop)
-                        ?? throw new CommandFailure(ExitCode.NoSuchObject, $"no program leads in '{wanted}'");
+                        ?? throw new CommandFailure(ExitCode.NoSuchObject, $"no client leads in '{wanted}'");
                     terminal.Output.WriteLine(leader.Holder);
                 }),
         };
@@ -28,7 +28,7 @@ internal static class ElectionCommand
     private static Command Run()
     {
         var name = new Argument<string>("ELECTION") { Description = "Commands with the same one run one at a time" };
-        var program = HeldProgram.Argument("What to run once this program leads, after '--'");
+        var program = HeldProgram.Argument("What to run as the leader, after '--'");
         var lease = new Option<int?>("--lease")
         {
             Description = "Lose the lead if it cannot be renewed for so long; the next leader waits for no fencing",

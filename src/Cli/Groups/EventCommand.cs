@@ -69,7 +69,7 @@ internal static class EventCommand
         };
         var after = Option<ulong?>(
             "--after", "NUMBER", "Begin after that event; 0 for all that are kept (default: new ones only)");
-        var cursor = Option<string>("--cursor", "NAME", "Go on where the last reader with this name has stopped");
+        var cursor = Option<string>("--cursor", "NAME", "Resume where the last reader with this name stopped");
         var subjects = Option<string[]>("--subject", "FILTER", "Only such subjects, as in 'disk/*'; can be repeated");
         var priority = Option<int?>("--priority", "0..3", "Only this priority and higher ones; 0 is the highest");
         var isLong = new Option<bool>("--long") { Description = "Also print time, publisher, priority and subject" };

@@ -11,8 +11,8 @@ internal static class GroupCommand
     public static Command Create(Terminal terminal)
     {
         var group = new Argument<string>("GROUP") { Description = "Its name" };
-        var text = new Argument<string>("TEXT") { Description = "What to say" };
-        return new Command("group", "See, join and talk to groups of programs")
+        var text = new Argument<string>("TEXT") { Description = "The message" };
+        return new Command("group", "List, join and send to process groups")
         {
             ClientCommand.Create("list", "Print the groups and how many members they have", [],
                 async (_, cluster, stop) =>
@@ -24,7 +24,7 @@ internal static class GroupCommand
             ClientCommand.CreateEndless("cat", "Print what happens in a group, without being a member", [group],
                 async (parsed, cluster, stop) => await PrintAsync(
                     await cluster.ListenAsync(parsed.GetRequiredValue(group), stop), terminal, stop)),
-            ClientCommand.Create("send", "Say something to a group", [group, text], async (parsed, cluster, stop) =>
+            ClientCommand.Create("send", "Send a message to a group", [group, text], async (parsed, cluster, stop) =>
             {
                 await using var place = await cluster.ListenAsync(parsed.GetRequiredValue(group), stop);
                 await place.SendAsync(parsed.GetRequiredValue(text));
@@ -38,7 +38,7 @@ internal static class GroupCommand
     {
         var about = new Argument<string>("TEXT")
         {
-            Description = "What the members are told about this one",
+            Description = "A description for the other members",
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = _ => "",
         };

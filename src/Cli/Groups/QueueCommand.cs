@@ -16,7 +16,7 @@ internal static class QueueCommand
         var text = new Argument<string>("TEXT") { Description = "The message" };
         var priority = new Option<int?>("--priority") { Description = "0 comes first (default: 3)", HelpName = "0..3" };
         var program = HeldProgram.Argument("What to run for each message, after '--': 0 finishes it");
-        return new Command("queue", "Give each message to one of several programs")
+        return new Command("queue", "Give each message to one of several workers")
         {
             ClientCommand.Create("put", "Add a message to a queue", [queue, text], (parsed, cluster, stop) =>
                 cluster.Queue(parsed.GetRequiredValue(queue)).PutAsync(

@@ -15,7 +15,7 @@ internal static class VoteCommand
     public static Command Create(Terminal terminal)
     {
         var group = GroupName;
-        return new Command("vote", "Have the programs of a group decide on proposals")
+        return new Command("vote", "Vote on proposals in a group")
         {
             Join(terminal),
             Propose(terminal),

@@ -15,7 +15,7 @@ internal static class ImportCommand
             Description = "A cluster as Pacemaker has it (a CIB), and its corosync.conf; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
-        var command = new Command("import", "Print a cluster of Pacemaker as a cluster.yaml") { files };
+        var command = new Command("import", "Print a Pacemaker cluster as a cluster.yaml") { files };
         command.SetAction(parsed =>
         {
             var cluster = ClusterSource.Import(ClusterSource.Texts(parsed.GetValue(files) ?? [], terminal), terminal)

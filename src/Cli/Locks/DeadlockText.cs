@@ -13,10 +13,10 @@ internal static class DeadlockText
     {
         var lasting = later with { Entries = [.. later.Entries.IntersectBy(earlier.Entries.Select(StateOf), StateOf)] };
         var cycles = FindCycles(lasting.Entries).ToArray();
-        if (cycles.Length == 0) yield return "No programs wait for each other now.";
+        if (cycles.Length == 0) yield return "No clients wait for each other now.";
         foreach (var cycle in cycles)
         {
-            yield return "These requests wait for each other until one of the programs releases a lock:";
+            yield return "These requests wait for each other until one of the clients releases a lock:";
             foreach (var entry in cycle)
                 yield return $"  {LockText.NameOf(entry)} has waited {Words.Span(entry.Waits)} for "
                     + $"'{LockText.PathOf(entry)}', because {LockText.Why(entry, lasting)}.";

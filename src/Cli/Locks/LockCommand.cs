@@ -11,7 +11,7 @@ internal static class LockCommand
     private const int LongestTimer = 4_000_000;
 
     public static Command Create(Terminal terminal) =>
-        new("lock", "Take locks that exclude programs on other nodes, and show who has them")
+        new("lock", "Take and inspect distributed locks (DLM)")
         {
             Run(),
             LockQueries.List(terminal),
@@ -72,10 +72,10 @@ internal static class LockCommand
         var node = new Option<string>("--node") { Description = "Only those on this node", HelpName = "NODE" };
         var program = new Option<string>("--program")
         {
-            Description = "Only those of this program, as 'ocf lock list' names it", HelpName = "TEXT",
+            Description = "Only those of this client, as 'ocf lock list' names it", HelpName = "TEXT",
         };
         var command = ClientCommand.Create(
-            "purge", "Release orphans: persistent locks whose programs have ended", [name],
+            "purge", "Release orphans: persistent locks whose clients have ended", [name],
             async (parsed, cluster, stop) =>
             {
                 await using var opened = parsed.GetValue(space) is { } named

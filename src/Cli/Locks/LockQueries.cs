@@ -8,14 +8,14 @@ namespace Ocf.Cli;
 internal static class LockQueries
 {
     public static Command List(Terminal terminal) => Create(
-        terminal, "list", "Print all locks that programs have or want", [],
+        terminal, "list", "Print all held and requested locks", [],
         async (_, find) => (await find(new LockFilter())).Entries.Select(LockText.Line));
 
     public static Command Explain(Terminal terminal)
     {
         var name = LockArguments.Name("Its name, without its parents");
         return Create(
-            terminal, "explain", "Say who has a lock, who waits for it, and why", [name], async (parsed, find) =>
+            terminal, "explain", "Show who holds a lock, who waits for it, and why", [name], async (parsed, find) =>
             {
                 var wanted = parsed.GetRequiredValue(name);
                 return LockText.Explain(wanted, await find(new LockFilter(Name: wanted)));
@@ -23,13 +23,13 @@ internal static class LockQueries
     }
 
     public static Command Deadlocks(Terminal terminal) => Create(
-        terminal, "deadlocks", "Say which programs wait for each other, and which deadlocks the cluster has ended", [],
+        terminal, "deadlocks", "Show current deadlocks, and those that the cluster has broken", [],
         async (_, find) => DeadlockText.Explain(
             await find(new LockFilter(LockSelection.Contended)), await find(new LockFilter(LockSelection.Contended)),
             await find(new LockFilter(LockSelection.Victims))));
 
     public static Command Spaces(Terminal terminal) => Create(
-        terminal, "spaces", "Print the lockspaces, and the programs that have them open", [], async (_, find) =>
+        terminal, "spaces", "Print the lockspaces, and the clients that have them open", [], async (_, find) =>
             from entry in (await find(new LockFilter(LockSelection.Spaces))).Entries
             let state = entry.IsOrphan ? "has left orphans" : entry.Mode is null ? "waits to open it" : "has it open"
             select $"{entry.Space}: {LockText.NameOf(entry)} {state}");
@@ -38,7 +38,7 @@ internal static class LockQueries
         Terminal terminal, string name, string description, Argument[] arguments,
         Func<ParseResult, Func<LockFilter, Task<LockList>>, Task<IEnumerable<string>>> describe)
     {
-        var space = LockArguments.Space("Look only at this lockspace");
+        var space = LockArguments.Space("Only this lockspace");
         var command = ClientCommand.Create(name, description, arguments, async (parsed, cluster, stop) =>
         {
             var lines = await describe(

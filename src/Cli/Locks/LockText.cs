@@ -17,11 +17,11 @@ internal static class LockText
     /// <summary>A sentence for each program that has or wants a lock.</summary>
     public static IEnumerable<string> Explain(string name, LockList list)
     {
-        if (list.Entries.Count == 0) yield return $"No program has or wants '{name}'.";
+        if (list.Entries.Count == 0) yield return $"No client has or wants '{name}'.";
         foreach (var entry in list.Entries)
             if (entry.Mode is { } mode)
                 yield return $"{NameOf(entry)} has '{PathOf(entry)}' in mode {NameOf(mode)}, with token {entry.Token}."
-                    + (entry.IsOrphan ? " The program has ended; 'ocf lock purge' releases this orphan." : "");
+                    + (entry.IsOrphan ? " The client has ended; 'ocf lock purge' releases this orphan." : "");
         foreach (var entry in list.Entries.OrderByDescending(entry => entry.Waits))
             if (entry.Wanted is { } wanted)
                 yield return $"{NameOf(entry)} has waited {Words.Span(entry.Waits)} for mode {NameOf(wanted)}, "

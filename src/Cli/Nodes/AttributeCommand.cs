@@ -16,7 +16,7 @@ internal static class AttributeCommand
         };
         var value = new Argument<string?>("VALUE")
         {
-            Description = "What it is to be from now on",
+            Description = "The new value",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var node = new Option<string?>("--node") { Description = "Which node (default: the one asked)" };
@@ -28,7 +28,7 @@ internal static class AttributeCommand
         var dryRun = ChangeCommand.DryRunOption();
         node.CompleteNodes();
         var command = ClientCommand.Create(
-            "attribute", "Show or set what is said of a node", [name, value], async (parsed, cluster, stop) =>
+            "attribute", "Show or set node attributes", [name, value], async (parsed, cluster, stop) =>
             {
                 var owner = parsed.GetValue(node) ?? (await cluster.GetMembershipAsync(stop)).Node;
                 var scope = parsed.GetValue(transient) ? AttributeName.Transient : AttributeName.Permanent;

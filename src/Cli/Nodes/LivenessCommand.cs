@@ -8,7 +8,7 @@ internal static class LivenessCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var watch = new Option<bool>("--watch") { Description = "Go on, and print each change" };
+        var watch = new Option<bool>("--watch") { Description = "Keep running, and print each change" };
         var command = ClientCommand.CreateEndless(
             "liveness", "Print how this node judges the others, and why", [], async (parsed, cluster, stop) =>
             {

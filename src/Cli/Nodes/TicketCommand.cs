@@ -10,8 +10,8 @@ internal static class TicketCommand
     private static readonly (string Word, string? State, string Description)[] Changes =
     [
         ("grant", AttributeName.Granted, "Let this cluster run the resources of a ticket"),
-        ("standby", "standby", "Stop the resources of a ticket in peace, before another site gets it"),
-        ("revoke", null, "Take a ticket from this cluster; loss-policy says what becomes of its resources"),
+        ("standby", "standby", "Stop the resources of a ticket cleanly, before another site gets it"),
+        ("revoke", null, "Take a ticket from this cluster; loss-policy decides what becomes of its resources"),
     ];
 
     public static Command Create(Terminal terminal)

@@ -12,7 +12,7 @@ internal static class TransitionCommand
     {
         var argument = new Argument<string?>("FILE")
         {
-            Description = "A cluster.yaml, or a cluster as Pacemaker has it (a CIB); - reads the standard input",
+            Description = "A cluster.yaml, or a Pacemaker CIB; - reads the standard input",
             Arity = ArgumentArity.ZeroOrOne,
         };
         var file = new Option<string>("--xml-file", "-x")

@@ -10,7 +10,7 @@ internal sealed class TransitionOptions
         Names("--node-up", "-u", "NODE", "Suppose that this node comes online");
 
     private readonly Option<string[]> _down =
-        Names("--node-down", "-d", "NODE", "Suppose that this node leaves in peace");
+        Names("--node-down", "-d", "NODE", "Suppose that this node leaves cleanly");
 
     private readonly Option<string[]> _failed =
         Names("--node-fail", "-f", "NODE", "Suppose that this node is lost");

@@ -19,12 +19,12 @@ internal static class WhyCommand
         };
         var history = new Option<bool>("--history")
         {
-            Description = "Say when it was started, stopped and moved, and why (for administrators)",
+            Description = "Show when it was started, stopped and moved, and why (for administrators)",
         };
         var socket = LocalNode.SocketOption();
         resource.CompleteResources();
         node.CompleteNodes();
-        var command = new Command("why", "Say why a resource runs where it does, or does not run")
+        var command = new Command("why", "Explain why a resource runs where it does, or does not run")
         {
             resource, node, history, socket,
         };

@@ -44,7 +44,7 @@ public sealed record ClusterStatus(
             foreach (var mismatch in Details.Mismatches) yield return $"{self}: {mismatch}";
             foreach (var concern in Details.Concerns) yield return $"{self}: {concern}";
             if (Details.View is not null && !IsComplete)
-                yield return $"{self} knows its own resources only: another member has not told what it runs";
+                yield return $"{self} knows its own resources only: another member has not reported what it runs";
         }
     }
 

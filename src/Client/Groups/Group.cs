@@ -132,7 +132,7 @@ public sealed class Group : IAsyncDisposable
         if (_refusal is { } refusal) throw refusal;
         if (!_ending.IsCancellationRequested)
             throw new NodeUnavailableException(
-                $"the place in '{_name}' is lost: the node has ended, or this program did not read in time");
+                $"the place in '{_name}' is lost: the node has ended, or this client did not read in time");
     }
 
     /// <summary>Leaves the group.</summary>
@@ -273,9 +273,9 @@ public sealed class Group : IAsyncDisposable
 
     private static string WhyOut(GroupOutcome outcome) => outcome switch
     {
-        GroupOutcome.OtherRules => "the group has other rules than this program wants",
-        GroupOutcome.Refused => "a member has refused this program",
-        GroupOutcome.Expelled => "another member has sent this program away",
+        GroupOutcome.OtherRules => "the group has other rules than this client wants",
+        GroupOutcome.Refused => "a member has refused this client",
+        GroupOutcome.Expelled => "another member has expelled this client",
         GroupOutcome.Full => "the cluster has no room for another group with dynamic voting",
         _ => "a voter, or a name in a quorum set, is no node of the cluster",
     };

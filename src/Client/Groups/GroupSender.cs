@@ -109,7 +109,7 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
     }
 
     private static NodeUnavailableException Lost() =>
-        new("the place in the group is lost; the message may have been heard");
+        new("the place in the group is lost; the message may have been delivered");
 
     private static void Fail(Item[] items)
     {
@@ -147,7 +147,7 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
         }
         catch (ChannelClosedException end)
         {
-            throw new NodeUnavailableException(end.InnerException?.Message ?? "the program has left the group");
+            throw new NodeUnavailableException(end.InnerException?.Message ?? "the client has left the group");
         }
     }
 
@@ -178,16 +178,16 @@ internal sealed class GroupSender(GroupPlace place, string group) : IThreadPoolW
 
     private static Exception FaultOf(GroupOutcome outcome) => outcome == GroupOutcome.Unknown
         ? new OutcomeUnknownException(
-            "some may have heard it: the members have changed, or its key is repeated or of another life of a node")
+            "it may have been delivered: the members have changed, or its key is repeated or of another incarnation")
         : new RequestRefusedException(WhyNot(outcome)) { Reason = ReasonOf(outcome) };
 
     private static string WhyNot(GroupOutcome outcome) => outcome switch
     {
         GroupOutcome.Busy => "the node has too much under way, or the members have changed; try again",
-        GroupOutcome.TimedOut => "the program has paused within a long message; try again",
+        GroupOutcome.TimedOut => "the client has paused within a long message; try again",
         GroupOutcome.NoQuorum => "the group has no quorum here",
         GroupOutcome.NoMember => "only members may do that in this group",
-        _ => "the program is not a member yet, or not any more",
+        _ => "the client is not a member yet, or not any more",
     };
 
     /// <summary>As much as fits one message between nodes; a part ends it, and a key is for one message.</summary>

@@ -33,8 +33,8 @@ internal sealed class LockCall(ulong number, Action<ClientTold?>? listener)
             LockOutcome.ParentNotGranted => "the parent lock or the lockspace was released, or is lost",
             LockOutcome.HasChildren => "there are locks below it",
             LockOutcome.Exists => "the lockspace exists already",
-            LockOutcome.Mismatch => "other programs have the lockspace open with other options",
-            LockOutcome.Forbidden => "the lockspace is restricted to programs that open it as administrators",
+            LockOutcome.Mismatch => "other clients have the lockspace open with other options",
+            LockOutcome.Forbidden => "the lockspace is restricted to clients that open it as administrators",
             _ => null,
         };
         return why is null ? answer.Outcome : throw new RequestRefusedException($"'{name}': {why}");

@@ -214,7 +214,7 @@ public sealed class ClusterState
 
     private static Exception FaultOf(StateOutcome outcome) => outcome switch
     {
-        StateOutcome.Held => new RequestRefusedException("a program holds that entry; it goes with the program"),
+        StateOutcome.Held => new RequestRefusedException("a client holds that entry; it ends with the client"),
         StateOutcome.Full => new RequestRefusedException(
             "the replicated state is full: it has at most 16 MiB; queues stop at half of that, and at "
             + "10,000 messages each; local/ has 40,000 bytes"),

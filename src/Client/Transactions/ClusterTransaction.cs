@@ -174,7 +174,7 @@ public sealed class ClusterTransaction : IAsyncDisposable
                 throw new OutcomeUnknownException("all stores will commit, or all will roll back");
             default:
                 throw new TransactionRolledBackException(
-                    _refusal ?? "a store could not commit, or the node was cut off");
+                    _refusal ?? "a store could not commit, or the node was isolated");
         }
     }
 

@@ -190,7 +190,7 @@ internal sealed class ConstraintsReader(
             values.Diagnostics.Error(
                 place,
                 Codes.Contradiction,
-                $"the order '{order.Id}' is part of a circle, so none of its resources could start; remove one order");
+                $"the order '{order.Id}' is part of a cycle, so none of its resources could start; remove one order");
             return;
         }
     }

@@ -57,7 +57,7 @@ internal sealed class LocationReader(
         var wrong = first.Role > Role.Started
             ? "'resource-discovery' is about all roles; remove the role"
             : rule is not null && !FixedFacts.Decide(rule)
-            ? $"a node could cease to look for '{id}' while it runs there; with 'resource-discovery' a rule may ask "
+            ? $"a node could cease to probe '{id}' while it runs there; with 'resource-discovery' a rule may ask "
                 + "for '#uname' and '#kind' only, or write 'A on NODE'"
             : read.Find(each => groups.All(group => group.Id != each.Resources[0])) is { } part
             ? $"'resource-discovery' is about a whole group; name the group of '{part.Resources[0]}'"

@@ -66,8 +66,8 @@ public static class LiveFacts
     [
         Fact.OfNode(
             "commits",
-            "commits(alice): how many transactions of programs on it were committed in several stores, in its "
-            + "present life",
+            "commits(alice): how many transactions of clients on it were committed in several stores, in its "
+            + "current incarnation",
             static (facts, node) => NumberOf(facts, node, "transactions", "committed for programs here")),
     ];
 
@@ -83,15 +83,15 @@ public static class LiveFacts
     [
         Fact.OfNode(
             "locks",
-            "locks(alice): how many locks programs on it have or want, while it has quorum",
+            "locks(alice): how many locks clients on it have or want, while it has quorum",
             static (facts, node) => facts.Quorate(node) ? NumberOf(facts, node, "locks", "locks of programs here") : 0),
         Fact.OfNode(
             "grants",
-            "grants(alice): how many locks, and new modes of locks, programs on it got in its present life",
+            "grants(alice): how many locks, and new modes of locks, clients on it got in this incarnation",
             static (facts, node) => NumberOf(facts, node, "locks", "grants to programs here")),
         Fact.OfNode(
             "deadlocks",
-            "deadlocks(alice): how many requests for locks it refused in its present life to end a deadlock",
+            "deadlocks(alice): how many requests for locks it refused in this incarnation to end a deadlock",
             static (facts, node) => NumberOf(facts, node, "locks", "deadlocks ended here")),
     ];
 
@@ -140,7 +140,7 @@ public static class LiveFacts
             static (facts, node) => facts.IsStandby(node)),
         Fact.Of(
             "stable",
-            "stable: all nodes that are up have one view, no node is being cut off, no resource is on its way",
+            "stable: all nodes that are up have one view, no node is being fenced, no resource is on its way",
             static facts => facts.Stable),
     ];
 
@@ -148,7 +148,7 @@ public static class LiveFacts
     [
         Fact.OfNode(
             "awaited",
-            "awaited(alice): for how many programs it waits before it leaves, up to ten",
+            "awaited(alice): for how many clients it waits before it leaves, up to ten",
             static (facts, node) => facts.StatusOf(node, LeaveWatch.Kind.Role)?.Warnings.Count ?? 0),
     ];
 

@@ -29,7 +29,7 @@ public sealed record ClusterTopic(
             Topics.Configuration, "each change of the cluster file", @"change=(?<change>\d+)",
             Follows: ConfigurationChanges.Prefix),
         new(
-            Topics.Resources, "orders to start, stop or move a resource",
+            Topics.Resources, "actions that start, stop or move a resource",
             @"(?<at>\d+) (?<resource>\S+) (?<action>\S+) (?<node>\S+) (?<reason>.*)"),
         new(
             Topics.Fencing, "each attempt to fence",

@@ -87,7 +87,7 @@ public sealed class ProgramCalls(ulong session, ClientAccess? access, Routes rou
         var call = ask.Call;
         if (ask.Request is null) return _open.Contains(call) ? Drop(call, ask.HasFailed) : null;
         if (ask.Request is not ClientRequest request)
-            return Refuse(call, ClientStatus.Invalid, "that is no request of a program");
+            return Refuse(call, ClientStatus.Invalid, "that is no request of a client");
         if (!(access >= request.Needs))
             return Refuse(call, ClientStatus.Forbidden, $"{NotAllowed} {request.Needs.ToString().ToLowerInvariant()}");
         if (call <= _spent || _open.Contains(call))

@@ -106,7 +106,7 @@ internal sealed class ControlCommands
 
         return _node.Pump.PostMessage(_node.Self, command)
             ? new ControlAnswer()
-            : new ControlAnswer("this node has more to do than it can take up; try again");
+            : new ControlAnswer("this node is overloaded; try again");
     }
 
     private Task<ControlAnswer> OperateAsync(ControlRequest request, string caller)

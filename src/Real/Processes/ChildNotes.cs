@@ -103,7 +103,7 @@ internal sealed class ChildNotes
 
             if (!others) _ = Libc.Signal(leader, Libc.Kill);
             if (DateTimeOffset.UtcNow > until)
-                throw new StoreFault($"process {leader}, an agent of this node's last life, cannot be killed");
+                throw new StoreFault($"process {leader}, an agent of the previous incarnation, cannot be killed");
         }
 
         return true;

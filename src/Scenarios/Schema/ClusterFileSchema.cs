@@ -12,6 +12,7 @@ public static class ClusterFileSchema
         {
           "$schema": "http://json-schema.org/draft-07/schema#",
           "title": "Ocf cluster file, version 1",
+          "description": "The configuration of a cluster. All nodes have the same file.",
           "type": "object",
           "required": ["name", "key-file", "nodes"],
           "additionalProperties": false,
@@ -22,8 +23,12 @@ public static class ClusterFileSchema
             "access": {
               "type": "object",
               "additionalProperties": false,
-              "description": "The groups of the machine whose users may talk to the node.",
-              "properties": {"read": {"type": "string"}, "use": {"type": "string"}, "administer": {"type": "string"}}
+              "description": "The Unix groups whose users may connect to the node.",
+              "properties": {
+                "read": {"type": "string", "description": "May see the cluster."},
+                "use": {"type": "string", "description": "May also use the state, groups, elections and locks."},
+                "administer": {"type": "string", "description": "May do everything, as root may."}
+              }
             }
           }
         }

@@ -13,7 +13,7 @@ internal static class HistoryCommand
         {
             Description = "A message may arrive in a later view than that in which it was sent",
         };
-        var check = new Command("check", "Say whether views agree, and messages arrive as they were promised")
+        var check = new Command("check", "Check view agreement and the delivery guarantees of messages")
         {
             file, sameView,
         };

@@ -22,7 +22,7 @@ internal static class LabCommand
     private static Command Run(Terminal terminal)
     {
         var files = ScenarioFiles.Argument("FILE|DIR", "Scenario files, or folders of them");
-        var seed = new Option<ulong?>("--seed") { Description = "What the scenario leaves to chance is drawn by it" };
+        var seed = new Option<ulong?>("--seed") { Description = "The seed of the scenario's random choices" };
         var logs = new Option<string?>("--logs") { Description = "A folder for the logs of the nodes" };
         var results = new Option<string?>("--results")
         {

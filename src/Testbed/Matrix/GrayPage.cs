@@ -9,19 +9,19 @@ internal static class GrayPage
     {
         var held = $"{rows.Count(row => row.Holds)} of {rows.Count} cells hold";
         page.WriteLine($"""
-            # A node is sick while another one dies
+            # A node is degraded while another one dies
 
-            Made by `ocf sim matrix`. For 90 seconds a node is sick in one way, and it boots again whenever it is
+            Made by `ocf sim matrix`. For 90 seconds a node is degraded in one way, and it boots again whenever it is
             fenced. After 30 seconds another node dies, with the only resource. {held}, with
             {rows[0].Runs.Count} seeds each. A cell holds if
 
-            - the p99 of the failover is at most one second above that of a cluster without a sick node, where the
-              well nodes are a majority. In a cluster of three they are not and may need the sick node. There it is
-              at most 90 s, half a minute after that node is well again,
+            - the p99 of the failover is at most one second above that of a cluster without a degraded node, where the
+              healthy nodes are a majority. Among three nodes they are not and may need the degraded node. There it is
+              at most 90 s, half a minute after that node is healthy again,
             - at most {GrayCell.UsualViews} views of two or more members are installed in a run: six a minute while
-              the node is sick, and three for the start of the cluster, the death of a node and the return of the sick
+              the node is degraded, and three for the start, the death of a node and the return of the degraded
               one. In a cluster of three there may be {GrayCell.ViewsWithoutMajority}, and
-            - no well node is fenced and no standing promise is broken.
+            - no healthy node is fenced and no invariant is broken.
 
             ## The p99 of the failover
 
@@ -36,7 +36,7 @@ internal static class GrayPage
             `ocf sim matrix --write cells` writes each cell as a scenario. `ocf sim run cells/NAME.yaml --seed N` shows
             its worst run.
 
-            | cell | worst seed | failover p50 | p99 | max | p99 above quiet | views | well node fenced | misses |
+            | cell | worst seed | failover p50 | p99 | max | p99 above quiet | views | healthy node fenced | misses |
             |---|---|---|---|---|---|---|---|---|
             """);
         foreach (var row in rows)
@@ -50,7 +50,7 @@ internal static class GrayPage
     private static void WriteOverview(IReadOnlyList<GrayRow> rows, TextWriter page)
     {
         var columns = rows.Select(row => (row.Cell.Nodes, row.Cell.Role)).Distinct().ToArray();
-        page.WriteLine($"| sick | {string.Join(" | ", columns.Select(each => $"{each.Role} of {each.Nodes}"))} |");
+        page.WriteLine($"| degraded | {string.Join(" | ", columns.Select(each => $"{each.Role} of {each.Nodes}"))} |");
         page.WriteLine($"|---|{string.Concat(columns.Select(_ => "---|"))}");
         foreach (var way in rows.GroupBy(row => row.Cell.Way.Name))
         {

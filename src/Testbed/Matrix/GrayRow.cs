@@ -34,7 +34,7 @@ internal sealed record GrayRow(GrayCell Cell, IReadOnlyList<GrayRun> Runs, TimeS
 
     private IEnumerable<string> Misses()
     {
-        if (WellFenced > 0) yield return $"a well node fenced in {Words.Count(WellFenced, "run")}";
+        if (WellFenced > 0) yield return $"a healthy node fenced in {Words.Count(WellFenced, "run")}";
         if (Broken != "") yield return $"broken: {Broken}";
         if (Failover(99) > Bound) yield return $"failover {Words.Exact(Rounded(Failover(99) - Bound))} too long";
         if (MostViews > Cell.MaxViews) yield return Words.Count(MostViews, "view");

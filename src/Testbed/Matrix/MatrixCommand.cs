@@ -29,7 +29,7 @@ internal static class MatrixCommand
             Description = "Write the scenarios of the cells to this folder instead of running them",
             HelpName = "DIR",
         };
-        var command = new Command("matrix", "Measure what a sick node does to the failover of another one")
+        var command = new Command("matrix", "Measure what a degraded node does to the failover of another one")
         {
             seeds, only, folder, write,
         };

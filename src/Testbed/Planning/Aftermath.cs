@@ -44,7 +44,7 @@ internal sealed class Aftermath : IAftermath
             var (on, down) = _services[service.Index];
             var role = service.CloneOptions is { IsPromotable: true } ? "Promoted" : "Started";
             var time = down == TimeSpan.Zero ? "never down" : $"down for {Rehearsal.Seconds(down)}";
-            var end = on.IsEmpty ? "DOWN for good" : $"{role} {string.Join(' ', Names(on))}, {time}";
+            var end = on.IsEmpty ? "DOWN until repaired" : $"{role} {string.Join(' ', Names(on))}, {time}";
             output.WriteLine($"  * {service.Id}: {end}");
         }
     }

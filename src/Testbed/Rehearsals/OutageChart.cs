@@ -26,7 +26,7 @@ internal sealed class OutageChart
         var downtime = isBack ? back.At - fault : Endless;
         _outage = isBack
             ? new Band(fault.Ticks, back.At.Ticks, "outage", $"down for {Rehearsal.Seconds(downtime)}")
-            : new Band(fault.Ticks, run.End, "outage", "down for good");
+            : new Band(fault.Ticks, run.End, "outage", "down until repaired");
         var margin = Math.Max(downtime.Ticks / 4, TimeSpan.TicksPerSecond);
         (_from, _until) = (fault.Ticks - margin, Math.Min(run.End, (fault + downtime).Ticks + margin));
     }

@@ -15,7 +15,7 @@ internal sealed record Rehearsal(ClusterConfiguration Cluster, IReadOnlyList<Reh
     /// <summary>Headings with their items. An item begins with the services that it concerns.</summary>
     public IEnumerable<(string Title, string[] Items)> Advice => new (string, string[] Items)[]
     {
-        ("What to cure", Items(row => row.IsGood ? "" : $"{row.Advice.Why}\n  {row.Advice.Cure}")),
+        ("What to fix", Items(row => row.IsGood ? "" : $"{row.Advice.Why}\n  {row.Advice.Cure}")),
         ("What to make faster", Items(row => row.IsGood ? row.Faster : "")),
     }.Where(part => part.Items.Length > 0);
 

@@ -36,7 +36,7 @@ internal sealed class RehearsalPage(Rehearsal rehearsal, TextWriter page, Action
             foreach (var row in service) Write(row);
         }
 
-        page.WriteLine($"<h2>{RehearsalSwarm.Title}</h2><p>Once they were mended, {rehearsal.Swarm.Summary}.</p><ul>");
+        page.WriteLine($"<h2>{RehearsalSwarm.Title}</h2><p>After their repair, {rehearsal.Swarm.Summary}.</p><ul>");
         foreach (var failure in rehearsal.Swarm.Failures)
             page.WriteLine($"""
                 <li><span class="bad">{Text(failure.What)}</span> ({Words.Count(failure.Runs, "run")}, first with seed

@@ -29,7 +29,7 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
 
     /// <summary>What stands in the place of the downtimes; empty if the service always came back.</summary>
     public string Outage => Runs == 0 ? "it never ran"
-        : Lost == 0 ? "" : Lost == Runs ? "for good" : $"for good in {Lost} of {Runs} runs";
+        : Lost == 0 ? "" : Lost == Runs ? "until repaired" : $"until repaired in {Lost} of {Runs} runs";
 
     public bool IsGood => Runs > 0 && Lost == 0 && Broken is null;
 
@@ -37,7 +37,7 @@ internal sealed class RehearsalRow(RehearsalCell cell, Scenario scenario)
     public (string Why, string Cure) Advice => Broken is { } broken
         ? ($"It does not hold that {broken.Promise.Sentence}.", broken.Promise.Help)
         : Runs == 0
-            ? ("It does not run before any fault.", "Look at its nodes, its constraints and its 'start-timeout'.")
+            ? ("It does not run before any fault.", "Check its nodes, its constraints and its 'start-timeout'.")
         : cell.Fault.AdviceFor(cell.Service);
 
     /// <summary>What would bring the service back sooner; empty if nothing is known.</summary>

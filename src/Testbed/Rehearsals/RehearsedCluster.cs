@@ -50,7 +50,7 @@ internal sealed record RehearsedCluster(ClusterConfiguration Timed, AgentModels 
         return read.Value ?? throw new CommandFailure(
             ExitCode.Usage,
             $"{read.FirstError}. For a cluster of Pacemaker, "
-            + "'ocf import' writes a file and shows the place; mend that file, and rehearse it");
+            + "'ocf import' writes a file and shows the place; fix that file, and rehearse it");
     }
 
     private static SpanDistribution? Range(List<RecordedAction> all, params string[] actions) =>

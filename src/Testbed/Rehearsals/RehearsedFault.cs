@@ -68,7 +68,7 @@ internal sealed record RehearsedFault(string Name, string Title, string Steps, s
     /// <summary>For a service that stays down.</summary>
     public (string Why, string Cure) AdviceFor(ResourceGroup service) => (IsDeath, service.Members[^1]) switch
     {
-        (true, { IsWatched: false }) => ("Nothing looks whether it still runs.", "Give it a 'monitor'."),
+        (true, { IsWatched: false }) => ("Nothing checks whether it still runs.", "Give it a 'monitor'."),
         (true, { OnFail.Monitor: OnFail.Ignore or OnFail.Block or OnFail.Stop }) =>
             ("Its 'on-fail' forbids a recovery.", "Choose 'restart', unless an operator is to look first."),
         (false, _) when service.Scores.Count(score => score >= 0) == 1 => (Usual[^1].Why, Usual[^1].Cure),

@@ -27,7 +27,7 @@ internal static class LockSpeedCommand
         var locks = NumberOption.Create(
             "--recover", "N", "How many locks the node masters that is killed in the end", 100_000,
             least: 0, most: LockLimits.OnNode);
-        var command = new Command("locks", "Measure how fast programs get locks, beside PostgreSQL")
+        var command = new Command("locks", "Measure how fast clients get locks, beside PostgreSQL")
         {
             folder, rounds, locks,
         };
@@ -157,7 +157,7 @@ internal static class LockSpeedCommand
     private static void WritePage(RequestsRow[] rows, string recovery, TextWriter page)
     {
         page.WriteLine(string.Create(CultureInfo.InvariantCulture, $"""
-            # How fast programs get locks
+            # How fast clients get locks
 
             Made by `ocf real locks`. Three nodes share one core, and the .NET program that takes the locks has another.
             PostgreSQL, where it is installed, runs on one machine alone, and its advisory locks end with it.

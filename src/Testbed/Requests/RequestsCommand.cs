@@ -29,7 +29,7 @@ internal static class RequestsCommand
         };
         var echo = new Option<string?>("--echo") { Description = "The socket of the raw echo", Hidden = true };
         var seconds = SecondsOption.Create("--seconds", "How long each of them is asked");
-        var command = new Command("requests", "Measure how fast a node answers programs, beside a raw echo")
+        var command = new Command("requests", "Measure how fast a node answers clients, beside a raw echo")
         {
             folder, seconds, echo,
         };

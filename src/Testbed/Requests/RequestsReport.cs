@@ -8,7 +8,7 @@ internal static class RequestsReport
     public static void WritePage(IReadOnlyList<RequestsRow> rows, int programs, int bytes, TextWriter page)
     {
         page.WriteLine($"""
-            # How fast a node answers programs
+            # How fast a node answers clients
 
             Made by `ocf real requests`. On the local socket of a node {programs} programs read an entry of the
             replicated state, with a request of {bytes} bytes. The node has one core, and all programs together have

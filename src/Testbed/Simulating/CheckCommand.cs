@@ -21,7 +21,7 @@ internal static class CheckCommand
             DefaultValueFactory = _ => RegisterModel.Kind.Name,
         };
         model.AcceptOnlyFromAmong([.. Models.Select(each => each.Name)]);
-        var command = new Command("check", "Say whether what clients saw is linearizable") { file, model };
+        var command = new Command("check", "Check that a history is linearizable") { file, model };
         command.SetAction(parsed =>
         {
             var kind = Models.First(each => each.Name == parsed.GetValue(model));

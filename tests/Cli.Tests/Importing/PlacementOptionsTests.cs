@@ -56,7 +56,7 @@ public sealed class PlacementOptionsTests
     [InlineData("{order: east or west then west}", "cannot wait for itself")]
     [InlineData("{order: promote db or east then site}", "the same action on each side")]
     [InlineData("{order: east or web then site}", "cannot wait for itself")]
-    [InlineData("{order: east or west then site}, {order: site then west}", "is part of a circle")]
+    [InlineData("{order: east or west then site}, {order: site then west}", "is part of a cycle")]
     public void What_is_unsafe_or_senseless_is_refused(string constraint, string why) =>
         Assert.Contains(why, Assert.Single(Read(constraint).Diagnostics).ToString());
 

@@ -77,7 +77,7 @@ public sealed class SupposeTests : IDisposable
             @"Fenced: db1\n  \* db: Promoted (db[23]), down for \d\.\d s\n  \* vip: Started \1, down for \d",
             run.Output);
         var lost = await ProgramRun.Of("simulate", Database, "-f", "db1", "-f", "db2", "--over-time");
-        Assert.EndsWith("Fenced: no node\n  * db: DOWN for good\n  * vip: DOWN for good\n", lost.Output);
+        Assert.EndsWith("Fenced: no node\n  * db: DOWN until repaired\n  * vip: DOWN until repaired\n", lost.Output);
     }
 
     [Fact]

@@ -51,17 +51,17 @@ public sealed class LockTextTests
         var (all, none) = (new LockList(entries, []), new LockList([], []));
         Assert.Equal(
             [
-                "These requests wait for each other until one of the programs releases a lock:",
+                "These requests wait for each other until one of the clients releases a lock:",
                 "  report (process 9) on n2 has waited 12.0 s for 'a', because backup (process 7) on n1 has the lock.",
                 "  backup (process 7) on n1 has waited 2.00 s for 'b', because report (process 9) on n3 has the lock.",
                 "  report (process 9) on n3 has waited 2.00 s for 'a', because others have waited longer.",
             ],
             DeadlockText.Explain(all, all, none));
         Assert.Equal(
-            ["No programs wait for each other now."], DeadlockText.Explain(new LockList(entries[1..], []), all, none));
+            ["No clients wait for each other now."], DeadlockText.Explain(new LockList(entries[1..], []), all, none));
     }
 
     [Fact]
     public void A_lock_without_programs_is_no_error() =>
-        Assert.Equal(["No program has or wants 'a'."], LockText.Explain("a", new LockList([], [])));
+        Assert.Equal(["No client has or wants 'a'."], LockText.Explain("a", new LockList([], [])));
 }

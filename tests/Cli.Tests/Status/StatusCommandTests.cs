@@ -68,7 +68,8 @@ public sealed class StatusCommandTests
         var status = OfBobAlone(Coordinator);
         Assert.Equal(
             [ResourceState.Started, ResourceState.Unknown], ResourceRow.AllOf(status).Select(row => row.State));
-        Assert.Contains("bob knows its own resources only: another member has not told what it runs", status.Warnings);
+        Assert.Contains(
+            "bob knows its own resources only: another member has not reported what it runs", status.Warnings);
     }
 
     [Fact]

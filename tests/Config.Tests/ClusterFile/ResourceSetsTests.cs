@@ -62,7 +62,7 @@ public sealed class ResourceSetsTests
     [InlineData("system, data]", "system, date]", "unknown resource 'date'")]
     [InlineData("{disks:", "{mail:", "'mail' is the id of a resource already")]
     [InlineData("{disks:", "{vm:", "'vm' is a template already")]
-    [InlineData("disks then vm", "vm then vm", "part of a circle")]
+    [InlineData("disks then vm", "vm then vm", "part of a cycle")]
     [InlineData("vm with vm", "with", "name one resource")]
     public void A_mistake_is_named(string right, string wrong, string message) =>
         Assert.Contains(message, string.Join('\n', Read(Text.Replace(right, wrong)).Diagnostics));

@@ -32,7 +32,7 @@ public sealed class HostileProgramTests : IDisposable
     {
         using var client = await _local.ConnectAsync();
         await client.AskAsync(1, new Goodbye(1));
-        Assert.Equal((ClientStatus.Invalid, "that is no request of a program"), await OutcomeAsync(client));
+        Assert.Equal((ClientStatus.Invalid, "that is no request of a client"), await OutcomeAsync(client));
         await AssertIsWellAsync();
     }
 

@@ -118,7 +118,7 @@ public sealed class LockTests : IDisposable
         (code, said) = await running;
         Assert.Equal(7, code);
         Assert.True(ulong.Parse(said) > 0);
-        Assert.Equal((0, "No program has or wants 'nightly'."), await RunAsync("explain", "nightly"));
+        Assert.Equal((0, "No client has or wants 'nightly'."), await RunAsync("explain", "nightly"));
     }
 
     /// <summary>LK21: a node sends silent clients away when it has too many, but none that has a lock.</summary>

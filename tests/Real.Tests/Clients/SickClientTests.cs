@@ -103,12 +103,12 @@ public sealed class SickClientTests : ChangingCluster
         File.WriteAllLines(
             Path.Combine(Path.GetDirectoryName(file) ?? "", "..", "..", "..", "reports", "sick-clients.md"),
             [
-                "# What a sick member of a group costs the others", "",
+                "# What a failed member of a group costs the others", "",
                 $"Written by `SickClientTests` with `OCF_FIGURES=1`: three nodes on {Environment.ProcessorCount} "
                 + "processors, each in a network namespace of",
                 $"its own. One member sends {Rate} messages of 1 KiB a second. The delays are those of this member and "
                 + "of one on",
-                "another node. Both heard every message. The members that hang are on the node of the sender.", "",
+                "another node. Both received every message. The members that hang are on the node of the sender.", "",
                 "| phase | p50 | p99 | times the first p99 |", "|---|--:|--:|--:|",
                 .. from phase in _phases.Skip(1)
                    select $"| {phase.Name} | {phase.Half.TotalMicroseconds:0} us | "

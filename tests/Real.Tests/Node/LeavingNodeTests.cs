@@ -20,12 +20,12 @@ public sealed class LeavingNodeTests : ChangingCluster
         await Patience.UntilAsync(() => onA.Output != "" && onB.Output != "", "the programs watch", 60);
 
         using var refused = await OcfProgram.RunAsync(60, "node", "leave", "b", "--socket", Socket);
-        Assert.Contains("nothing was changed: the program 'backup' objects: a backup is running", refused.Error);
+        Assert.Contains("nothing was changed: the client 'backup' objects: a backup is running", refused.Error);
 
         using var forced = new OcfProgram("node", "leave", "b", "--force", "--socket", Folder.At("b.sock"));
         await Patience.UntilAsync(() => onB.Output.EndsWith("Start\n"), "b is to leave", 60);
         Nodes["a"].Interrupt();
-        await UntilStatusSaysAsync("waits for the program 'backup' before it leaves");
+        await UntilStatusSaysAsync("waits for the client 'backup' before it leaves");
         Assert.Equal(0, Count("stop", "web"));
         File.Delete(backup);
         foreach (var each in (OcfProgram[])[onA, onB, forced, .. Nodes.Values])
@@ -46,7 +46,7 @@ public sealed class LeavingNodeTests : ChangingCluster
         var watching = WatchAsync();
         await Patience.UntilAsync(() => !steps.IsEmpty, "the program watches", 60);
         using var refused = await OcfProgram.RunAsync(60, "node", "leave", "c", "--socket", Socket);
-        Assert.Contains("the program 'replica' on a objects: it lags", refused.Error);
+        Assert.Contains("the client 'replica' on a objects: it lags", refused.Error);
 
         using var locked = await OcfProgram.RunAsync(60, "node", "lock", "--socket", Folder.At("c.sock"));
         Assert.Equal(("lock: done\n", 0), (locked.Output, await Nodes["c"].EndAsync(90)));
@@ -84,12 +84,12 @@ public sealed class LeavingNodeTests : ChangingCluster
         await using var hanging = new Cluster(Socket).WatchLeaveAsync("backup").GetAsyncEnumerator();
         await hanging.MoveNextAsync();
         using var first = new OcfProgram("node", "leave", "--force", "--timeout", "240", "--socket", Socket);
-        await Patience.UntilAsync(() => Nodes["a"].Error.Contains("waits for the program 'backup'"), "a waits", 60);
+        await Patience.UntilAsync(() => Nodes["a"].Error.Contains("waits for the client 'backup'"), "a waits", 60);
 
         using var second = await OcfProgram.RunAsync(
             60, "node", "leave", "--force", "--timeout", "1", "--socket", Socket);
         Assert.Contains("leave: not known to be done: ", second.Error);
         Assert.Equal((0, 0), (await first.EndAsync(90), await Nodes["a"].EndAsync(90)));
-        Assert.Contains("this node waits no longer for the program 'backup'", Nodes["a"].Error);
+        Assert.Contains("this node waits no longer for the client 'backup'", Nodes["a"].Error);
     }
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using Ocf.Scenarios;
 
@@ -13,6 +14,23 @@ public sealed class ScenarioReferenceTests
     [Fact]
     public void The_page_in_the_tree_is_the_one_that_is_made() => GeneratedFile.AssertCurrent(
         ScenarioReference.Markdown(), Path.Combine(Repository.Root, "docs/reference/scenarios.md"));
+
+    [Fact]
+    public void The_page_of_the_cluster_file_explains_every_key()
+    {
+        using var schema = JsonDocument.Parse(ClusterFileSchema.Text);
+        Assert.Empty(Unexplained("the file", schema.RootElement));
+        var page = new StringBuilder("""
+            # cluster.yaml
+
+            This page is generated from the JSON schema that `ocf sim schema cluster` prints for editors. An asterisk
+            marks a required key, and `[]` each item of a list. An unknown key is an error. `ocf config check FILE`
+            validates a file, and [Concepts](../start/concepts.md#a-cluster-file) has an example.
+
+            """);
+        new ReferenceTables(schema.RootElement, page).Write();
+        GeneratedFile.AssertCurrent($"{page}", Path.Combine(Repository.Root, "docs/reference/cluster-yaml.md"));
+    }
 
     [Fact]
     public void Every_key_says_what_it_means_and_every_word_too() => Assert.Empty(Unexplained("the file", Schema));

@@ -1,5 +1,5 @@
 #!/bin/sh
-# against-pacemaker.sh [TIMES]: one of five real nodes is sick while another one loses power, for Ocf and for Pacemaker
+# against-pacemaker.sh [TIMES]: one of five real nodes is degraded while another loses power, for Ocf and for Pacemaker
 # over Corosync in turn: reports/gray-real.md. Needs root, and Debian's pacemaker, corosync, resource-agents,
 # fence-agents, nftables, gcc and iproute2. Takes about four minutes for each time. OCF names another program to run.
 set -eu
@@ -135,17 +135,17 @@ done
 
 {
     cat <<EOF
-# A real node is sick while another one dies
+# A real node is degraded while another one dies
 
 Made by \`tests/Testbed.Tests/Matrix/against-pacemaker.sh\` on $(nproc) processors, with $times runs for each row. Ocf and
 $(pacemakerd --version | head -n 1) over Corosync $(corosync -v | sed -n "s/.*version '\(.*\)'/\1/p") take turns.
 Both have a token of one second, the same fence agent, and their data in memory. Corosync's default token is longer.
 
-One of five nodes falls sick: it loses 60 % of its packets, its packets are 0 to 3 s late, or its processes stand still
+One of five nodes is degraded: it loses 60 % of its packets, its packets are 0 to 3 s late, or its processes stand still
 for 0.3 to 3 s again and again. After $sick_seconds s another node loses power, with the only resource. A failover ends
 when the resource runs again, or after $limit_seconds s. Views and fencings are counted for 10 s more.
 
-| sickness | stack | failover, median | worst | views, most | sick node fenced | well nodes fenced |
+| fault | stack | failover, median | worst | views, most | degraded node fenced | healthy nodes fenced |
 |---|---|--:|--:|--:|--:|--:|
 EOF
     for way in $ways; do

@@ -35,7 +35,7 @@ public sealed class OddClusterTests : IDisposable
     public async Task A_fault_strikes_a_node_that_has_an_instance(string clone)
     {
         foreach (var node in (string[])["n1", "n2"])
-            Assert.Matches("put in standby +for good", await RehearsePair($"{clone}, avoid: {{{node}: INFINITY}}"));
+            Assert.Matches("in standby +until repaired", await RehearsePair($"{clone}, avoid: {{{node}: INFINITY}}"));
     }
 
     [Fact]
@@ -66,9 +66,9 @@ public sealed class OddClusterTests : IDisposable
     {
         var output = await RehearsePair("avoid: {n1: INFINITY, n2: INFINITY}");
         Assert.Matches("all nodes lose power for 10 s +it never ran", output);
-        Assert.DoesNotContain("for good", output);
+        Assert.DoesNotContain("until repaired", output);
         var json = await ProgramRun.Of("rehearse", _file, "--seeds", "7", "-o", "json");
-        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"Look at its nodes", json.Output);
+        Assert.Matches("\"worstSeed\": 7,\\s+\"cure\": \"Check its nodes", json.Output);
     }
 
     [Theory]

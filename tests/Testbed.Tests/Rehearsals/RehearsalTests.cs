@@ -77,7 +77,7 @@ public sealed class RehearsalTests
         var smallest = await ProgramRun.Of("sim", "run", Path.Combine(folder, "random-faults-service-1.yaml"));
         Assert.Equal(ExitCode.ClaimFailed, smallest.ExitCode);
         var page = await File.ReadAllTextAsync(Path.Combine(folder, "index.html"));
-        Assert.Contains(">down for good<", page);
+        Assert.Contains(">down until repaired<", page);
         Assert.Equal(
             Directory.GetFiles(folder, "*.html").Select(Path.GetFileName).Where(name => name != "index.html").Order(),
             Regex.Matches(page, "href=\"([^\"]+html)\"").Select(link => link.Groups[1].Value).Order());

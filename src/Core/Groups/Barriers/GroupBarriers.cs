@@ -60,7 +60,7 @@ public sealed class GroupBarriers(ClusterConfiguration configuration) : ICompone
             or JoinBarrier { Parties: not BarrierParties.Nodes, Nodes: not [] } =>
             "a barrier waits for a number of parties, for nodes or for all that have joined; name only one of these",
         JoinBarrier { Parties: BarrierParties.Joined, OnLoss: PartyLoss.Wait } =>
-            "no program can take the place of a lost one among all that have joined; break or shrink instead",
+            "no client can take the place of a lost one among all that have joined; break or shrink instead",
         JoinBarrier join when join.Nodes.FirstOrDefault(name => configuration.FindNode(name) is null) is { } name =>
             $"there is no node '{name}'",
         JoinBarrier join => SessionLimits.ObjectionToName(join.Barrier),

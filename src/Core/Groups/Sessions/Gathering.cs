@@ -38,11 +38,11 @@ internal abstract class Gathering<THead, TMember>(StateEditor state, string key)
         }
         else if (isFull)
         {
-            Refuse(RefusalReason.Full, "the cluster has no room for more names and programs");
+            Refuse(RefusalReason.Full, "the cluster has no room for more names and clients");
         }
         else if (Members.Count == SessionLimits.Programs)
         {
-            Refuse(RefusalReason.Full, $"{SessionLimits.Programs} programs have joined under that name already");
+            Refuse(RefusalReason.Full, $"{SessionLimits.Programs} clients have joined under that name already");
         }
         else
         {

@@ -34,7 +34,7 @@ internal sealed class ProgramSessions(NodeId self, RequestsUnderWay requests)
         Invariant.That(call.IsSession || _calls.ContainsKey(call.Session));
         var step = !call.IsSession ? SessionStep.Cancel : ended.HasDied ? SessionStep.Die : SessionStep.Leave;
         Give(call, step, call.Number, effects);
-        if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the program has left"), effects);
+        if (call.IsSession) Close(call, new ProgramRefused(RefusalReason.Lost, "the client has left"), effects);
     }
 
     /// <summary>This node cannot tell its programs every result any more. For the others they have died.</summary>

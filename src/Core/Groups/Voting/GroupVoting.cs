@@ -89,7 +89,7 @@ public sealed class GroupVoting(ClusterConfiguration configuration) : IComponent
         JoinVoting { Admission.Limit: var limit } when !IsLimit(limit) => WrongLimit,
         JoinVoting join => SessionLimits.ObjectionToName(join.Group),
         ProposeVote { Proposal.Limit: { } limit } when !IsLimit(limit) => WrongLimit,
-        ProposeVote { Proposal.Admit: > 0 } => "only the group proposes to admit a program, when that joins",
+        ProposeVote { Proposal.Admit: > 0 } => "only the group proposes to admit a client, when that joins",
         ProposeVote { Proposal: { Needed: < 0 } or { Quorum: < 0 } } => "a weight is not negative",
         ProposeVote { Proposal: { Needed: > 0, NeedsMajority: true } } =>
             "a proposal needs a weight or a majority, not both",

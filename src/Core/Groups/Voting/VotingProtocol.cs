@@ -57,7 +57,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
     {
         Invariant.That(member.IsOpen && member.Call.Node == State.Caller.Node);
         var act = data.Unpack<VoterAct>();
-        if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this program yet");
+        if (member.Data.IsApplicant) Refuse(RefusalReason.NotAsked, "the group has not admitted this client yet");
         else if (act.Proposal is { } proposal) OnProposal(proposal, act);
         else if (act.Ballot is { } ballot) OnBallot(member, ballot);
     }
@@ -219,7 +219,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         }
 
         if (!isApproved || Members.Find(member => member.Id == proposal.Expel) is not { } expelled) return;
-        Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this program"));
+        Remove(expelled, new ProgramRefused(RefusalReason.Expelled, "the group has voted to expel this client"));
         TellVoters(Admitted);
     }
 
@@ -229,7 +229,7 @@ internal sealed class VotingProtocol(StateEditor state, string key) : Gathering<
         var (voter, _, source, message) =
             votes.Where(vote => vote.Vote == Vote.Reject).MinBy(vote => vote.Source == VoteSource.Lost);
         Invariant.That(source == VoteSource.Cast || message == "");
-        var why = $"the group has not admitted this program: a voter on {voter.Node} " + source switch
+        var why = $"the group has not admitted this client: a voter on {voter.Node} " + source switch
         {
             VoteSource.Tardy => "has not voted in time",
             VoteSource.Lost => "was lost",

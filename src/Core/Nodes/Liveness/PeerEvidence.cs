@@ -70,11 +70,11 @@ public sealed partial record PeerEvidence(
             var sign = IsRouter ? "answer to a ping" : "heartbeat";
             if (Condition is PeerCondition.Suspect or PeerCondition.Dead)
                 reasons.Add($"no {sign} within {Silence.Ticks / TimeSpan.TicksPerMillisecond} ms");
-            if (IsPortClosed) reasons.Add("its machine says that the process has ended");
+            if (IsPortClosed) reasons.Add("its machine reports that the process has ended");
             if (LacksCarrier) reasons.Add("the link of this node is down");
             if (IsLossy) reasons.Add($"{Missed} of its last {BeatHistory.KeptBeats} heartbeats were lost or late");
             if (IsLossyThere) reasons.Add("it misses many heartbeats of this node");
-            if (IsOneWay) reasons.Add("it does not hear this node");
+            if (IsOneWay) reasons.Add("it receives nothing from this node");
             reasons.AddRange(Networks.Select(network => network.Complaint).OfType<string>());
             if (HasSlowDisk) reasons.Add("its disk is slow");
             if (HasSlowProcessor) reasons.Add("its processor is slow");

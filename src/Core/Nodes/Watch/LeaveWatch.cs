@@ -233,7 +233,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
             effects.Send(watcher.Node, new LeaveProgress(_view.Id, _current.Step, _current.Number));
     }
 
-    private string NameOf(Watcher watcher) => $"the program '{_watchers[watcher]}'"
+    private string NameOf(Watcher watcher) => $"the client '{_watchers[watcher]}'"
         + (watcher.Node == node.Self ? "" : $" on {node.Configuration.NameOf(watcher.Node)}");
 
     /// <summary>What a program says is shown in the terminal of an administrator.</summary>

@@ -25,7 +25,7 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
             Undoes = OperatorAction.Standby,
         },
         new(OperatorAction.Leave, OperatorSubject.Node, "Move everything off a node, then stop it"),
-        new(OperatorAction.Cleanup, OperatorSubject.Resource, "Forget the failures of a resource"),
+        new(OperatorAction.Cleanup, OperatorSubject.Resource, "Clear the fail count of a resource"),
         new(OperatorAction.Disable, OperatorSubject.Group, "Stop a resource or group and keep it stopped")
         {
             Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsWanted = false }),
@@ -40,22 +40,22 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
             // Above all scores but minus infinity, as crm_resource --move.
             Change = (state, node, group) => state.Overriding(state.WordOn(group) with { Preferred = node }),
         },
-        new(OperatorAction.Unmove, OperatorSubject.Group, "Let a moved or banned resource go where its scores say")
+        new(OperatorAction.Unmove, OperatorSubject.Group, "Remove the moves and bans of a resource")
         {
             Change = (state, _, group) => state.Overriding(
                 state.WordOn(group) with { Preferred = null, Banned = NodeSet.Empty }),
             Undoes = OperatorAction.Move,
         },
-        new(OperatorAction.Maintenance, OperatorSubject.Node, "Neither start, stop nor watch anything on a node")
+        new(OperatorAction.Maintenance, OperatorSubject.Node, "Neither start, stop nor monitor anything on a node")
         {
             Change = (state, node, _) => state with { Maintenance = state.Maintenance + node },
         },
-        new(OperatorAction.Unmaintenance, OperatorSubject.Node, "Look after the resources of a node again")
+        new(OperatorAction.Unmaintenance, OperatorSubject.Node, "End the maintenance of a node")
         {
             Change = (state, node, _) => state with { Maintenance = state.Maintenance - node },
             Undoes = OperatorAction.Maintenance,
         },
-        new(OperatorAction.Unmanage, OperatorSubject.Group, "Watch a resource or group, but neither start nor stop it")
+        new(OperatorAction.Unmanage, OperatorSubject.Group, "Monitor a resource or group, but never start or stop it")
         {
             Change = (state, _, group) => state.Overriding(state.WordOn(group) with { IsManaged = false }),
         },
@@ -72,10 +72,10 @@ public sealed record OperatorActionKind(OperatorAction Action, OperatorSubject S
         new(OperatorAction.Restart, OperatorSubject.Resource, "Stop a resource and start it again where it runs"),
         new(
             OperatorAction.Refresh, OperatorSubject.Resource,
-            "Forget the failures of a resource, and look how it is on every node"),
+            "Clear the fail count of a resource, and probe it on every node"),
         new(
             OperatorAction.Reload, OperatorSubject.Resource,
-            "Have the agent of a resource take up changed parameters while it runs"),
+            "Apply changed parameters to a resource without stopping it"),
         new(OperatorAction.Lock, OperatorSubject.Node, "Have a node leave now and after each start, until 'unlock'")
         {
             Change = (state, node, _) => state with { Locked = state.Locked + node },

@@ -9,7 +9,7 @@ namespace Ocf.Tests.Nodes;
 /// <summary>MB8, MB9: two programs on n2 are asked before that node leaves.</summary>
 public sealed class LeaveWatchTests
 {
-    private const string Objection = "the program 'backup' objects: it runs";
+    private const string Objection = "the client 'backup' objects: it runs";
 
     private readonly MiniCluster _cluster = TestProgram.Formed(3);
     private readonly TestProgram _backup;
@@ -26,11 +26,11 @@ public sealed class LeaveWatchTests
     {
         Order(0);
         Finish(_backup);
-        Assert.Equal(["asks the program 'web' whether it may leave"], Warnings);
+        Assert.Equal(["asks the client 'web' whether it may leave"], Warnings);
         Finish(_web);
         Finish(_web);
         _cluster.RunSeconds(20);
-        Assert.Equal(["waits for the program 'backup' before it leaves"], Warnings);
+        Assert.Equal(["waits for the client 'backup' before it leaves"], Warnings);
         Assert.False(IsLeaving);
         Finish(_backup, "a veto comes too late now");
         Assert.True(IsLeaving);
@@ -107,9 +107,9 @@ public sealed class LeaveWatchTests
         _cluster.RunSeconds(7);
         Assert.Equal(
             [
-                "asks the program 'backup' whether it may leave", "asks the program 'web' whether it may leave",
-                "waits no longer for the program 'backup'",
-                "waits for the program 'backup' before it leaves", "waits for the program 'web' before it leaves",
+                "asks the client 'backup' whether it may leave", "asks the client 'web' whether it may leave",
+                "waits no longer for the client 'backup'",
+                "waits for the client 'backup' before it leaves", "waits for the client 'web' before it leaves",
             ],
             _cluster.Nodes[2].Raised.OfType<LeaveHeldUp>().Select(held => held.Text));
     }

@@ -28,7 +28,7 @@ public sealed class PeerLeavesTests
         var late = Watch("late");
         Finish(_replica);
         Assert.Equal(
-            ["waits for the program 'late' on n1 before it leaves"],
+            ["waits for the client 'late' on n1 before it leaves"],
             _cluster.Nodes[2].Stack?.Of<LeaveWatch>().Warnings);
         Assert.False(IsLeaving);
         Finish(late);
@@ -47,7 +47,7 @@ public sealed class PeerLeavesTests
         _cluster.Heal();
         _cluster.RunSeconds(4);
         Assert.Equal([Validate, Aborted], Steps);
-        Assert.Equal("the program 'replica' on n1 objects: it lags", Answer);
+        Assert.Equal("the client 'replica' on n1 objects: it lags", Answer);
     }
 
     [Fact]

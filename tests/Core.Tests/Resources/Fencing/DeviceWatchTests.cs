@@ -66,7 +66,7 @@ public sealed class DeviceWatchTests
         var cluster = new MiniCluster(2);
         foreach (var node in cluster.Nodes) node.Switch = _ => PowerOutcome.Off;
         cluster.BootAll().RunSeconds(30);
-        Assert.Contains("may cut another node instead", Assert.Single(HealthOf(cluster.Nodes[0])).Problem);
+        Assert.Contains("may fence another node instead", Assert.Single(HealthOf(cluster.Nodes[0])).Problem);
     }
 
     [Fact]

@@ -120,7 +120,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
             PowerOutcome.On => "",
             // A member may have yet to get its storage back.
             PowerOutcome.Off when !isMember || device.LeavesPower => "",
-            PowerOutcome.Off => $"it says that {name} is off, which is a member, so it may cut another node instead",
+            PowerOutcome.Off => $"it says that {name} is off, which is a member, so it may fence another node instead",
             _ => reply.Reason == "" ? "no reason given" : reply.Reason,
         };
         _table.Note(now, self, device.Id, problem, effects);

@@ -69,7 +69,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
         let why = gate.Problem != "" ? gate.Problem
             : _isUnused ? "it is being let in again"
             : "it is let in again when all that used the storage here has stopped"
-        select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} cut off by {gate.Device.Id}: {why}";
+        select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}";
 
     private bool MayAct => _isQuorate || _policy == NoQuorumPolicy.Ignore;
 
