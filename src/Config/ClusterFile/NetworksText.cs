@@ -36,12 +36,12 @@ internal static class NetworksText
         foreach (var item in items)
         {
             if (values.Scalar(item, "'address'") is not { } text) continue;
-            if (AddressText.Parse(text.Value) is null)
+            if (!AddressText.IsHost(text.Value))
                 values.Diagnostics.Error(
                     text.Place, Codes.BadCluster,
                     HasPort(text.Value)
                         ? $"'{text.Value}' includes a port; write that as the node's 'port'"
-                        : $"'{text.Value}' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS");
+                        : $"'{text.Value}' is not an IP address such as 10.0.0.1, nor a host name");
             addresses.Add(text.Value);
         }
 
@@ -55,5 +55,6 @@ internal static class NetworksText
         return addresses;
     }
 
-    private static bool HasPort(string text) => IPEndPoint.TryParse(text, out var point) && point.Port > 0;
+    private static bool HasPort(string text) => (IPEndPoint.TryParse(text, out var point) && point.Port > 0)
+        || (text.Split(':') is [_, var port] && ushort.TryParse(port, out _));
 }

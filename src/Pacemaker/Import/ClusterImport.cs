@@ -90,12 +90,12 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
             var address = section["ring0_addr"] ?? "";
             var name = PlainName.Of(
                 section["name"] ?? _input.Nodes.FirstOrDefault(each => each.Id == section["nodeid"])?.Name ?? address);
-            if (AddressText.Parse(address) is null)
+            if (!AddressText.IsHost(address))
             {
                 address = Placeholder(nodes.Count + 1);
                 remarks.Add(new ImportRemark(
                     corosync?.Name ?? "", section.Lines.GetValueOrDefault("ring0_addr", section.Line),
-                    $"the IP address of {name} is not known, and Ocf does not use DNS: replace {address}"));
+                    $"the IP address of {name} is not known: replace {address}"));
             }
 
             var votes = int.TryParse(section["quorum_votes"], CultureInfo.InvariantCulture, out var given) ? given : 1;
@@ -105,7 +105,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
                 [
                     .. Enumerable.Range(1, ClusterConfiguration.MaxNetworks - 1)
                         .Select(ring => section[$"ring{ring}_addr"] ?? "")
-                        .TakeWhile(further => AddressText.Parse(further) is not null),
+                        .TakeWhile(AddressText.IsHost),
                 ],
             });
         }
@@ -150,7 +150,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         parameters.Refuse("the parameter", remarks);
         if (connection.Operations.Count + connection.Meta.Count > 0)
             remarks.Add(name, $"the operations and attributes of {name} are left out: heartbeats watch a remote node");
-        if (address is null || AddressText.Parse(address) is null)
+        if (address is null || !AddressText.IsHost(address))
         {
             address = Placeholder(number);
             remarks.Add(name, $"the address of {name} is not known: replace {address}");

@@ -150,6 +150,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
     /// <summary>Set before the start. Null for a node that has no cluster file.</summary>
     public IClusterFile? ClusterFile { get; set; }
 
+    /// <summary>Warnings about host names without an address, for the status.</summary>
+    public IReadOnlyList<string> Unresolved { get; set; } = [];
+
     public ParameterValidator Parameters { get; }
 
     public int TornBytes => _disk.TornBytes;
@@ -237,6 +240,9 @@ internal sealed class RealNode : IClusterFile, IDisposable
         });
     }
 
+    /// <summary>Goes on with other addresses for the same configuration.</summary>
+    public void Take(NodeAddresses addresses) => Pump.PostCall(() => Move(addresses, Configuration.Timing));
+
     /// <inheritdoc cref="AgentRunner.FindReloadableAsync"/>
     public Task<IReadOnlyList<string>> FindReloadableAsync(ClusterConfiguration next) =>
         _agents.FindReloadableAsync(next);
@@ -271,7 +277,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
 
     private MachineFacts ReadMachine() => new(
         Version, [.. Missing, .. Secrets.Unusable],
-        [.. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
+        [.. Unresolved, .. Network.Refused.Recent.Select(new StrangerText(Configuration).Of)])
     {
         Concerns = [.. Secrets.Exposed, .. WrongParameters],
         LastChange = LastChange(Configuration.Agreed),

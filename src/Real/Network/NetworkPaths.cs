@@ -16,6 +16,7 @@ internal sealed class NetworkPaths : IDisposable
     private Path[] _current = [];
     private Path[] _former = [];
     private long _formerUntil;
+    private NodeSet _nodes;
 
     // Changes that are prepared. One that undoes the last change needs the former sockets.
     private int _prepared;
@@ -58,7 +59,7 @@ internal sealed class NetworkPaths : IDisposable
 
     /// <summary>Binds the new addresses of this node. Null if no node has another address.</summary>
     /// <exception cref="ConfigurationFault">This node cannot listen there.</exception>
-    public NodeAddresses? PrepareFor(EndPoints next) => next.Networks.Count == _current.Length
+    public NodeAddresses? PrepareFor(EndPoints next) => next.Nodes == _nodes && next.Networks.Count == _current.Length
         && next.Networks.SelectMany(Serialized).SequenceEqual(_current.SelectMany(path => path.To))
             ? null
             : Bind(next);
@@ -71,7 +72,7 @@ internal sealed class NetworkPaths : IDisposable
         NodeSocket[] sockets = [.. next.Bound, .. Sockets];
         var own = next.EndPoints.Of(_self).Select(at => sockets.First(socket => socket.Own.Equals(at)));
         Path[] paths = [.. own.Zip(next.EndPoints.Networks, (socket, to) => new Path(socket, Serialized(to)))];
-        _formerUntil = until;
+        (_formerUntil, _nodes) = (until, next.EndPoints.Nodes);
         next.Release();
         Keep(paths, [.. _current.Select((path, i) => path.Without(paths.ElementAtOrDefault(i)))]);
     }

@@ -24,6 +24,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     private readonly Codec _codec;
     private readonly Action<NodeId, Message> _deliver;
     private readonly NetworkPaths _paths;
+    private NodeSet _heard;
     private bool _closed;
 
     /// <param name="endPoints">Those of this node are bound.</param>
@@ -93,6 +94,16 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
             _acknowledgements.ReleaseDue(now);
             _paths.Flush();
             _paths.ForgetFormer(now);
+        }
+    }
+
+    /// <summary>The nodes from which a message has come since the last call.</summary>
+    internal NodeSet TakeHeard()
+    {
+        lock (_gate)
+        {
+            (var heard, _heard) = (_heard, NodeSet.Empty);
+            return heard;
         }
     }
 
@@ -215,6 +226,7 @@ internal sealed class UdpNetwork : INetwork, IGathering, IDisposable
     {
         if (_channel.Accept(frame, out var sender) is not { } bytes) return false;
         _paths.NoteHeard(sender);
+        _heard += sender;
         if (_codec.DecodeMessage(bytes.Span) is { } message) _deliver(sender, message);
         else _channel.Refuse(FrameFault.Undecodable, sender);
         return true;

@@ -11,14 +11,18 @@ internal sealed class ClusterFilePort(
     Func<byte[], string, NodeSettings> read,
     RealNode node,
     ConfigurationFiles files,
+    HostNames hosts,
     NodeLog log,
     (byte[] File, NodeSettings Settings) start) : IClusterFile
 {
+    private static readonly TimeSpan LookupInterval = TimeSpan.FromSeconds(5);
+
     private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
 
     // The node that commits a file applies it next.
     private Parsed? _lastParsed;
-    private (ClusterKey Key, EndPoints? EndPoints)? _prepared;
+    private ClusterKey? _preparedKey;
+    private ClusterConfiguration _installed = node.Configuration;
     private ulong _lastRead;
     private ulong _failed;
     private bool _isStopped;
@@ -42,11 +46,13 @@ internal sealed class ClusterFilePort(
         Reply? reply;
         try
         {
+            if (call is PrepareRevision { File.Cluster: var next })
+                await hosts.LookUpAsync(NewNamesOf(next)).ConfigureAwait(false);
             reply = call switch
             {
                 ReadStartFile => Pack(
                     call.Id, start.File, start.Settings, $"{Environment.UserName}@{Environment.MachineName}"),
-                ParseFile parse => Parse(parse),
+                ParseFile parse => await ParseAsync(parse).ConfigureAwait(false),
                 ParseRevision parse => Parse(parse),
                 InspectChange inspect => await InspectAsync(inspect).ConfigureAwait(false),
                 _ => await _inTurn.StartNew(() => _isStopped ? null : Change(call)).ConfigureAwait(false),
@@ -71,6 +77,18 @@ internal sealed class ClusterFilePort(
                 $"with its data, and runs by that until the file is edited: {why}");
     }
 
+    /// <summary>Follows nodes whose host names get other addresses, until <see cref="StopAsync"/>.</summary>
+    public async Task FollowHostNamesAsync()
+    {
+        for (var haveChanged = false; await _inTurn.StartNew(() => ApplyHostNames(haveChanged)).ConfigureAwait(false);)
+        {
+            // A healthy peer may be silent for a token.
+            await Task.Delay(LookupInterval + _installed.Timing.Token).ConfigureAwait(false);
+            var heard = node.Network.TakeHeard();
+            haveChanged = await hosts.RefreshAsync(_installed, node.Self, heard).ConfigureAwait(false);
+        }
+    }
+
     /// <summary>Lets a write end, and begins no other: the files may soon be those of the next incarnation.</summary>
     public Task StopAsync() => _inTurn.StartNew(() => _isStopped = true);
 
@@ -91,12 +109,16 @@ internal sealed class ClusterFilePort(
         return ReplyOf(id, change, change.ToString(), settings);
     }
 
-    private FileParsed Parse(ParseFile call)
+    private async Task<FileParsed> ParseAsync(ParseFile call)
     {
         var file = call.Content.Bytes.ToArray();
         var reply = Pack(call.Id, file, read(file, "the new configuration"), call.By);
         _lastParsed = reply.File as Parsed;
-        return reply;
+        if (reply.File?.Cluster is not { } next) return reply;
+        var names = NewNamesOf(next);
+        await hosts.LookUpAsync(names).ConfigureAwait(false);
+        string[] errors = [.. names.Intersect(hosts.UnknownOf(next)).Select(HostNames.NotResolved)];
+        return errors.Length == 0 ? reply : new FileParsed(call.Id, null, errors);
     }
 
     private FileParsed Parse(ParseRevision call)
@@ -122,15 +144,18 @@ internal sealed class ClusterFilePort(
         switch (call)
         {
             case PrepareRevision { File: Parsed file } prepare:
-                var (key, endPoints) = (options.LoadKey(file.Settings, file.Cluster), EndPointsOf(file.Cluster));
+                var key = options.LoadKey(file.Settings, file.Cluster);
+                hosts.Inherit(_installed, file.Cluster);
+                var endPoints = hosts.EndPointsOf(file.Cluster, node.Self);
                 // The revision may wait for long, and another one may need the address, so the socket is not kept.
-                if (prepare.IsLive && endPoints is not null) node.Network.PrepareFor(endPoints)?.Dispose();
-                _prepared = (key, endPoints);
+                if (prepare.IsLive) node.Network.PrepareFor(endPoints)?.Dispose();
+                _preparedKey = key;
                 return new RevisionPrepared(call.Id, KeepsKey: prepare.IsLive && node.Network.PrepareFor(key));
             case InstallRevision { File: Parsed file, IsLive: true } install:
                 Install(file, install.Next);
                 return new RevisionInstalled(call.Id);
             case InstallRevision { File: Parsed file } restart:
+                hosts.Save(restart.Next);
                 RestartDue?.Invoke(new NextConfiguration(file.Bytes, restart.Next.Agreed) { Fallback = Running.File });
                 return null;
             default:
@@ -140,13 +165,13 @@ internal sealed class ClusterFilePort(
 
     private void Install(Parsed file, ClusterConfiguration next)
     {
-        Invariant.That(_prepared is not null);
-        var (key, endPoints) = _prepared.Value;
+        Invariant.That(_preparedKey is not null);
         var kept = new NextConfiguration(file.Bytes, next.Agreed with { IsNew = false });
-        var addresses = endPoints is null ? null : node.Network.PrepareFor(endPoints);
+        var addresses = node.Network.PrepareFor(hosts.EndPointsOf(next, node.Self));
         try
         {
             node.NoteMembers(next);
+            hosts.Save(next);
             Keep(kept);
         }
         catch
@@ -155,9 +180,9 @@ internal sealed class ClusterFilePort(
             throw;
         }
 
-        node.Network.Replace(key);
+        node.Network.Replace(_preparedKey);
         node.Take(next, addresses);
-        Running = kept;
+        (Running, _installed) = (kept, next);
         Installed?.Invoke(file.Settings.Access);
     }
 
@@ -173,13 +198,36 @@ internal sealed class ClusterFilePort(
         };
     }
 
-    /// <summary>Null if no node has another address: a name service that fails must hold up no change.</summary>
-    private EndPoints? EndPointsOf(ClusterConfiguration next)
+    private string[] NewNamesOf(ClusterConfiguration next)
     {
-        return PlacesOf(next).SequenceEqual(PlacesOf(node.Configuration)) ? null : EndPoints.Of(next);
+        var now = _installed;
+        return [.. HostNames.NamesOf(next, next.AllNodes).Except(HostNames.NamesOf(now, now.AllNodes))];
+    }
 
-        static IEnumerable<(string, int, string)> PlacesOf(ClusterConfiguration cluster) =>
-            cluster.Nodes.Select(each => (each.Name, each.Port, string.Join(' ', each.Addresses)));
+    /// <returns>False once the incarnation has ended.</returns>
+    private bool ApplyHostNames(bool haveChanged)
+    {
+        if (_isStopped) return false;
+        List<string> faults = [.. hosts.UnknownOf(_installed).Select(HostNames.NotResolved)];
+        try
+        {
+            if (haveChanged && node.Network.PrepareFor(hosts.EndPointsOf(_installed, node.Self)) is { } addresses)
+            {
+                var all = addresses.EndPoints.Networks.SelectMany(each => each).Where(each => each is not null);
+                log.Notice("network", $"a host name has a new address; the nodes are at {string.Join(", ", all)}");
+                node.Take(addresses);
+            }
+
+            hosts.Save(_installed);
+        }
+        catch (Exception fault) when (fault is ConfigurationFault or IOException or UnauthorizedAccessException)
+        {
+            faults.Add(fault.Message);
+        }
+
+        foreach (var fault in faults.Except(node.Unresolved)) log.Error("network", fault);
+        node.Unresolved = faults;
+        return true;
     }
 
     private sealed record Parsed(byte[] Bytes, string Text, ClusterConfiguration Cluster, NodeSettings Settings)

@@ -40,6 +40,8 @@ internal sealed class DataDirectory : IDisposable
 
     public string Location { get; }
 
+    public static string UsualOf(string cluster, string node) => $"/var/lib/ocf/{cluster}/{node}";
+
     public void Dispose() => _lock.Dispose();
 
     private static string? Holder(string lockFile, Exception fault)

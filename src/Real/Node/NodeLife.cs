@@ -27,28 +27,23 @@ internal sealed class NodeLife(
     public async Task<LifeEnd> RunAsync(byte[] file, NodeSettings settings, AgreedText? agreed)
     {
         var configuration = settings.Cluster ?? throw new ArgumentException("a file with errors", nameof(settings));
-        var self = Identity.Of(configuration, options.Node, options.ConfigPath);
+        var self = Identity.Of(configuration, options.Node, options.ConfigPath, options.DataDirectory);
         var name = configuration.NameOf(self);
         var key = options.LoadKey(settings, configuration);
-        using var data = new DataDirectory(options.DataDirectory ?? $"/var/lib/ocf/{configuration.Name}/{name}");
+        using var data = new DataDirectory(options.DataDirectory ?? DataDirectory.UsualOf(configuration.Name, name));
         var files = new ConfigurationFiles(options.ConfigPath, data.Location);
         if (agreed is null && files.ReadInsteadOf(file) is { } kept)
             return new LifeEnd(0, kept with { Fallback = file });
         configuration = configuration with { Agreed = agreed ?? files.Read(file) };
         using var log = new NodeLog(logStream, options.LogFormat, name);
         var events = new NodeEvents(configuration, log);
-        var place = new RealNodePlace(data.Location, EndPoints.Of(configuration), key)
-        {
-            Socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock"),
-            AgentRoot = options.AgentRoot,
-            FenceAgentFolder = options.FenceAgentFolder,
-            AdoptsOrphans = Environment.ProcessId == 1,
-            Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
-        };
+        var hosts = new HostNames(data.Location);
+        await hosts.PrepareAsync(configuration, self).ConfigureAwait(false);
+        var place = PlaceOf(name, data, hosts.EndPointsOf(configuration, self), key);
         using var node = new RealNode(configuration, self, place, events);
         LogStart(node, log);
         await node.CheckAgentsAsync().ConfigureAwait(false);
-        var port = new ClusterFilePort(options, read, node, files, log, (file, settings));
+        var port = new ClusterFilePort(options, read, node, files, hosts, log, (file, settings));
         node.ClusterFile = port;
         var commands = new ControlCommands(node, events, () => port.Shown, read);
         node.Clients.WriteCib = options.WriteCib;
@@ -65,6 +60,7 @@ internal sealed class NodeLife(
         }
 
         node.Start();
+        _ = port.FollowHostNamesAsync();
         signals.Follow(count =>
         {
             if (count == 1) Stop(log, commands);
@@ -81,6 +77,16 @@ internal sealed class NodeLife(
         if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node, control).ConfigureAwait(false);
         return end;
     }
+
+    private RealNodePlace PlaceOf(string name, DataDirectory data, EndPoints endPoints, ClusterKey key) =>
+        new(data.Location, endPoints, key)
+        {
+            Socket = options.ControlSocket ?? Path.Combine(ControlClient.DefaultDirectory, name + ".sock"),
+            AgentRoot = options.AgentRoot,
+            FenceAgentFolder = options.FenceAgentFolder,
+            AdoptsOrphans = Environment.ProcessId == 1,
+            Speaks = LevelRange.Ours with { Newest = options.MaxProtocolLevel },
+        };
 
     private static PeerAccess RulesOf(AccessOptions access, NodeLog log) =>
         new(access, fault => log.Error("config", fault));

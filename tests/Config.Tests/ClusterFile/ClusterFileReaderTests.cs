@@ -109,8 +109,8 @@ public sealed class ClusterFileReaderTests
     [InlineData("port: 6000", "port: 70000", "'port' must be from 1 to 65535, not 70000")]
     [InlineData(
         "address: 10.0.0.1",
-        "address: host.example",
-        "'host.example' is not an IP address such as 10.0.0.1; a cluster must not depend on DNS")]
+        "address: 10.0.0.256",
+        "'10.0.0.256' is not an IP address such as 10.0.0.1, nor a host name")]
     [InlineData(
         "address: 10.0.0.1",
         "address: '10.0.0.1:5405'",

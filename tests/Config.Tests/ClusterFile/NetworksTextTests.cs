@@ -31,7 +31,7 @@ public sealed class NetworksTextTests
     [InlineData("networks: [lan, backup]", "", "5:20", "unless the cluster names several networks")]
     [InlineData("[lan, backup]", "[lan, lan]", "3:17", "network 'lan' is listed twice")]
     [InlineData("[lan, backup]", "[a, b, c, d, e]", "3:11", "names 2 to 4 networks")]
-    [InlineData("\"fd00::2\"", "bob-backup", "6:29", "is not an IP address")]
+    [InlineData("\"fd00::2\"", "bob..backup", "6:29", "is not an IP address")]
     [InlineData("\"fd00::2\"", "10.0.1", "6:29", "is not an IP address")]
     [InlineData("\"fd00::2\"", "10.0.1.010", "6:29", "is not an IP address")]
     [InlineData("\"fd00::2\"", "10.0.0.2", "6:3", "the same address in two networks")]

@@ -42,7 +42,7 @@ internal sealed class LocalNode : IDisposable
         var (path, own) = (_folder.At("cluster.yaml"), new NodeSettings(node.Configuration, "", "", new(), []));
         node.ClusterFile = new ClusterFilePort(
             new NodeProcessOptions(path), (_, _) => new(null, "", "", new(), [new(true, "that is no cluster file")]),
-            node, new ConfigurationFiles(path, _folder.At("data")), _log, ([], own));
+            node, new ConfigurationFiles(path, _folder.At("data")), new(null), _log, ([], own));
     }
 
     public void Change(AccessOptions access) => _server?.Take(new PeerAccess(access));

@@ -84,12 +84,12 @@ public sealed class OddClusterTests : IDisposable
     }
 
     [Theory]
-    [InlineData("pcmk-1.example.org")]
-    [InlineData("10.0.0.010")]
-    public async Task A_node_needs_no_IP_address(string address)
+    [InlineData("pcmk-1.example.org", false)]
+    [InlineData("10.0.0.010", true)]
+    public async Task A_node_needs_no_IP_address(string address, bool warns)
     {
         var run = await RehearseCorosync("10.0.0.1", address);
-        Assert.Contains($"{_file}:9: warning: the IP address of pcmk-1 is not known", run.Error);
+        Assert.Equal(warns, run.Error.Contains($"{_file}:9: warning: the IP address of pcmk-1 is not known"));
         Assert.Contains("is down when", run.Output);
     }
 

@@ -1,0 +1,165 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The addresses of the host names in a cluster file. The last answer for each name is kept on disk, so a node starts
+/// and runs without a name service.
+/// </summary>
+internal sealed class HostNames
+{
+    private static readonly TimeSpan LookupTimeout = TimeSpan.FromSeconds(3);
+
+    private readonly ConcurrentDictionary<string, IPAddress[]> _known = new();
+    private readonly Dictionary<string, Task<IPAddress[]>> _lookups = [];
+    private readonly string? _file;
+    private string _saved = "";
+
+    /// <param name="dataDirectory">Null to remember nothing.</param>
+    public HostNames(string? dataDirectory)
+    {
+        _file = dataDirectory is null ? null : Path.Combine(dataDirectory, "addresses");
+        if (File.Exists(_file)) _saved = File.ReadAllText(_file);
+        // A damaged line costs only a lookup.
+        foreach (var line in _saved.Split('\n'))
+            if (line.Split(' ') is [var name, .. [_, ..] addresses] && !addresses.Any(IsName))
+                _known[name] = [.. addresses.Select(IPAddress.Parse)];
+    }
+
+    /// <summary>It may block for any time.</summary>
+    public Func<string, IPAddress[]> Resolver { get; init; } = Dns.GetHostAddresses;
+
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    public static IEnumerable<string> NamesOf(ClusterConfiguration cluster, NodeSet nodes) =>
+        nodes.Select(node => cluster.Nodes[node.Index]).SelectMany(node => node.Addresses).Where(IsName).Distinct();
+
+    public static string NotResolved(string name) =>
+        $"the host name '{name}' does not resolve to an address that other machines can reach; add it to DNS or "
+        + "/etc/hosts (127.0.1.1 does not count), or use an IP address";
+
+    /// <summary>Those of an IP address or a known name, in the same order on all nodes.</summary>
+    public IPAddress[] AddressesOf(string host) =>
+        IPAddress.TryParse(host, out var literal) ? [literal] : _known.GetValueOrDefault(host, []);
+
+    public string[] UnknownOf(ClusterConfiguration cluster) =>
+        [.. NamesOf(cluster, cluster.AllNodes).Where(name => !_known.ContainsKey(name))];
+
+    /// <summary>Looks up what the node cannot take from memory, such as an address that its machine has lost.</summary>
+    public Task PrepareAsync(ClusterConfiguration cluster, NodeId self) => LookUpAsync(
+        NamesOf(cluster, NodeSet.Of(self)).Where(name => !IsLocal(AddressesOf(name))).Union(UnknownOf(cluster)));
+
+    /// <summary>
+    /// Looks up the nodes that are silent, and this one if all are. A node in contact keeps its address, so that a
+    /// wrong answer cannot split the cluster.
+    /// </summary>
+    /// <returns>Whether an address has changed.</returns>
+    public async Task<bool> RefreshAsync(ClusterConfiguration cluster, NodeId self, NodeSet heard)
+    {
+        var silent = NamesOf(cluster, cluster.AllNodes).Except(NamesOf(cluster, heard & cluster.AllNodes));
+        string[] own = [.. NamesOf(cluster, NodeSet.Of(self))];
+        var changes = await Task.WhenAll(
+            LookUpAsync(silent.Except(own).Union(UnknownOf(cluster))),
+            LookUpAsync(heard.IsEmpty ? own : [], mustBeLocal: true)).ConfigureAwait(false);
+        return changes.Contains(true);
+    }
+
+    /// <summary>A name that gets no answer in time keeps its addresses.</summary>
+    /// <returns>Whether an address has changed.</returns>
+    public async Task<bool> LookUpAsync(IEnumerable<string> names, bool mustBeLocal = false)
+    {
+        var lookups = names.ToDictionary(name => name, Begin);
+        Task all = Task.WhenAll(lookups.Values);
+        await all.WaitAsync(LookupTimeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var hasChanged = false;
+        foreach (var (name, lookup) in lookups.Where(each => each.Value.IsCompleted))
+        {
+            lock (_lookups) _lookups.Remove(name);
+            var found = await lookup.ConfigureAwait(false);
+            if (found.Length == 0 || (mustBeLocal && !IsLocal(found))) continue;
+            hasChanged |= !found.SequenceEqual(AddressesOf(name));
+            _known[name] = found;
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>A node that gets a name which does not resolve here stays reachable at its former address.</summary>
+    public void Inherit(ClusterConfiguration former, ClusterConfiguration next)
+    {
+        foreach (var node in former.AllNodes & next.AllNodes)
+        foreach (var (old, host) in former.Nodes[node.Index].Addresses.Zip(next.Nodes[node.Index].Addresses))
+            if (IsName(host) && AddressesOf(old) is [_, ..] addresses)
+                _known.TryAdd(host, addresses);
+    }
+
+    /// <summary>From memory alone.</summary>
+    /// <exception cref="ConfigurationFault">This node has no address.</exception>
+    public EndPoints EndPointsOf(ClusterConfiguration cluster, NodeId self) =>
+        new([.. Enumerable.Range(0, cluster.NetworkCount).Select(network => EndPointsIn(network, cluster, self))])
+        {
+            Nodes = cluster.AllNodes,
+        };
+
+    public void Save(ClusterConfiguration cluster)
+    {
+        var text = string.Concat(NamesOf(cluster, cluster.AllNodes).Where(_known.ContainsKey)
+            .Select(name => $"{name} {string.Join(' ', AddressesOf(name).AsEnumerable())}\n"));
+        if (_file is not null && text != _saved) DurableFile.Replace(_file, Encoding.UTF8.GetBytes(text));
+        _saved = text;
+    }
+
+    private static bool IsName(string host) => !IPAddress.TryParse(host, out _);
+
+    private static bool IsLocal(IPAddress[] addresses) => addresses is [var first, ..] && NodeSocket.IsLocal(first);
+
+    /// <summary>A network has one address family: that of its IP addresses, or else that of this node.</summary>
+    private IPEndPoint?[] EndPointsIn(int network, ClusterConfiguration cluster, NodeId self)
+    {
+        string[] hosts = [.. cluster.Nodes.Select(node => node.Addresses.ElementAtOrDefault(network) ?? "")];
+        var model = hosts.FirstOrDefault(host => !IsName(host), hosts[self.Index]);
+        var family = AddressesOf(model).FirstOrDefault()?.AddressFamily;
+        var all = new IPEndPoint?[hosts.Length];
+        foreach (var (index, host) in hosts.Index())
+            if (AddressesOf(host).FirstOrDefault(each => each.AddressFamily == family || !IsName(host)) is { } address)
+                all[index] = new(address, cluster.Nodes[index].Port is > 0 and var port
+                    ? port
+                    : NodeConfiguration.DefaultPort);
+        return all[self.Index] is null ? throw new ConfigurationFault(NotResolved(hosts[self.Index])) : all;
+    }
+
+    /// <summary>
+    /// A lookup cannot be cancelled, so it has its own thread, and a name has only one. The next call takes an answer
+    /// that came too late.
+    /// </summary>
+    private Task<IPAddress[]> Begin(string name)
+    {
+        lock (_lookups)
+            return _lookups[name] = _lookups.GetValueOrDefault(name) ?? Task.Factory.StartNew(
+                () => Resolve(name), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    }
+
+    private IPAddress[] Resolve(string name)
+    {
+        try
+        {
+            // Debian maps the name of a machine to 127.0.1.1, where no peer would reach it.
+            return
+            [
+                .. Resolver(name).Distinct()
+                    .Where(each => !each.IsIPv6LinkLocal && (!IPAddress.IsLoopback(each) || name == "localhost"))
+                    .OrderBy(each => each.AddressFamily)
+                    .ThenBy(each => Convert.ToHexString(each.GetAddressBytes()), StringComparer.Ordinal),
+            ];
+        }
+        catch (SocketException)
+        {
+            return [];
+        }
+    }
+}
