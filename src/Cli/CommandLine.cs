@@ -187,9 +187,12 @@ internal static class CommandLine
     {
         ("ocf resource", "remove") => "delete",
         ("ocf resource", "config" or "list" or "status") => "ocf status",
-        ("ocf constraint", "colocation" or "location" or "order") => $"add {word}",
+        ("ocf constraint", "config" or "show") => "list",
+        ("ocf cluster", "setup") => "init",
+        ("ocf cluster", "node" or "auth") => "invite",
+        ("ocf cluster", "start" or "enable" or "disable") => $"systemctl {word} ocf",
         ("ocf constraint", "delete") => "remove",
-        ("ocf", "stonith") => "fence",
+        ("ocf", "stonith") => "fence device",
         _ => null,
     };
 

@@ -5,12 +5,32 @@ namespace Ocf.Client;
 /// <summary>The socket that <c>OCF_SOCKET</c> names, or else that of the only node on this machine.</summary>
 internal static class NodeSocket
 {
+    public const string InstalledClusterFile = "/etc/ocf/cluster.yaml";
+
+    /// <summary>Where <c>ocf cluster dev</c> keeps the cluster of this user; null without a home.</summary>
+    public static string? DevelopmentFolder =>
+        Environment.GetEnvironmentVariable("XDG_STATE_HOME") is ['/', ..] state ? Path.Combine(state, "ocf", "dev")
+        : Environment.GetEnvironmentVariable("HOME") is ['/', ..] home ? Path.Combine(home, ".local/state/ocf/dev")
+        : null;
+
+    /// <summary>A link to the socket of one running node.</summary>
+    public static string LinkIn(string developmentFolder) => Path.Combine(developmentFolder, "node.sock");
+
+    /// <summary>
+    /// Those of this machine, or else that of a development cluster. On a configured node that one never counts: while
+    /// the node is down, its clients would get their locks from another cluster.
+    /// </summary>
+    public static string[] FindAll() =>
+        Directory.Exists(ClientFrames.SocketFolder)
+        && Directory.GetFiles(ClientFrames.SocketFolder, "*.sock") is [_, ..] sockets ? sockets
+        : DevelopmentFolder is { } folder && File.Exists(LinkIn(folder)) && !File.Exists(InstalledClusterFile)
+            ? [LinkIn(folder)]
+        : [];
+
     public static string Find()
     {
         if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } named) return named;
-        var sockets = Directory.Exists(ClientFrames.SocketFolder)
-            ? Directory.GetFiles(ClientFrames.SocketFolder, "*.sock")
-            : [];
+        var sockets = FindAll();
         return sockets switch
         {
             [var only] => only,

@@ -30,7 +30,7 @@ public sealed class CommandLineTests
     [InlineData("misspelt-command", "sim", "valdate")]
     [InlineData("word-of-pcs-for-delete", "resource", "remove", "web")]
     [InlineData("word-of-pcs-for-status", "resource", "status")]
-    [InlineData("word-of-pcs-without-add", "constraint", "order", "vip", "then", "web")]
+    [InlineData("word-of-pcs-for-init", "cluster", "setup", "web")]
     [InlineData("no-file", "sim", "run")]
     [InlineData("misspelt-option", "sim", "run", "x.yaml", "--seeed", "4")]
     [InlineData("not-a-seed", "sim", "run", "x.yaml", "--seed", "-4")]

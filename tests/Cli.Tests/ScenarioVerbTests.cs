@@ -36,6 +36,7 @@ public sealed class ScenarioVerbTests
         ["resource create"] = "reconfigure: {remove: vip}, for: 1s",
         ["constraint add"] = "edit: constraint add location vip avoids n2",
         ["constraint remove"] = "edit: constraint remove location vip prefers n1",
+        ["constraint location"] = "edit: constraint add location vip prefers n2",
         ["property set"] = "edit: property set maintenance-mode=true",
         ["ticket grant"] = "grant: {ticket: site}",
         ["ticket standby"] = "revoke: {ticket: site, standby: true}",
@@ -61,6 +62,15 @@ public sealed class ScenarioVerbTests
         [
             "resource debug-start", "agent test", "agent measure", "fence device measure", "fence storage serve",
             "fence storage ask",
+        ]),
+        ("It sets up, shows or removes machines, as the world of a scenario does itself.",
+        [
+            "cluster dev", "cluster dev power", "cluster init", "cluster join", "cluster destroy", "cluster status",
+        ]),
+        ("It edits the file in the client. The cluster gets the request of 'config apply'.",
+        [
+            "cluster invite", "constraint colocation", "constraint order", "fence device add", "fence device update",
+            "fence device delete",
         ]),
         ("Its only change is that of 'fence' with 'for'.", ["fence device test"]),
         ("It is a client. Scenarios have clients as workloads, whose checkers must know every request.",

@@ -22,6 +22,12 @@ internal static class ConfiguredResource
         {
             Description = "Do not ask the agent of this machine whether the parameters are right",
         };
+        var group = new Option<string?>("--group")
+        {
+            Description = "Make it the last member of this group, which may be new",
+            HelpName = "ID",
+        };
+        var disabled = new Option<bool>("--disabled") { Description = "Do not start it until 'ocf resource enable'" };
         var create = EditCommand.Create(
             "create", "Add a resource to the cluster, and start it", [id, agent, settings], terminal, async parsed =>
             {
@@ -29,12 +35,12 @@ internal static class ConfiguredResource
                 if (!parsed.GetValue(anyAgent))
                     name = await CheckAsync(
                         name, parsed.GetValue<bool>("--force") ? null : words, parsed.GetValue(agents), terminal);
+                if (parsed.GetValue(disabled)) words = [.. words, "meta", "target-role=Stopped"];
+                if (parsed.GetValue(group) is { } groupId) words = [.. words, "group", groupId];
                 return (new CreateResource(parsed.GetRequiredValue(id), name, words), parsed.GetValue(id));
             },
             anyAgent);
-        create.Add(agents);
-        create.Add(anyAgent);
-        yield return create;
+        yield return create.With(agents, anyAgent, group, disabled);
 
         var known = new Argument<string>("RESOURCE") { Description = "Its id" };
         known.CompleteResources();

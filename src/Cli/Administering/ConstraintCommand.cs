@@ -26,7 +26,22 @@ internal static class ConstraintCommand
                 new((new AddConstraint(WordsOf(parsed.GetValue(words))), null))),
             EditCommand.Create("remove", "Remove a constraint", [words], terminal, parsed =>
                 new((new RemoveConstraint(WordsOf(parsed.GetValue(words))), null))),
+            OfKind("colocation", "add vip with Promoted db INFINITY | remove vip db", terminal),
+            OfKind("order", "promote db then start vip | remove db vip", terminal),
+            OfKind("location", "vip prefers alice=100 | vip avoids bob | remove vip avoids bob", terminal),
         };
+    }
+
+    private static Command OfKind(string kind, string examples, Terminal terminal)
+    {
+        var words = new Argument<string[]>("WORD")
+        {
+            Description = $"Such as: {examples}",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        words.CompleteResources();
+        return EditCommand.Create(kind, $"Add or remove {kind} constraints, as with pcs", [words], terminal, parsed =>
+            new((new PcsConstraint(kind, WordsOf(parsed.GetValue(words))), null)));
     }
 
     /// <summary>A constraint may also be given as one word in quotes.</summary>

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text;
 using Ocf.Client;
 using Ocf.Scenarios;
+using Argument = System.CommandLine.Argument;
 
 namespace Ocf.Cli;
 
@@ -41,7 +42,7 @@ internal static class EditCommand
         return command;
     }
 
-    private static byte[] Change(FileEdit order, byte[] file)
+    public static byte[] Change(FileEdit order, byte[] file)
     {
         if (order.Change(Encoding.UTF8.GetString(file), out var fault) is { } changed)
             return Encoding.UTF8.GetBytes(changed);

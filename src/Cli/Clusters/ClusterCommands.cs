@@ -7,6 +7,11 @@ internal static class ClusterCommands
 {
     public static Command Create(Terminal terminal) => new("cluster", "Create, stop, back up and recover a cluster")
     {
+        DevCommand.Create(terminal),
+        InitCommand.Create(terminal),
+        InviteCommand.Create(terminal),
+        JoinCommand.Create(terminal),
+        DestroyCommand.Create(terminal),
         StatusCommand.Create(terminal),
     };
 }

@@ -33,9 +33,11 @@ internal static class FenceCommand
         command.Add(Confirm(terminal));
         command.Add(History(terminal));
         command.Add(StorageCommand.Create(terminal));
-        command.Add(new Command("device", "Show and test the fence devices")
+        var edits = new DeviceEditCommands(terminal);
+        command.Add(new Command("device", "Configure, show and test the fence devices")
         {
             List(terminal), DeviceTestCommand.Create(terminal), DeviceMeasureCommand.Create(terminal),
+            edits.Add(), edits.Update(), edits.Delete(),
         });
         return command;
     }

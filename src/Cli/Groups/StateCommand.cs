@@ -36,8 +36,7 @@ internal static class StateCommand
                     var sum = await cluster.State.AddAsync(parsed.GetRequiredValue(key), parsed.GetValue(amount), stop);
                     terminal.Output.WriteLine(sum.ToString(CultureInfo.InvariantCulture));
                 }),
-            ClientCommand.Create("remove", "Remove an entry, or take it from the program that holds it", [key],
-                (parsed, cluster, stop) => cluster.State.RemoveAsync(parsed.GetRequiredValue(key), stop)),
+            Remove(key, terminal),
             ClientCommand.Create("list", "Print all entries", [prefix], async (parsed, cluster, stop) =>
             {
                 var (state, below) = (cluster.State, parsed.GetRequiredValue(prefix));
@@ -70,6 +69,30 @@ internal static class StateCommand
                 _ => cluster.State.SetAsync(name, text, stop),
             };
         }).With(type);
+    }
+
+    private static Command Remove(Argument<string> key, Terminal terminal)
+    {
+        var all = new Option<bool>("--prefix") { Description = "All entries that begin with KEY; prints their number" };
+        const string description = "Remove an entry, or take it from the client that holds it";
+        return ClientCommand.Create("remove", description, [key], async (parsed, cluster, stop) =>
+        {
+            var name = parsed.GetRequiredValue(key);
+            if (parsed.GetValue(all)) terminal.Output.WriteLine(await RemoveAllAsync(cluster, name, stop));
+            else await cluster.State.RemoveAsync(name, stop);
+        }).With(all);
+    }
+
+    private static async Task<int> RemoveAllAsync(Cluster cluster, string prefix, CancellationToken stop)
+    {
+        if (prefix.Zip(ClusterEntry.Prefix).All(pair => pair.First == pair.Second))
+            throw new CommandFailure(
+                ExitCode.Usage,
+                $"'{prefix}' covers the cluster's own entries in {ClusterEntry.Prefix}; use another prefix");
+        var entries = await cluster.State.ListAsync(prefix, stop);
+        foreach (var some in entries.Select(each => new StateWrite(each.Key, null)).Chunk(StateLimits.Parts))
+            await cluster.State.TryChangeAsync(new Dictionary<string, ulong>(), some, stop);
+        return entries.Count;
     }
 
     private static Command Watch(Argument<string> prefix, Terminal terminal)

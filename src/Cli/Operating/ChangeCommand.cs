@@ -13,13 +13,16 @@ internal static class ChangeCommand
     public static Command Create(OperatorActionKind kind, Terminal terminal)
     {
         var resource = new Argument<string?>("RESOURCE") { Description = "Its id, or that of its group" };
-        var node = kind.Subject == OperatorSubject.Node
-            ? new Argument<string?>("NODE")
-            {
-                Description = "Which node (default: the one asked)",
-                Arity = ArgumentArity.ZeroOrOne,
-            }
-            : new Argument<string?>("NODE") { Description = "Which node" };
+        if (ImpliedCommands.MayOmitResource(kind.Action))
+            (resource.Arity, resource.Description) = (ArgumentArity.ZeroOrOne, "Its id or group (default: all)");
+        var usual = kind.Subject == OperatorSubject.Node ? "the one asked"
+            : kind.Action == OperatorAction.Move ? "any other, by a ban where it runs"
+            : "where it runs";
+        var node = new Argument<string?>("NODE")
+        {
+            Description = $"Which node (default: {usual})",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         Argument<string?>[] arguments = kind.Subject switch
         {
             OperatorSubject.Node => [node],
@@ -52,10 +55,7 @@ internal static class ChangeCommand
                 Lifetime = parsed.GetValue(lifetime),
                 Force = parsed.GetValue(force),
             };
-            var path = LocalNode.PathOf(parsed.GetValue(socket));
-            if (!parsed.GetValue(dryRun)) return Report(asked, await RunAsync(asked, path, stop), terminal);
-            var preview = LocalNode.CallAsync(path, (cluster, end) => cluster.Preview.CommandAsync(asked, end), stop);
-            return Foretell($"{asked}", await StepsOfAsync($"{asked}", preview), terminal);
+            await SendAsync(asked, LocalNode.PathOf(parsed.GetValue(socket)), parsed.GetValue(dryRun), terminal, stop);
         });
         return command;
     }
@@ -85,6 +85,28 @@ internal static class ChangeCommand
         return ExitCode.Success;
     }
 
+    public static async Task SendAsync(
+        ClusterCommand asked, string socket, bool isDryRun, Terminal terminal, CancellationToken stop)
+    {
+        var commands = await ImpliedCommands.OfAsync(asked, socket, stop);
+        if (commands.Length == 0) terminal.Output.WriteLine($"{asked}: nothing to change");
+        foreach (var each in commands)
+        {
+            if (isDryRun)
+            {
+                var preview = LocalNode.CallAsync(socket, (node, end) => node.Preview.CommandAsync(each, end), stop);
+                Foretell($"{each}", await StepsOfAsync($"{each}", preview), terminal);
+                continue;
+            }
+
+            Report(each, await RunAsync(each, socket, stop), terminal);
+            if (each.Action != asked.Action && each.Lifetime == TimeSpan.Zero)
+                terminal.Error.WriteLine(
+                    $"warning: {each.Resource} stays off {each.Node}, even if no other node is left, until "
+                    + $"'ocf resource clear {each.Resource}'");
+        }
+    }
+
     private static async Task<CommandOutcome> RunAsync(ClusterCommand asked, string socket, CancellationToken stop)
     {
         try
@@ -111,7 +133,7 @@ internal static class ChangeCommand
         }
     }
 
-    private static int Report(ClusterCommand asked, CommandOutcome outcome, Terminal terminal)
+    private static void Report(ClusterCommand asked, CommandOutcome outcome, Terminal terminal)
     {
         // Other commands leave a decision that stays in force; a restart has no result but the running resource.
         if (asked is { Action: OperatorAction.Restart, Resource: { } id } && outcome is (_, { } status, { } obstacle)
@@ -119,6 +141,5 @@ internal static class ChangeCommand
             throw new CommandFailure(ExitCode.NotRunning, $"{asked}: it does not run: {obstacle}");
         var end = !outcome.HasChanged ? "nothing to change" : asked.NoWait ? "accepted" : "done";
         terminal.Output.WriteLine($"{asked}: {end}{(outcome.Shortfall is { } why ? $", but {why}" : "")}");
-        return ExitCode.Success;
     }
 }

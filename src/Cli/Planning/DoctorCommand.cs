@@ -12,7 +12,7 @@ internal static class DoctorCommand
     {
         var files = new Argument<string[]>("FILE")
         {
-            Description = "A cluster as Pacemaker has it (a CIB), and its corosync.conf; - reads the standard input",
+            Description = "A cluster.yaml, or Pacemaker's CIB and its corosync.conf; - reads the standard input",
             Arity = ArgumentArity.OneOrMore,
         };
         var format = new Option<string>("--output-as", "-o")
@@ -41,6 +41,7 @@ internal static class DoctorCommand
         {
             var text = ClusterText.Read(path, terminal);
             if (text.TrimStart().StartsWith('<')) cib = (path, text);
+            else if (paths.Length == 1 && IsYaml(path, text)) return ClusterFileDoctor.Examine(path, text);
             else corosync = (path, text);
         }
 
@@ -57,13 +58,16 @@ internal static class DoctorCommand
         }
     }
 
+    private static bool IsYaml(string path, string text) => Path.GetExtension(path) is ".yaml" or ".yml"
+        || Scenarios.ClusterFileReader.IsMeant(System.Text.Encoding.UTF8.GetBytes(text));
+
     private static void WriteText(IReadOnlyList<Finding> findings, Terminal terminal)
     {
         foreach (var each in findings)
         {
             var word = each.IsError ? terminal.Bad("error") : "warning";
             terminal.Output.WriteLine($"{each.File}:{each.Line}:{each.Column}: {word}: {each.Problem} [{each.Kind}]");
-            terminal.Output.WriteLine($"    {each.Cure}");
+            if (each.Cure != "") terminal.Output.WriteLine($"    {each.Cure}");
         }
 
         var errors = findings.Count(each => each.IsError);

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Xml;
 using System.Xml.Linq;
 using Ocf.Pacemaker;
+using Ocf.Real;
 
 namespace Ocf.Cli;
 
@@ -12,7 +13,7 @@ internal sealed class InstalledAgents : IDoctorTools
 
     private readonly Dictionary<string, XElement?> _known = new(StringComparer.Ordinal);
 
-    private static string Root => Environment.GetEnvironmentVariable("OCF_ROOT") ?? "/usr/lib/ocf";
+    private static string Root => AgentHost.UsualRoot;
 
     public string? Nearest(string word, IEnumerable<string> known) => Spelling.Nearest(word, known);
 

@@ -63,9 +63,7 @@ internal static class LocalNode
     {
         if (socket is not null) return socket;
         if (Environment.GetEnvironmentVariable("OCF_SOCKET") is { Length: > 0 } named) return named;
-        var folder = ClientFrames.SocketFolder;
-        var sockets = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.sock") : [];
-        return sockets.Min(StringComparer.Ordinal) ?? throw new CommandFailure(
+        return NodeSocket.FindAll().Min(StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.NotConnected,
             $"no node runs on this machine (there is no socket in {ClientFrames.SocketFolder}); " +
             "start one with 'ocf node run', or name its socket with --socket");

@@ -6,6 +6,8 @@ namespace Ocf.Cli;
 /// <summary><c>ocf status</c>: the cluster as the node of this machine sees it.</summary>
 internal static class StatusCommand
 {
+    private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
+
     public static Command Create(Terminal terminal)
     {
         var socket = LocalNode.SocketOption();
@@ -16,16 +18,59 @@ internal static class StatusCommand
             DefaultValueFactory = _ => "text",
         };
         format.AcceptOnlyFromAmong("text", "json", "xml", "oneline");
-        var command = new Command("status", "Show the cluster as this machine's node sees it") { socket, format };
-        command.SetAction(parsed => Run(parsed.GetValue(socket), parsed.GetValue(format) ?? "text", terminal));
+        var watch = new Option<bool>("--watch", "-w") { Description = "Follow it until Ctrl-C, as crm_mon does" };
+        var command = new Command("status", "Show the cluster as this machine's node sees it")
+        {
+            socket, format, watch,
+        };
+        command.SetAction(async (parsed, stop) => parsed.GetValue(watch)
+            ? await WatchAsync(parsed.GetValue(socket), parsed.GetValue(format) ?? "text", terminal, stop)
+            : Run(parsed.GetValue(socket), parsed.GetValue(format) ?? "text", terminal));
         return command;
     }
+
+    /// <summary>Redraws a terminal, and gives a pipe each status that differs. It outlasts the node.</summary>
+    private static async Task<int> WatchAsync(string? socket, string format, Terminal terminal, CancellationToken stop)
+    {
+        var clear = terminal.OutputIsLive ? "\e[H\e[J" : "";
+        for (var last = ""; !IsOutputClosed(); await Task.Delay(WatchInterval, stop))
+        {
+            try
+            {
+                var status = await LocalNode.StatusAsync(socket, stop);
+                var devices = status.Details.Devices.Select(each => each with { AnsweredSecondsAgo = null });
+                var details = status.Details with { Devices = [.. devices] };
+                var timeless = TextOf(status with { Details = details }, default);
+                if (timeless != last || terminal.OutputIsLive)
+                    terminal.Output.Write(clear + TextOf(status, DateTimeOffset.UtcNow));
+                last = timeless;
+            }
+            catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
+            {
+                if (failure.Message == last) continue;
+                terminal.Output.Write(clear);
+                terminal.Error.WriteLine($"ocf: waiting: {last = failure.Message}");
+            }
+        }
+
+        return ExitCode.Success;
+
+        string TextOf(ClusterStatus status, DateTimeOffset now)
+        {
+            using var text = new StringWriter();
+            Write(status, format, now, new Terminal(text, terminal.Error));
+            return text.ToString();
+        }
+    }
+
+    /// <summary>.NET ignores a broken pipe, so a watch would outlive a reader such as <c>grep -m1</c>.</summary>
+    private static bool IsOutputClosed() => Real.Libc.Poll([new() { Descriptor = 1 }], 1, 0) > 0;
 
     private static int Run(string? socket, string format, Terminal terminal)
     {
         try
         {
-            return Write(LocalNode.Status(socket), format, terminal);
+            return Write(LocalNode.Status(socket), format, DateTimeOffset.UtcNow, terminal);
         }
         catch (CommandFailure failure) when (format == "oneline")
         {
@@ -34,9 +79,8 @@ internal static class StatusCommand
         }
     }
 
-    private static int Write(ClusterStatus status, string format, Terminal terminal)
+    private static int Write(ClusterStatus status, string format, DateTimeOffset now, Terminal terminal)
     {
-        var now = DateTimeOffset.UtcNow;
         switch (format)
         {
             case "oneline":

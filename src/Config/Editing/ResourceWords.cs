@@ -32,9 +32,12 @@ internal sealed class ResourceWords(YamlMapping resource)
             : null;
     }
 
+    /// <summary>A number without a unit counts seconds, as everywhere in Pacemaker.</summary>
+    public static string WithUnit(string time) => time.Length > 0 && time.All(char.IsAsciiDigit) ? $"{time}s" : time;
+
     private string? Begin(string word)
     {
-        if (_part == "op" && _action == "")
+        if (_part == "op" && (_action == "" || Actions.Contains(word)))
         {
             _action = word;
             return Actions.Contains(word) ? null : $"there is no action '{word}'.{Suggestion.For(word, Actions)}";
@@ -84,9 +87,7 @@ internal sealed class ResourceWords(YamlMapping resource)
                 + (_action == "monitor" ? "interval, timeout and on-fail"
                     : _action is "promote" or "demote" ? "on-fail"
                     : "timeout and on-fail");
-        // A number without a unit counts seconds, as everywhere in Pacemaker.
-        var time = value.Length > 0 && value.All(char.IsAsciiDigit) ? $"{value}s" : value;
-        Resource = Resource.Put(key, time == "" ? null : MappingBuilder.Word(time));
+        Resource = Resource.Put(key, value == "" ? null : MappingBuilder.Word(WithUnit(value)));
         return null;
     }
 }

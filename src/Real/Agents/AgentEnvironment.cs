@@ -31,13 +31,15 @@ internal sealed record AgentEnvironment(string Root, string Node, string Command
             $"OCF_EXIT_REASON_PREFIX={AgentRun.ReasonPrefix}",
             "OCF_OUTPUT_FORMAT=text",
             $"HA_SBIN_DIR={Commands}",
-            "HA_RSCTMP=/run/resource-agents",
+            $"HA_RSCTMP={Environment.GetEnvironmentVariable("HA_RSCTMP") ?? "/run/resource-agents"}",
             $"OCF_RESKEY_crm_feature_set={FeatureSet}",
         ];
         if (call.Token > 0) environment.Add(string.Create(CultureInfo.InvariantCulture, $"OCF_TOKEN={call.Token}"));
         if (call.Action == "monitor") environment.Add($"OCF_CHECK_LEVEL={Number(call.Depth)}");
         // A managed agent finds the runtime where the node has found it.
         if (Environment.GetEnvironmentVariable("DOTNET_ROOT") is { } runtime) environment.Add($"DOTNET_ROOT={runtime}");
+        // Nodes that share a machine need separate folders for the state files of agents.
+        if (Environment.GetEnvironmentVariable("HA_VARRUN") is { } run) environment.Add($"HA_VARRUN={run}");
         if (Socket != "") environment.Add($"OCF_SOCKET={Socket}");
         foreach (var (key, value) in call.Parameters) environment.Add($"OCF_RESKEY_{key}={value}");
         foreach (var (key, value) in MetaOf(call)) environment.Add($"OCF_RESKEY_CRM_meta_{key}={value}");

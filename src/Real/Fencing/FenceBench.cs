@@ -56,6 +56,11 @@ public sealed class FenceBench(ClusterConfiguration cluster, string? folder) : I
     public Task<FenceRun> AskAsync(FencingDevice device, NodeId target, PowerAction action) =>
         RunAsync(device, target, action, (agent, call) => agent.StepFor(call));
 
+    /// <summary>Reads the meta-data of the agent. The step is refused, so nothing reaches the device.</summary>
+    internal async Task<FenceAbilities> DescribeAsync(FencingDevice device) => (await RunAsync(
+        device, device.Targets.Lowest, PowerAction.Check, (_, _) => new FenceStep("metadata", Refusal: ""))
+        .ConfigureAwait(false)).Abilities;
+
     private async Task<FenceRun> RunAsync(
         FencingDevice device, NodeId target, PowerAction action, Func<FenceAgent, PowerCall, FenceStep> choose)
     {

@@ -105,6 +105,12 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "waitid", SetLastError = true)]
     private static partial int WaitId(int kind, int id, Span<byte> info, int options);
 
+    [LibraryImport("libc", EntryPoint = "prctl", SetLastError = true)]
+    private static partial int ControlProcess(int option, nuint value, nuint third, nuint fourth, nuint fifth);
+
+    /// <summary>PR_SET_CHILD_SUBREAPER: orphans among the descendants become children of this process.</summary>
+    public static bool AdoptOrphans() => ControlProcess(36, 1, 0, 0, 0) == 0;
+
     [LibraryImport("libc", EntryPoint = "geteuid")]
     public static partial uint EffectiveUser();
 

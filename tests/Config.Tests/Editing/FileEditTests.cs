@@ -143,6 +143,54 @@ public sealed class FileEditTests
         }
     }
 
+    [Theory]
+    [InlineData("colocation", "add vip with Slave db-clone -INFINITY", "vip with unpromoted db score=-INFINITY")]
+    [InlineData("order", "start db-clone then vip kind=Optional", "start db then vip kind=Optional")]
+    [InlineData("location", "vip prefers alice=50", "vip prefers alice=50")]
+    public void A_constraint_is_added_in_the_grammar_of_pcs(string kind, string words, string expected) =>
+        Assert.Contains(
+            $"{kind} {expected}", ClusterList.ConstraintsOf(Changed(new PcsConstraint(kind, words.Split(' ')))));
+
+    [Fact]
+    public void Its_resources_name_a_constraint_unless_several_fit()
+    {
+        var remove = new PcsConstraint("colocation", ["remove", "vip", "db-clone"]);
+        Assert.Equal(["order promote db then start vip"], ClusterList.ConstraintsOf(Changed(remove)));
+        Assert.Null(remove.Change(Changed(new PcsConstraint("colocation", ["vip", "with", "db"])), out var fault));
+        Assert.StartsWith("several constraints fit", fault?.Text);
+    }
+
+    [Theory]
+    [InlineData("pcmk_delay_base=5 pcmk_host_list=alice", "targets: [alice], delay: {bob: 5s}")]
+    [InlineData("pcmk_delay_base=alice:0;bob:5s", "delay: {alice: 5s}")]
+    [InlineData("pcmk_host_map=bob:2", "params: {pcmk_host_map: \"bob:2\"}, targets: [bob]")]
+    [InlineData("delay=3 pcmk_off_timeout=9 action=reboot", "params: {delay: 3}, timeout: 9s, action: reboot")]
+    [InlineData("meta delay=bob:1s targets=all", "delay: {bob: 1s}, targets: all")]
+    public void A_device_is_added_in_the_words_of_pcs(string words, string expected) => Assert.Contains(
+        $"{{id: new, agent: fence_apc, {expected}}}", Changed(new AddDevice("new", "fence_apc", words.Split(' '))));
+
+    [Fact]
+    public void The_targets_of_a_device_follow_its_map()
+    {
+        var one = Changed(new UpdateDevice("pdu", ["pcmk_host_map=bob:2"]));
+        Assert.Contains("[alice, bob]", Changed(new UpdateDevice("pdu", ["pcmk_host_map=alice:1;bob:2"]), one));
+    }
+
+    [Fact]
+    public void A_device_is_deleted_unless_a_level_needs_it()
+    {
+        Assert.Empty(Read(Changed(new DeleteDevice("pdu"))).Cluster.Fencing);
+        Assert.Null(new DeleteDevice("pdu").Change(File + "fencing-topology: {all: [[pdu]]}", out _));
+    }
+
+    [Fact]
+    public void A_third_node_ends_two_node()
+    {
+        var text = Changed(new AddNode(new("carol", 1, "carol.example", 6000), 5), File + "quorum: {two-node: true}\n");
+        Assert.Contains("  carol: {address: carol.example, port: 6000, number: 5}\n", text);
+        Assert.False(Read(text).Cluster.Quorum.TwoNode);
+    }
+
     private static CreateResource Create(string id, string words) =>
         new(id, "ocf:heartbeat:apache", words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
 

@@ -1,0 +1,157 @@
+using System.Diagnostics;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>Real nodes on the loopback, from their creation to Ctrl-C.</summary>
+internal sealed class DevCluster(string folder, int count, Terminal terminal)
+{
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+
+    private readonly MachineFolder[] _machines =
+        [.. Enumerable.Range(1, count).Select(number => new MachineFolder(folder, $"n{number}"))];
+
+    private readonly List<Process> _processes = [];
+
+    private string Link => Client.NodeSocket.LinkIn(folder);
+
+    /// <summary>All processes of a cluster share this lock, so it is free only when the last one has ended.</summary>
+    public static FileStream Share(string folder) =>
+        new(folder + ".lock", FileMode.OpenOrCreate, FileAccess.Read, FileShare.Read);
+
+    public async Task<int> RunAsync(int firstPort, int tokenSeconds)
+    {
+        using var end = new EndSignals();
+        Create(firstPort, tokenSeconds);
+        using var running = Share(folder);
+        try
+        {
+            foreach (var machine in _machines) Start(machine);
+            while (!await IsFormedAsync(end.Token)) await PauseAsync(end.Token);
+            Relink();
+            Greet(firstPort);
+            for (; ; Relink()) await PauseAsync(end.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            return ExitCode.Success;
+        }
+        finally
+        {
+            foreach (var process in _processes) process.StandardInput.Close();
+            foreach (var process in _processes)
+                using (process)
+                    await process.WaitForExitAsync(CancellationToken.None);
+            File.Delete(Link);
+        }
+    }
+
+    private void Create(int firstPort, int tokenSeconds)
+    {
+        if (OperatingSystem.IsWindows()) throw new PlatformNotSupportedException();
+        Directory.CreateDirectory(folder);
+        using var alone = LockAlone();
+        Directory.Delete(folder, recursive: true);
+        Directory.CreateDirectory(folder, OwnerOnly);
+        ClusterKey.Create(Path.Combine(folder, "cluster.key"));
+        var agent = Path.Combine(folder, "fence_dev");
+        using (var script = typeof(DevCluster).Assembly.GetManifestResourceStream("fence_dev"))
+        using (var file = File.Create(agent))
+            script?.CopyTo(file);
+        File.SetUnixFileMode(agent, OwnerOnly);
+        var nodes = _machines.Select((each, i) => $"  {each.Name}: {{address: 127.0.0.1, port: {firstPort + i}}}");
+        var (quorum, delay) = count == 2 ? ("\nquorum: {two-node: true}", ", delay: {n2: 2s}") : ("", "");
+        var text = $$"""
+            name: dev
+            key-file: ../cluster.key
+            nodes:
+            {{string.Join('\n', nodes)}}{{quorum}}
+            timing: {token: {{tokenSeconds}}s}
+            properties: {dc-deadtime: 2m}
+            fencing:
+              - {id: power, agent: fence_dev, action: reboot{{delay}}}
+
+            """;
+        foreach (var machine in _machines)
+        {
+            Directory.CreateDirectory(machine.At(""));
+            File.WriteAllText(machine.Config, text);
+            File.WriteAllText(machine.At("on"), "");
+        }
+    }
+
+    private FileStream LockAlone()
+    {
+        try
+        {
+            return new FileStream(folder + ".lock", FileMode.OpenOrCreate, FileAccess.Read, FileShare.None);
+        }
+        catch (IOException fault) when (fault.HResult == Libc.TryAgain)
+        {
+            throw new CommandFailure(
+                ExitCode.Exists,
+                $"a development cluster runs in {folder}; end it, or give this one another XDG_STATE_HOME and --port");
+        }
+    }
+
+    private void Start(MachineFolder machine)
+    {
+        string[] command = [.. DevMachine.Program, "cluster", "dev", "--machine", machine.Name];
+        var process = new Process { StartInfo = new(command[0], command[1..]) { RedirectStandardInput = true } };
+        process.Start();
+        _processes.Add(process);
+    }
+
+    private async Task PauseAsync(CancellationToken stop)
+    {
+        await Task.Delay(MachineFolder.PollInterval, stop);
+        if (_processes.FindIndex(each => each.HasExited) is >= 0 and var lost)
+            throw new CommandFailure(ExitCode.Unavailable, $"the process of machine {_machines[lost].Name} has ended");
+    }
+
+    private async Task<bool> IsFormedAsync(CancellationToken stop)
+    {
+        if (Array.Find(_machines, each => !File.Exists(each.At("on")) && !File.Exists(each.ProcessId)) is { } failed)
+        {
+            var why = File.ReadLines(failed.Log).LastOrDefault("");
+            var remedy = why.Contains("cannot listen") ? "\nChoose other ports with --port." : "";
+            throw new CommandFailure(ExitCode.Unavailable, $"{failed.Name} does not start: {why}{remedy}");
+        }
+
+        try
+        {
+            return File.Exists(_machines[^1].Socket)
+                && await LocalNode.StatusAsync(_machines[^1].Socket, stop) is { IsQuorate: true, IsComplete: true } all
+                && all.Nodes.All(node => node.IsMember);
+        }
+        catch (CommandFailure)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Clients stay with one node while it runs: at first the last, since people fence the first.</summary>
+    private void Relink()
+    {
+        var target = new FileInfo(Link).LinkTarget;
+        if (Array.Exists(_machines, each => each.Socket == target && File.Exists(each.ProcessId))) return;
+        if (Array.FindLast(_machines, each => File.Exists(each.Socket)) is not { } running) return;
+        File.Delete(Link);
+        File.CreateSymbolicLink(Link, running.Socket);
+    }
+
+    private void Greet(int firstPort)
+    {
+        terminal.Output.WriteLine(
+            $"cluster dev is ready: {Words.Count(count, "node")} on 127.0.0.1 from port {firstPort}, logs in "
+            + $"{folder}/NODE/log\nIn another terminal try:");
+        if (LocalNode.PathOf(null) != Link) terminal.Output.WriteLine($"  export OCF_SOCKET='{Link}'");
+        var hasAgents = File.Exists(Path.Combine(AgentHost.UsualRoot, "resource.d/heartbeat/Dummy"));
+        terminal.Output.WriteLine($"""
+              ocf resource create web ocf:heartbeat:Dummy{(hasAgents ? "" : "   # after installing resource-agents")}
+              ocf cluster dev power n1 off
+              ocf status --watch
+            Ctrl-C ends the cluster. The next one begins empty.
+            """);
+    }
+}

@@ -1,0 +1,68 @@
+using System.CommandLine;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster dev</c>: a real cluster on this machine, to try Ocf and to develop clients.</summary>
+internal static class DevCommand
+{
+    private const int MaxNodes = 16;
+
+    private static string Folder => NodeSocket.DevelopmentFolder
+        ?? throw new CommandFailure(ExitCode.CannotCreate, "set HOME or XDG_STATE_HOME to a folder for the cluster");
+
+    public static Command Create(Terminal terminal)
+    {
+        var nodes = NumberOption.Create("--nodes", "N", "How many nodes", 3, most: MaxNodes);
+        var port = NumberOption.Create(
+            "--port", "PORT", "The UDP port of n1; the others follow", 15415, 1024, ushort.MaxValue - MaxNodes);
+        var token = NumberOption.Create("--token", "SECONDS", "Silence after which a node is lost", 3, most: 60);
+        var machine = new Option<string?>("--machine") { Description = "Be the process of one machine", Hidden = true };
+        var command = new Command("dev", "Run a real cluster with fencing on this machine, without root, until Ctrl-C")
+        {
+            nodes, port, token, machine, Power(),
+        };
+        command.SetAction(async parsed =>
+        {
+            try
+            {
+                if (parsed.GetValue(machine) is not { } name)
+                    return await new DevCluster(Folder, parsed.GetValue(nodes), terminal)
+                        .RunAsync(parsed.GetValue(port), parsed.GetValue(token));
+                using var running = DevCluster.Share(Folder);
+                return new DevMachine(new MachineFolder(Folder, name), terminal).Run();
+            }
+            catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+            {
+                throw new CommandFailure(ExitCode.CannotCreate, $"{fault.Message} XDG_STATE_HOME sets the folder.");
+            }
+        });
+        return command;
+    }
+
+    private static Command Power()
+    {
+        var node = new Argument<string>("NODE") { Description = "Such as n1" };
+        var state = new Argument<string>("STATE") { Description = "'on' also starts a node that has stopped" };
+        state.AcceptOnlyFromAmong("on", "off");
+        var command = new Command("power", "Switch a machine of the development cluster off or on") { node, state };
+        command.SetAction(async (parsed, stop) =>
+        {
+            var machine = new MachineFolder(Folder, parsed.GetRequiredValue(node));
+            var absent = new CommandFailure(ExitCode.NotConnected, "no development cluster runs");
+            if (!File.Exists(NodeSocket.LinkIn(Folder))) throw absent;
+            if (machine.Name.Contains('/') || !File.Exists(machine.Config))
+                throw new CommandFailure(ExitCode.NoSuchObject, $"the development cluster has no '{machine.Name}'");
+            using var limit = ClientCommand.Limited(TimeSpan.FromMinutes(1), stop);
+            try
+            {
+                await machine.SwitchAsync(parsed.GetRequiredValue(state), limit.Token);
+            }
+            catch (OperationCanceledException)
+            {
+                throw absent;
+            }
+        });
+        return command;
+    }
+}

@@ -1,0 +1,132 @@
+using System.Collections;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// A process that stands for one machine and its power switch. It adopts every orphan below it, so a power-off reaches
+/// the node and all daemons that its agents have started, without root.
+/// </summary>
+internal sealed class DevMachine(MachineFolder folder, Terminal terminal)
+{
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(10);
+
+    // Zero while the node does not run.
+    private int _node;
+
+    /// <summary>The command that starts this program.</summary>
+    public static string[] Program => Environment.ProcessPath is { } path && Path.GetFileName(path) != "dotnet"
+        ? [path]
+        : [Environment.ProcessPath ?? "dotnet", Environment.GetCommandLineArgs()[0]];
+
+    /// <summary>Runs until its standard input ends, which it also does if the parent is killed.</summary>
+    public int Run()
+    {
+        if (!Libc.AdoptOrphans())
+            throw new CommandFailure(ExitCode.Unavailable, $"prctl: {Marshal.GetLastPInvokeErrorMessage()}");
+        using var end = new EndSignals();
+        var interval = (int)MachineFolder.PollInterval.TotalMilliseconds;
+        try
+        {
+            while (!end.Token.IsCancellationRequested
+                && Libc.Poll([new() { Wanted = Libc.Readable }], 1, interval) <= 0)
+            {
+                Reap();
+                Serve("off", PowerOff);
+                Serve("on", PowerOn);
+            }
+
+            // Only its agent can undo what a resource has done outside of processes, such as a mount.
+            if (_node != 0) Libc.Signal(_node, Libc.Terminate);
+            for (var clock = Stopwatch.StartNew(); _node != 0 && clock.Elapsed < StopTimeout; Reap())
+                Thread.Sleep(interval);
+        }
+        finally
+        {
+            PowerOff();
+        }
+
+        return ExitCode.Success;
+    }
+
+    private void Serve(string request, Action serve)
+    {
+        if (!File.Exists(folder.At(request))) return;
+        serve();
+        terminal.Error.WriteLine($"{folder.Name}: power {request}");
+        File.Delete(folder.At(request));
+    }
+
+    private void PowerOn()
+    {
+        if (_node != 0) return;
+        Directory.CreateDirectory(folder.Run);
+        Environment.SetEnvironmentVariable("HA_RSCTMP", folder.Run);
+        Environment.SetEnvironmentVariable("HA_VARRUN", folder.Run);
+        Environment.SetEnvironmentVariable("NOTIFY_SOCKET", null);
+        var environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>();
+        string[] arguments =
+        [
+            "-c", """exec "$@" < /dev/null >> "$0" 2>&1""", folder.Log, .. Program, "node", "run", "--no-realtime",
+            "--config", folder.Config, "--node", folder.Name, "--data", folder.At("data"), "--socket", folder.Socket,
+            "--fence-agents", folder.Cluster, "--agents", AgentHost.UsualRoot,
+        ];
+        var spec = new ChildSpec(
+            "/bin/sh", arguments, [.. environment.Select(each => $"{each.Key}={each.Value}")], "", default, true);
+        var started = Spawn.Start(spec, 0, 1, 2);
+        if (started < 0)
+            throw new CommandFailure(ExitCode.Unavailable, $"/bin/sh: {Marshal.GetPInvokeErrorMessage(-started)}");
+        File.WriteAllText(folder.ProcessId, $"{_node = started}\n");
+    }
+
+    /// <summary>Only children are killed, whose ids cannot be reused before this thread has reaped them.</summary>
+    private void PowerOff()
+    {
+        if (_node != 0) Libc.Signal(_node, Libc.Kill);
+        for (_node = 0; Reap(); Thread.Sleep(1))
+            foreach (var process in Directory.EnumerateDirectories("/proc"))
+                if (int.TryParse(Path.GetFileName(process), out var id) && IsChild(process))
+                    Libc.Signal(id, Libc.Kill);
+        if (!Directory.Exists(folder.Run)) return;
+        ForgetNode();
+        // The kernel's boot id stays, and the node must not take a power cycle for a restart of its process.
+        if (folder.At("data/agents/boot") is var boot && File.Exists(boot)) File.Delete(boot);
+        Directory.Delete(folder.Run, recursive: true);
+    }
+
+    /// <returns>Whether a child is left.</returns>
+    private bool Reap()
+    {
+        int ended;
+        while ((ended = Libc.Wait(-1, out var status, Libc.WaitNoHang)) > 0)
+        {
+            if (ended != _node) continue;
+            ForgetNode();
+            terminal.Error.WriteLine($"{folder.Name}: the node has {(status == 0 ? "stopped" : "died")}");
+        }
+
+        return ended == 0;
+    }
+
+    private void ForgetNode()
+    {
+        _node = 0;
+        File.Delete(folder.Socket);
+        File.Delete(folder.ProcessId);
+    }
+
+    private static bool IsChild(string process)
+    {
+        try
+        {
+            return File.ReadAllText($"{process}/stat").Split(')')[^1].Split(' ') is [_, _, var parent, ..]
+                && parent == $"{Environment.ProcessId}";
+        }
+        catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+}

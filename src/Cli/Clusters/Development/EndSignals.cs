@@ -1,0 +1,28 @@
+using System.Runtime.InteropServices;
+
+namespace Ocf.Cli;
+
+/// <summary>Turns the signals that end a process into a cancellation, so that it leaves no children behind.</summary>
+internal sealed class EndSignals : IDisposable
+{
+    private static readonly PosixSignal[] Signals =
+        [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, PosixSignal.SIGQUIT];
+
+    private readonly CancellationTokenSource _received = new();
+    private readonly PosixSignalRegistration[] _registrations;
+
+    public EndSignals() => _registrations = [.. Signals.Select(signal => PosixSignalRegistration.Create(signal, On))];
+
+    public CancellationToken Token => _received.Token;
+
+    public void Dispose()
+    {
+        foreach (var registration in _registrations) registration.Dispose();
+    }
+
+    private void On(PosixSignalContext context)
+    {
+        context.Cancel = true;
+        _ = _received.CancelAsync();
+    }
+}

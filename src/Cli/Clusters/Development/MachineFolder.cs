@@ -1,0 +1,28 @@
+namespace Ocf.Cli;
+
+/// <summary>The files of one machine of a development cluster. <c>fence_dev</c> knows them too.</summary>
+internal sealed record MachineFolder(string Cluster, string Name)
+{
+    public static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    public string Config => At("cluster.yaml");
+
+    public string Log => At("log");
+
+    /// <summary>Exists while the machine has power, like <c>/run</c>.</summary>
+    public string Run => At("run");
+
+    public string Socket => Path.Combine(Cluster, $"{Name}.sock");
+
+    /// <summary>Exists while the node runs.</summary>
+    public string ProcessId => At("pid");
+
+    public string At(string file) => Path.Combine(Cluster, Name, file);
+
+    /// <param name="request"><c>on</c> or <c>off</c>.</param>
+    public async Task SwitchAsync(string request, CancellationToken stop)
+    {
+        File.OpenHandle(At(request), FileMode.Create, FileAccess.Write, FileShare.ReadWrite).Dispose();
+        while (File.Exists(At(request))) await Task.Delay(PollInterval, stop);
+    }
+}

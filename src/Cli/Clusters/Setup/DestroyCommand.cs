@@ -1,0 +1,132 @@
+using System.CommandLine;
+using System.Net;
+using System.Net.Sockets;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Real;
+using Ocf.Resources;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster destroy</c>: removes the cluster from this machine.</summary>
+internal static class DestroyCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var yes = new Option<bool>("--yes") { Description = "Do not ask for confirmation" };
+        var dryRun = new Option<bool>("--dry-run") { Description = "Print what would be deleted" };
+        var timeout = Installation.TimeoutOption("Seconds that the node may take to stop");
+        var command = new Command("destroy", "Stop this machine's node, and delete its cluster file, key and data")
+        {
+            yes, dryRun, timeout, Installation.NodeOption(),
+        };
+        return Installation.Complete(command, terminal, async (parsed, here) =>
+        {
+            var file = ConfigurationApplier.Read(here.Read(), here.Config);
+            var (cluster, node) = (file.Cluster.Name, file.Cluster.Nodes[here.SelfIn(file.Cluster).Index]);
+            var data = here.DataOf(cluster, node.Name);
+            CheckOwner(data, node.Name);
+            // The cluster file goes last, so that an interrupted command can be repeated.
+            string[] paths = [data, .. here.KeysOf(file), here.Config + ".revision", here.Config];
+            terminal.Output.WriteLine($"This stops node {node.Name} of cluster {cluster}, and deletes:");
+            foreach (var path in paths.Where(Path.Exists)) terminal.Output.WriteLine($"  {path}");
+            if (parsed.GetValue(dryRun)) return;
+            if (!parsed.GetValue(yes)) Confirm(cluster, terminal);
+            await StopAsync(here, cluster, node, TimeSpan.FromSeconds(parsed.GetValue(timeout)), terminal);
+            if (here.IsService) await DisableServiceAsync(terminal);
+            if (Directory.Exists(data)) await DeleteDataAsync(data);
+            foreach (var path in paths[1..]) DurableFile.Delete(path);
+            terminal.Output.WriteLine(file.Cluster.AllNodes.Count == 1
+                ? "destroyed"
+                : $"destroyed here; repeat it on the others, or remove {node.Name} with 'ocf config apply' there");
+        });
+    }
+
+    private static void CheckOwner(string data, string node)
+    {
+        if (!Directory.Exists(data) || Directory.GetFileSystemEntries(data).All(each => each.EndsWith("/lock"))) return;
+        var note = Path.Combine(data, "agents", "node");
+        if (!File.Exists(note) || File.ReadAllText(note).Trim() != node)
+            throw new CommandFailure(
+                ExitCode.Usage, $"{data} is not the data directory of {node}; correct --data, or remove it by hand");
+    }
+
+    private static void Confirm(string cluster, Terminal terminal)
+    {
+        terminal.Error.Write("Type the name of the cluster to confirm: ");
+        if (terminal.Input.ReadLine()?.Trim() != cluster)
+            throw new CommandFailure(ExitCode.Usage, "not confirmed, nothing was changed; a script needs --yes");
+    }
+
+    private static async Task StopAsync(
+        Installation here, string cluster, NodeConfiguration node, TimeSpan timeout, Terminal terminal)
+    {
+        var socket = here.SocketOf(node.Name);
+        if (await here.StatusOfAsync(node.Name) is not { } status)
+        {
+            var addresses = new HostNames(here.DataOf(cluster, node.Name)).AddressesOf(node.Address);
+            if (addresses.Any(address => IsBound(new IPEndPoint(address, node.Port))))
+                throw Refusal($"{node.Name} seems to run, and does not answer at {socket}; stop it, or give --socket");
+            terminal.Error.WriteLine("warning: the node does not run; what it has left running is not stopped");
+            return;
+        }
+
+        if ((status.Details.Cluster, status.Details.Node) != (cluster, node.Name))
+            throw Refusal($"{socket} is node {status.Details.Node} of cluster {status.Details.Cluster}");
+        var inMaintenance = status.Nodes.Any(each => each.Name == node.Name && each.IsInMaintenance);
+        if (status.Resources.FirstOrDefault(each =>
+            each.RunsOn.Contains(node.Name) && (inMaintenance || !each.IsManaged)) is { } left)
+            throw Refusal($"{left.Id} is unmanaged or in maintenance and would run on; end that first");
+        var leave = new ClusterCommand(OperatorAction.Leave) { Timeout = timeout, Force = true };
+        await ChangeCommand.SendAsync(leave, socket, isDryRun: false, terminal, CancellationToken.None);
+    }
+
+    private static async Task DisableServiceAsync(Terminal terminal)
+    {
+        try
+        {
+            await Installation.ControlServiceAsync("disable", "--now");
+        }
+        catch (CommandFailure failure)
+        {
+            terminal.Error.WriteLine($"warning: {failure.Message}"); // The unit may not be installed.
+        }
+    }
+
+    /// <summary>A node that has left holds the lock of its data until its process ends.</summary>
+    private static async Task DeleteDataAsync(string data)
+    {
+        for (var tries = 300; ; tries--)
+        {
+            try
+            {
+                using var locked = new DataDirectory(data);
+                // The directory itself stays: it may be a mount point or a link.
+                foreach (var entry in new DirectoryInfo(data).GetFileSystemInfos().OrderBy(one => one.Name == "agents"))
+                    if (entry is DirectoryInfo folder) folder.Delete(recursive: true);
+                    else entry.Delete();
+                DurableFile.SyncEntry(Path.Combine(data, "lock"));
+                return;
+            }
+            catch (ConfigurationFault) when (tries > 0)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(100));
+            }
+        }
+    }
+
+    private static bool IsBound(IPEndPoint own)
+    {
+        try
+        {
+            using var trial = new UdpClient(own);
+            return false;
+        }
+        catch (SocketException fault)
+        {
+            return fault.SocketErrorCode == SocketError.AddressAlreadyInUse;
+        }
+    }
+
+    private static CommandFailure Refusal(string why) => new(ExitCode.Unsatisfied, $"nothing was changed: {why}");
+}

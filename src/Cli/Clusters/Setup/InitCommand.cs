@@ -1,0 +1,59 @@
+using System.CommandLine;
+using System.Security.Cryptography;
+using System.Text;
+using Ocf.Configuration;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster init</c>: the counterpart of <c>pcs cluster setup</c>.</summary>
+internal static class InitCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var name = new Argument<string>("NAME") { Description = "The name of the cluster" };
+        var nodes = NodeWords.Argument();
+        var timeout = Installation.TimeoutOption("Seconds for which the other nodes can join");
+        var noWait = new Option<bool>("--no-wait") { Description = "Invite no node; copy the files, or invite later" };
+        var dryRun = new Option<bool>("--dry-run") { Description = "Print the cluster file, and write nothing" };
+        var command = new Command("init", "Create a cluster on this machine, and wait for its other nodes to join")
+        {
+            name, nodes, timeout, noWait, dryRun, Installation.NodeOption(),
+        };
+        return Installation.Complete(command.With(Installation.StartOptions()), terminal, async (parsed, here) =>
+        {
+            var text = FileOf(parsed.GetRequiredValue(name), NodeWords.Read(parsed.GetRequiredValue(nodes)));
+            var file = ConfigurationApplier.Read(text, "the new configuration");
+            if (parsed.GetValue(dryRun))
+            {
+                terminal.Output.Write(Encoding.UTF8.GetString(text));
+                return;
+            }
+
+            var (cluster, self) = (file.Cluster, here.SelfIn(file.Cluster));
+            var (own, key) = (cluster.Nodes[self.Index], RandomNumberGenerator.GetBytes(ClusterKey.MinBytes));
+            await here.CheckVacantAsync(cluster.Name, own.Name, own.Address);
+            var endPoint = await here.EndPointOfAsync(cluster, self);
+            here.Write(text, here.KeysOf(file).Zip([key]));
+            await here.StartAsync(own.Name);
+            string[] others = [.. cluster.Names.Except([own.Name])];
+            if (others.Length == 0 || parsed.GetValue(noWait)) return;
+            await new Invitation(cluster, [text, key], terminal)
+                .ServeAsync(endPoint, others, here.StartFlags, TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+            terminal.Output.WriteLine("Nothing fails over without fencing. Next: ocf fence device add --help");
+        });
+    }
+
+    private static byte[] FileOf(string name, NodeConfiguration[] nodes)
+    {
+        var networks = nodes[0].Addresses.Select((_, index) => $"link{index}").ToList();
+        var file = new MappingBuilder().Add("name", name).Add("key-file", "cluster.key")
+            .Add("networks", networks.Count > 1 ? MappingBuilder.Words(networks) : null).Mapping;
+        // With explicit numbers, the removal of a node renumbers no other.
+        foreach (var (number, node) in nodes.Index())
+            if (new AddNode(node, number).Change(ref file) is { } fault)
+                throw new CommandFailure(ExitCode.Usage, fault.Text);
+        return Encoding.UTF8.GetBytes(YamlWriter.Write(file));
+    }
+}

@@ -1,0 +1,181 @@
+using System.CommandLine;
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>The files and the service of the node on this machine, as the options of a command name them.</summary>
+internal sealed class Installation(ParseResult parsed, Terminal terminal)
+{
+    private const string UsualConfig = Client.NodeSocket.InstalledClusterFile;
+
+    public string Config => Given("--config") ?? UsualConfig;
+
+    /// <summary>Whether the node is the one that <c>ocf.service</c> runs.</summary>
+    public bool IsService => Config == UsualConfig && (Given("--data") ?? Given("--socket")) is null
+        && Directory.Exists("/run/systemd/system");
+
+    /// <summary>Those of <see cref="StartOptions"/> that are given.</summary>
+    public string StartFlags => (Starts ? " --start" : "") + (Enables ? " --enable" : "");
+
+    private bool Starts => parsed.GetValue<bool>("--start");
+
+    private bool Enables => parsed.GetValue<bool>("--enable");
+
+    public static Option[] StartOptions() =>
+    [
+        new Option<bool>("--start") { Description = "Start the node with systemd" },
+        new Option<bool>("--enable") { Description = "Have systemd start the node at each boot" },
+    ];
+
+    public static Option NodeOption() => new Option<string?>("--node")
+    {
+        Description = "Which node this is (default: by name or address)",
+        HelpName = "NODE",
+    };
+
+    public static Option<int> TimeoutOption(string description) =>
+        NumberOption.Create("--timeout", "SECONDS", description, 900, most: 3600);
+
+    /// <summary>Adds the options and the action to a command.</summary>
+    public static Command Complete(Command command, Terminal terminal, Func<ParseResult, Installation, Task> run)
+    {
+        command.SetAction(async parsed =>
+        {
+            try
+            {
+                await run(parsed, new Installation(parsed, terminal));
+            }
+            catch (Exception fault) when (FailureOf(fault) is { } failure)
+            {
+                throw failure;
+            }
+        });
+        return command.With(
+            new Option<string?>("--config") { Description = $"The cluster file (default: {UsualConfig})" },
+            new Option<string?>("--data") { Description = "Data (default: /var/lib/ocf/CLUSTER/NODE)" },
+            LocalNode.SocketOption());
+    }
+
+    public NodeId SelfIn(ClusterConfiguration cluster) =>
+        Identity.Of(cluster, Given("--node"), Config, Given("--data"));
+
+    public string DataOf(string cluster, string node) => Given("--data") ?? DataDirectory.UsualOf(cluster, node);
+
+    public string SocketOf(string node) => Given("--socket") ?? Path.Combine(ClientFrames.SocketFolder, $"{node}.sock");
+
+    public string[] KeysOf(ClusterFile file) =>
+    [
+        .. new[] { file.KeyFile, file.FormerKeyFile }.Except([""])
+            .Select(key => Path.GetFullPath(key, Path.GetDirectoryName(Path.GetFullPath(Config)) ?? "/")),
+    ];
+
+    public async Task<IPEndPoint> EndPointOfAsync(ClusterConfiguration cluster, NodeId self)
+    {
+        var hosts = new HostNames(DataOf(cluster.Name, cluster.NameOf(self)));
+        await hosts.PrepareAsync(cluster, self);
+        foreach (var name in hosts.UnknownOf(cluster).Intersect(HostNames.NamesOf(cluster, cluster.AllNodes - self)))
+            terminal.Error.WriteLine($"warning: {HostNames.NotResolved(name)}");
+        return hosts.EndPointsOf(cluster, self).Of(self)[0];
+    }
+
+    /// <summary>Null if the node does not answer.</summary>
+    public async Task<Client.ClusterStatus?> StatusOfAsync(string node)
+    {
+        try
+        {
+            return await LocalNode.StatusAsync(SocketOf(node), CancellationToken.None);
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == ExitCode.NotConnected)
+        {
+            return null;
+        }
+    }
+
+    public byte[] Read() => File.Exists(Config)
+        ? File.ReadAllBytes(Config)
+        : throw new CommandFailure(ExitCode.NoSuchObject, $"this machine is in no cluster: there is no {Config}");
+
+    /// <summary>Finds what would keep this machine from becoming that node, before anything is written.</summary>
+    public async Task CheckVacantAsync(string cluster, string node, string address)
+    {
+        if (Path.Exists(Config))
+            throw new CommandFailure(
+                ExitCode.Exists, $"{Config} exists, so this machine is in a cluster; 'ocf cluster destroy' removes it");
+        var data = DataOf(cluster, node);
+        if (Directory.Exists(data) && Directory.GetFileSystemEntries(data) is not [])
+            throw new CommandFailure(ExitCode.Exists, $"{data} is not empty; move it away, or give --data");
+        if (StartFlags != "" && !IsService)
+            throw new CommandFailure(
+                ExitCode.Usage, "--start and --enable need systemd and the default paths; omit them");
+        var hosts = new HostNames(null);
+        if (hosts.AddressesOf(address) is [] && !await hosts.LookUpAsync([address]))
+            throw new ConfigurationFault(HostNames.NotResolved(address));
+        if (!hosts.AddressesOf(address).Any(NodeSocket.IsLocal))
+            throw new ConfigurationFault($"this machine is not {node}: it does not have the address {address}");
+        // Without the right to write, a token would be spent in vain.
+        Create(Config, []);
+        File.Delete(Config);
+    }
+
+    /// <summary>The cluster file comes last: a machine that has it has everything.</summary>
+    public void Write(byte[] file, IEnumerable<(string Path, byte[] Content)> keys)
+    {
+        foreach (var (path, content) in keys)
+        {
+            if (!File.Exists(path)) Create(path, content);
+            else if (!File.ReadAllBytes(path).SequenceEqual(content))
+                throw new CommandFailure(ExitCode.Exists, $"{path} holds another key; move it away, and begin again");
+        }
+
+        DurableFile.Delete(Config + ".revision");
+        Create(Config, file);
+        terminal.Output.WriteLine($"wrote {Config} and its key");
+    }
+
+    /// <summary>Obeys <see cref="StartOptions"/>, or prints the command that starts the node.</summary>
+    public async Task StartAsync(string node)
+    {
+        if (Enables) await ControlServiceAsync("enable");
+        if (Starts) await ControlServiceAsync("start");
+        var paths = from name in new[] { "--data", "--socket" }
+                    where Given(name) is not null
+                    select $" {name} {Given(name)}";
+        terminal.Output.WriteLine(
+            Starts ? $"{node}: started"
+            : IsService ? $"Start {node} with: systemctl enable --now ocf"
+            : $"Start {node} with: ocf node run --config {Config} --node {node}{string.Concat(paths)}");
+    }
+
+    public static async Task ControlServiceAsync(params string[] verb)
+    {
+        using var process = Process.Start("systemctl", [.. verb, "ocf.service"]);
+        await process.WaitForExitAsync();
+        if (process.ExitCode != 0)
+            throw new CommandFailure(
+                ExitCode.Unavailable, $"'systemctl {verb[0]} ocf' has failed; see 'journalctl -u ocf'");
+    }
+
+    private static void Create(string path, byte[] content)
+    {
+        DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/");
+        DurableFile.Create(path, content);
+    }
+
+    private static CommandFailure? FailureOf(Exception fault) => fault switch
+    {
+        ConfigurationFault => new(ExitCode.BadConfiguration, fault.Message),
+        UnauthorizedAccessException => new(ExitCode.CannotCreate, $"{fault.Message} Run this command as root."),
+        IOException or StoreFault => new(ExitCode.CannotCreate, fault.Message),
+        SocketException => new(ExitCode.Unavailable, $"cannot listen at the TCP port of this node: {fault.Message}"),
+        _ => null,
+    };
+
+    private string? Given(string option) => parsed.GetValue<string?>(option);
+}

@@ -1,0 +1,128 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Ocf.Configuration;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Hands the cluster file and the keys to invited machines. The certificate and the tokens exist only in this process,
+/// so a token that is found later opens neither the cluster nor a recording of the traffic.
+/// </summary>
+/// <param name="files">The cluster file, and then its key files.</param>
+internal sealed class Invitation(ClusterConfiguration cluster, byte[][] files, Terminal terminal)
+{
+    private const int MaxConnections = 128;
+
+    private readonly ConcurrentDictionary<string, JoinToken> _unspent = new();
+    private readonly ConcurrentDictionary<string, CommandFailure?> _outcomes = new();
+
+    /// <summary>Adds the invited node to the cluster once it runs; null if the cluster has it already.</summary>
+    public Func<Task>? Admit { get; init; }
+
+    /// <param name="flags">Of the printed commands.</param>
+    public async Task ServeAsync(IPEndPoint own, string[] nodes, string flags, TimeSpan timeout)
+    {
+        using var certificate = CreateCertificate();
+        using var listener = new TcpListener(own);
+        listener.Start();
+        terminal.Output.WriteLine($"Run within {timeout.TotalSeconds} s; a token is secret, and works once:");
+        foreach (var node in nodes)
+        {
+            _unspent[node] = JoinToken.For(certificate);
+            terminal.Output.WriteLine($"on {node}:\n  ocf cluster join {own} {_unspent[node]}{flags}");
+        }
+
+        using var end = new CancellationTokenSource(timeout);
+        var connections = new List<Task>();
+        try
+        {
+            for (; ; connections.RemoveAll(each => each.IsCompletedSuccessfully))
+                if (connections.Count == MaxConnections) await await Task.WhenAny(connections);
+                else connections.Add(ServeOneAsync(await listener.AcceptSocketAsync(end.Token)));
+        }
+        catch (OperationCanceledException)
+        {
+            await Task.WhenAll(connections);
+        }
+
+        if (_outcomes.Values.OfType<CommandFailure>().FirstOrDefault() is { } failure) throw failure;
+        if (string.Join(' ', nodes.Except(_outcomes.Keys)) is not "" and var missing)
+            throw new CommandFailure(
+                ExitCode.Timeout, $"not joined in time: {missing}; 'ocf cluster invite' makes new tokens");
+
+        async Task ServeOneAsync(Socket socket)
+        {
+            await TalkAsync(socket, certificate, end.Token);
+            if (_outcomes.Count == nodes.Length) await end.CancelAsync();
+        }
+    }
+
+    private static X509Certificate2 CreateCertificate()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        return new CertificateRequest("CN=ocf cluster join", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow, DateTimeOffset.UtcNow.AddDays(1));
+    }
+
+    private async Task TalkAsync(Socket socket, X509Certificate2 certificate, CancellationToken stop)
+    {
+        var (peer, node) = (socket.RemoteEndPoint, default(string));
+        try
+        {
+            using var channel = new JoinChannel(socket, stop);
+            if ((node = await OfferAsync(channel, await channel.AcceptAsync(certificate))) is null)
+            {
+                terminal.Error.WriteLine($"warning: {peer} has presented a wrong or spent token");
+                await channel.RefuseAsync("the token is wrong or spent; 'ocf cluster invite' makes a new one");
+                return;
+            }
+
+            terminal.Output.WriteLine($"{node}: sending the cluster file and the key to {peer}");
+            foreach (var file in files) await channel.SendAsync(file);
+            await channel.ReceiveAsync();
+            await FinishAsync(channel, node);
+        }
+        catch (Exception fault) when (
+            fault is IOException or AuthenticationException or OperationCanceledException or CommandFailure)
+        {
+            if (node is not null)
+                _outcomes.TryAdd(node, new CommandFailure(
+                    ExitCode.Unsatisfied, $"{node} has spent its token and not finished; see the output there"));
+            else if (!stop.IsCancellationRequested)
+                terminal.Error.WriteLine($"warning: {peer} has connected and not joined; still waiting");
+        }
+    }
+
+    /// <returns>The node whose token is now spent; null if the secret is that of none.</returns>
+    private async Task<string?> OfferAsync(JoinChannel channel, byte[] secret)
+    {
+        var node = _unspent.FirstOrDefault(each => CryptographicOperations.FixedTimeEquals(each.Value.Secret, secret));
+        if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Key) is not { } invited) return null;
+        var offer = new JoinOffer(cluster.Name, invited.Name, invited.Address, IsNew: Admit is not null);
+        await channel.SendAsync(offer.ToFrame());
+        await channel.ReceiveAsync();
+        return _unspent.TryRemove(node) ? node.Key : null;
+    }
+
+    private async Task FinishAsync(JoinChannel channel, string node)
+    {
+        try
+        {
+            if (Admit is not null) await Admit();
+            await channel.SendAsync([]);
+            _outcomes[node] = null;
+            terminal.Output.WriteLine($"{node}: joined");
+        }
+        catch (CommandFailure failure)
+        {
+            _outcomes[node] = failure;
+            await channel.RefuseAsync(
+                $"adding {node}: {failure.Message}; if 'ocf status' on a member lacks it, run 'ocf cluster destroy' "
+                + "here and invite it again");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+using System.CommandLine;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster invite</c>: the counterpart of <c>pcs cluster node add</c>.</summary>
+internal static class InviteCommand
+{
+    private static readonly TimeSpan ChangeTimeout = TimeSpan.FromMinutes(2);
+
+    public static Command Create(Terminal terminal)
+    {
+        var words = NodeWords.Argument();
+        var timeout = Installation.TimeoutOption("Seconds for which the nodes can join");
+        var number = NumberOption.Optional(
+            "--number", "N", "Of a new node (default: above all in 'ocf config history')", 0, NodeSet.Capacity - 1);
+        var force = new Option<bool>("--force") { Description = "Add a node although no device can fence it yet" };
+        var command = new Command("invite", "Add a node to the running cluster, or let configured nodes join")
+        {
+            words, timeout, number, force, Installation.NodeOption(),
+        };
+        return Installation.Complete(command, terminal, async (parsed, here) =>
+        {
+            var (nodes, text) = (NodeWords.Read(parsed.GetRequiredValue(words)), here.Read());
+            var now = ConfigurationApplier.Read(text, here.Config).Cluster;
+            var (self, admit) = (here.SelfIn(now), default(Func<Task>));
+            if (NewAmong(nodes, now) is { } added)
+            {
+                var (socket, isForced) = (here.SocketOf(now.NameOf(self)), parsed.GetValue(force));
+                await RunAsync(socket, async cluster =>
+                {
+                    var edit = new AddNode(added, parsed.GetValue(number) ?? await NextNumberAsync(cluster, now));
+                    text = await TryAsync(cluster, edit, isForced);
+                    admit = () => RunAsync(socket, later => AddAsync(later, edit, isForced, terminal));
+                });
+            }
+
+            var file = ConfigurationApplier.Read(text, here.Config);
+            byte[][] files = [text, .. here.KeysOf(file).Select(File.ReadAllBytes)];
+            await new Invitation(file.Cluster, files, terminal) { Admit = admit }.ServeAsync(
+                await here.EndPointOfAsync(file.Cluster, self), [.. nodes.Select(node => node.Name).Distinct()],
+                here.IsService ? " --start --enable" : "", TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+        });
+    }
+
+    private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, ClusterConfiguration cluster)
+    {
+        foreach (var node in nodes)
+        {
+            if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Name) is not { } known)
+                return nodes.Length == 1 ? node : throw new CommandFailure(
+                    ExitCode.Usage, $"'{node.Name}' is new, and nodes are added one at a time; invite it alone");
+            if (node.Address != node.Name
+                && (node.Port != known.Port || !node.Addresses.SequenceEqual(known.Addresses)))
+                throw new CommandFailure(
+                    ExitCode.Exists,
+                    $"'{node.Name}' is configured at {known.Address}, port {known.Port}; give only its name, or change "
+                    + "that with 'ocf config apply'");
+        }
+
+        return null;
+    }
+
+    private static Task<int> RunAsync(string socket, Func<RunningCluster, Task> run) =>
+        AppliedChange.RunAsync(new RunningCluster(socket, ChangeTimeout, CancellationToken.None), run);
+
+    /// <summary>Records may still name a removed node by its number.</summary>
+    private static async Task<int> NextNumberAsync(RunningCluster cluster, ClusterConfiguration now)
+    {
+        if (!(await cluster.StatusAsync()).IsQuorate)
+            throw new CommandFailure(ExitCode.Unsatisfied, "a cluster needs quorum to grow; see 'ocf status'");
+        return (await cluster.ReadHistoryAsync()).Values
+            .Select(change => ClusterFileReader.Read(change?.File, "").Value?.Cluster.Nodes.Count ?? 0)
+            .Append(now.Nodes.Count).Max();
+    }
+
+    /// <summary>Returns the file with the node. No key is handed out for a change that would be refused.</summary>
+    private static async Task<byte[]> TryAsync(RunningCluster cluster, AddNode edit, bool isForced)
+    {
+        var running = await cluster.ReadAsync();
+        var file = EditCommand.Change(edit, running.File);
+        var decided = await cluster.Client.Configuration.ChangeAsync(
+            file, running.Revision, new ChangeOptions { IsDryRun = true, Timeout = cluster.Rest }, cluster.Stop);
+        var objections = decided.Objections.Where(each => !each.CanBeForced || !isForced)
+            .Select(each => $"{(each.CanBeForced ? "only with --force" : "refused")}: {each.Why}").ToList();
+        return objections.Count == 0
+            ? file
+            : throw new CommandFailure(ExitCode.Unsatisfied, string.Join("\nocf: ", objections));
+    }
+
+    private static async Task AddAsync(RunningCluster cluster, AddNode edit, bool isForced, Terminal terminal)
+    {
+        await new ConfigurationApplier(cluster, terminal, new ChangeOptions { IsForced = isForced })
+        {
+            HasStartedNewNodes = true,
+        }.EditAsync(file => EditCommand.Change(edit, file));
+        while (await cluster.StatusAsync() is var status && !(status.IsQuorate && status.HasMember(edit.Node.Name)))
+        {
+            if (cluster.IsOverdue)
+                throw new CommandFailure(
+                    ExitCode.Timeout, $"{edit.Node.Name} is added but no member; is UDP port {edit.Node.Port} open?");
+            await Task.Delay(TimeSpan.FromMilliseconds(200), cluster.Stop);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Buffers.Binary;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Length-prefixed frames over TLS 1.3. The new node sends its secret and gets an offer. If it accepts, which spends
+/// the token, it gets the cluster file and the keys. It reports that it is ready, and the inviter that it is done.
+/// </summary>
+internal sealed class JoinChannel(Socket socket, CancellationToken stop) : IDisposable
+{
+    private static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(60);
+
+    private readonly SslStream _stream = new(new NetworkStream(socket, ownsSocket: true));
+
+    /// <returns>The secret that the peer presents.</returns>
+    public async Task<byte[]> AcceptAsync(X509Certificate2 certificate)
+    {
+        using var limit = ClientCommand.Limited(HandshakeTimeout, stop);
+        var options = new SslServerAuthenticationOptions
+        {
+            ServerCertificateContext = SslStreamCertificateContext.Create(certificate, null, offline: true),
+            EnabledSslProtocols = SslProtocols.Tls13,
+        };
+        await _stream.AuthenticateAsServerAsync(options, limit.Token);
+        var secret = new byte[JoinToken.SecretBytes];
+        await _stream.ReadExactlyAsync(secret, limit.Token);
+        return secret;
+    }
+
+    /// <exception cref="AuthenticationException">The peer is not the inviter, and has not got the secret.</exception>
+    public async Task PresentAsync(JoinToken token)
+    {
+        using var limit = ClientCommand.Limited(HandshakeTimeout, stop);
+        var options = new SslClientAuthenticationOptions
+        {
+            EnabledSslProtocols = SslProtocols.Tls13,
+            RemoteCertificateValidationCallback = (_, certificate, _, _) => token.Pins(certificate),
+            CertificateChainPolicy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+                DisableCertificateDownloads = true,
+            },
+        };
+        await _stream.AuthenticateAsClientAsync(options, limit.Token);
+        await _stream.WriteAsync(token.Secret, limit.Token);
+    }
+
+    public Task SendAsync(byte[] content) => WriteAsync(content.Length, content);
+
+    /// <summary>The peer's next <see cref="ReceiveAsync"/> throws this reason, which a negative length marks.</summary>
+    public Task RefuseAsync(string why) => WriteAsync(-Encoding.UTF8.GetByteCount(why), Encoding.UTF8.GetBytes(why));
+
+    public async Task<byte[]> ReceiveAsync()
+    {
+        var header = new byte[sizeof(int)];
+        await _stream.ReadExactlyAsync(header, stop);
+        long length = BinaryPrimitives.ReadInt32BigEndian(header);
+        if (Math.Abs(length) > ConfigurationChange.MaxFile) throw new IOException("the peer has sent too long a frame");
+        var content = new byte[Math.Abs(length)];
+        await _stream.ReadExactlyAsync(content, stop);
+        return length >= 0 ? content : throw new CommandFailure(ExitCode.Unsatisfied, Encoding.UTF8.GetString(content));
+    }
+
+    public void Dispose() => _stream.Dispose();
+
+    private async Task WriteAsync(int length, byte[] content)
+    {
+        byte[] frame = [0, 0, 0, 0, .. content];
+        BinaryPrimitives.WriteInt32BigEndian(frame, length);
+        await _stream.WriteAsync(frame, stop);
+    }
+}
+
+/// <summary>What a machine checks before it spends its token.</summary>
+/// <param name="IsNew">The cluster adds the node once it runs.</param>
+internal sealed record JoinOffer(string Cluster, string Node, string Address, bool IsNew)
+{
+    public static JoinOffer Parse(byte[] frame) =>
+        Encoding.UTF8.GetString(frame).Split(' ') is [var cluster, var node, var address, var isNew, ..]
+            ? new(cluster, node, address, isNew == bool.TrueString)
+            : throw new IOException("the inviter has sent no offer");
+
+    public byte[] ToFrame() => Encoding.UTF8.GetBytes($"{Cluster} {Node} {Address} {IsNew}");
+}

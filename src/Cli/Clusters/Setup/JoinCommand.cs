@@ -1,0 +1,75 @@
+using System.CommandLine;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using Ocf.Configuration;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster join</c>: takes an <see cref="Invitation"/>.</summary>
+internal static class JoinCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var address = new Argument<string>("ADDRESS") { Description = "HOST[:PORT] where 'init' or 'invite' waits" };
+        var secret = new Argument<string>("TOKEN") { Description = "As printed there; - reads the standard input" };
+        var timeout = Installation.TimeoutOption("Seconds that joining may take");
+        var command = new Command("join", "Make this machine a node: fetch the cluster file and the key over TLS")
+        {
+            address, secret, timeout,
+        };
+        return Installation.Complete(command.With(Installation.StartOptions()), terminal, async (parsed, here) =>
+        {
+            var (inviter, text) = (parsed.GetRequiredValue(address), parsed.GetRequiredValue(secret));
+            var token = JoinToken.Parse(text == "-" ? terminal.Input.ReadLine()?.Trim() ?? "" : text);
+            var (host, port) = NodeWords.Split(inviter);
+            if (!Scenarios.AddressText.IsHost(host))
+                throw new CommandFailure(ExitCode.Usage, $"'{host}' is neither an IP address nor a host name");
+            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(parsed.GetValue(timeout)));
+            try
+            {
+                using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+                await socket.ConnectAsync(host, port ?? NodeConfiguration.DefaultPort, limit.Token);
+                using var channel = new JoinChannel(socket, limit.Token);
+                await channel.PresentAsync(token);
+                await JoinAsync(channel, here, terminal, limit.Token);
+            }
+            catch (Exception fault) when (FailureOf(fault, inviter) is { } failure)
+            {
+                throw failure;
+            }
+        });
+    }
+
+    private static async Task JoinAsync(
+        JoinChannel channel, Installation here, Terminal terminal, CancellationToken stop)
+    {
+        var offer = JoinOffer.Parse(await channel.ReceiveAsync());
+        await here.CheckVacantAsync(offer.Cluster, offer.Node, offer.Address);
+        await channel.SendAsync([]);
+        var (text, keys) = (await channel.ReceiveAsync(), new List<(string, byte[])>());
+        foreach (var path in here.KeysOf(ConfigurationApplier.Read(text, "the received configuration")))
+            keys.Add((path, await channel.ReceiveAsync()));
+        here.Write(text, keys);
+        await here.StartAsync(offer.Node);
+        // The cluster would fence a node that it has added and does not see.
+        if (offer.IsNew) terminal.Error.WriteLine($"waiting until {offer.Node} runs; the cluster adds it then");
+        while (offer.IsNew && await here.StatusOfAsync(offer.Node) is null)
+            await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
+        await channel.SendAsync([]);
+        await channel.ReceiveAsync();
+        terminal.Output.WriteLine($"this machine is node {offer.Node} of cluster {offer.Cluster}");
+    }
+
+    private static CommandFailure? FailureOf(Exception fault, string inviter) => fault switch
+    {
+        SocketException => new(
+            ExitCode.NotConnected,
+            $"{inviter}: {fault.Message}; 'ocf cluster init' or 'invite' must wait there, with its TCP port open"),
+        AuthenticationException => new(
+            ExitCode.Unsatisfied, $"{inviter} has not made this token; use the line of the command that waits there"),
+        EndOfStreamException or IOException { InnerException: SocketException } =>
+            new(ExitCode.Indeterminate, $"{inviter} has ended the invitation; see its output"),
+        OperationCanceledException => new(ExitCode.Timeout, "not joined in time; see the output of the invitation"),
+        _ => null,
+    };
+}

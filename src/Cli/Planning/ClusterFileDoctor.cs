@@ -1,0 +1,130 @@
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml;
+using System.Xml.Linq;
+using Ocf.Configuration;
+using Ocf.Pacemaker;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>
+/// Finds mistakes in a <c>cluster.yaml</c>. Resources and constraints get the checks of a CIB, with the places and
+/// remedies of this file.
+/// </summary>
+internal sealed partial class ClusterFileDoctor(string path, YamlMapping file, ClusterConfiguration cluster)
+{
+    /// <summary>The checks of a CIB that the reader of cluster files lacks. Null keeps the remedy.</summary>
+    private static readonly Dictionary<string, string?> Remedies = new()
+    {
+        ["banned-everywhere"] = "allow at least one node",
+        ["clone-restart"] = "write 'interleave: true' under 'clone'",
+        ["colocation-against-order"] = "exchange the two resources of the colocation",
+        ["opt-in-without-node"] = "name the nodes that may run it under 'prefer'",
+        ["together-and-apart"] = null,
+        ["left-switched-off"] = null,
+        ["quorum-ignored"] = "remove 'no-quorum-policy'; a pair needs 'two-node: true' under 'quorum' instead",
+        ["forced-return"] = null,
+        ["ignored-stop-failure"] = "remove 'stop' from its 'on-fail'",
+        ["missing-parameter"] = "add it under 'params'",
+        ["no-monitor"] = "write 'monitor: 10s'",
+        ["short-timeout"] = "raise its 'start-timeout', 'stop-timeout' or 'monitor-timeout'",
+        ["unknown-parameter"] = null,
+        ["used-twice"] = null,
+    };
+
+    public static IReadOnlyList<Finding> Examine(string path, string text)
+    {
+        var (read, source) = (ClusterFileReader.Read(Encoding.UTF8.GetBytes(text), path), new SourceText(path, text));
+        var findings = read.Diagnostics.Select(each => new Finding(
+            path, each.Line, each.Column, each.Code, each.Severity == Severity.Error, each.Message, ""));
+        if (read.Value is { } valid && YamlTree.Read(source, new Diagnostics(source)) is YamlMapping file)
+        {
+            var doctor = new ClusterFileDoctor(path, file, valid.Cluster);
+            findings = [.. findings, .. doctor.OfNodes(), .. doctor.OfAgents(), .. doctor.OfCib()];
+        }
+
+        return [.. findings.Distinct().OrderBy(each => (each.Line, each.Column))];
+    }
+
+    private IEnumerable<Finding> OfNodes()
+    {
+        var (members, votes) = (cluster.MemberNodes, cluster.Nodes.Sum(node => node.Votes));
+        if (members.Count < 2) yield break;
+        if (votes % 2 == 0 && !cluster.Quorum.TwoNode)
+            yield return Warning(
+                KeyIn(file, "nodes"), "even-cluster", $"{votes} votes can split into halves, and neither has quorum",
+                votes == 2 ? "write 'two-node: true' under 'quorum'" : "add a node, or change the 'votes' of one");
+        if (cluster.NetworkCount == 1)
+            yield return Warning(
+                KeyIn(file, "nodes"), "single-link", "the nodes have one network, so a broken cable costs a node",
+                "name two 'networks', and give each node an address in both");
+        var hasDelay = cluster.Properties.PriorityFencingDelay > TimeSpan.Zero || cluster.Fencing.Any(device =>
+            device.Delays.Distinct().Count() > 1 || device.Parameters.Any(each => each.Key == "delay"));
+        if (cluster is { Quorum.TwoNode: true, Properties.FencingEnabled: true, Fencing.Count: > 0 } && !hasDelay)
+            yield return Warning(
+                KeyIn(file, "fencing"), "fence-race", "after a cut link both nodes may fence each other at once",
+                $"let one node wait, as with 'delay: {{{cluster.NameOf(members.Lowest)}: 5s}}' on the devices");
+    }
+
+    private IEnumerable<Finding> OfAgents()
+    {
+        const string remedy = "install it on each node, or correct its name";
+        using var agents = new AgentBench(null);
+        foreach (var resource in cluster.Resources)
+            if (AgentName.TryParse(resource.Agent) is { } agent && agents.WhyNotRunnable(agent) is { } why)
+                yield return Warning(KeyIn(Find(resource.Id), "agent"), "missing-agent", why, remedy);
+        using var devices = new FenceBench(cluster, null);
+        foreach (var device in cluster.Fencing)
+            if (devices.WhyNotUsable(device) is { } why)
+                yield return Warning(KeyIn(DeviceTree.Find(file, device.Id), "agent"), "missing-agent", why, remedy);
+    }
+
+    private IEnumerable<Finding> OfCib()
+    {
+        var cib = XDocument.Parse(CibWriter.Write(cluster), LoadOptions.SetLineInfo);
+        foreach (var name in cib.Descendants("nvpair").Attributes("name"))
+            name.Value = Resources.ParameterName.ForAgent(name.Value);
+        var elements = cib.Descendants().ToLookup(element => ((IXmlLineInfo)element).LineNumber);
+        return from finding in ClusterDoctor.Examine((path, cib.ToString()), null, new InstalledAgents())
+               where Remedies.ContainsKey(finding.Kind)
+               let element = elements[finding.Line].First()
+               where element.AncestorsAndSelf().All(each => each.Attribute("class")?.Value != "stonith")
+               let place = PlaceOf(element) ?? file.Place
+               select finding with
+               {
+                   Line = place.Line,
+                   Column = place.Column,
+                   Problem = GeneratedId().Replace(finding.Problem, ""),
+                   Cure = Remedies[finding.Kind] ?? finding.Cure,
+               };
+    }
+
+    private Place? PlaceOf(XElement element)
+    {
+        var name = element.Name == "nvpair" ? element.Attribute("name")?.Value : null;
+        if (element.Ancestors("crm_config").Any()) return KeyIn(file.Find("properties"), name);
+        string[] subjects = [.. element.Attributes().Where(each => $"{each.Name}" is "rsc" or "with-rsc")
+            .Select(each => each.Value)];
+        var kind = element.Name.LocalName.Replace("rsc_", "");
+        var constraint = file.ItemsOf("constraints").OfType<YamlMapping>()
+            .LastOrDefault(each => subjects.Length > 0 && !subjects.Except(each.TextOf(kind).Split(' ')).Any());
+        var resource = element.AncestorsAndSelf().Concat(element.Elements()).Attributes("id").Select(id => id.Value)
+            .Concat(subjects).Select(Find).FirstOrDefault(found => found is not null);
+        return constraint?.Place ?? KeyIn(resource?.Find("params"), name) ?? resource?.Place;
+    }
+
+    private YamlMapping? Find(string id) => file.ItemsOf("resources").OfType<YamlMapping>()
+        .SelectMany(each => each.ItemsOf("group").OfType<YamlMapping>().Prepend(each))
+        .FirstOrDefault(each => each.TextOf("id") == id);
+
+    private static Place? KeyIn(YamlNode? node, string? key) =>
+        (node as YamlMapping)?.Entries.FirstOrDefault(each => each.Key.Value == key)?.Key.Place;
+
+    private Finding Warning(Place? place, string kind, string problem, string remedy) =>
+        new(path, place?.Line ?? 1, place?.Column ?? 1, kind, false, problem, remedy);
+
+    [GeneratedRegex(@" 'Ocf-\d+'")]
+    private static partial Regex GeneratedId();
+}

@@ -1,0 +1,27 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Adds a node to a cluster file, and sets or clears <c>two-node</c> as the new size needs.</summary>
+internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        var nodes = file.Find("nodes") as YamlMapping ?? new YamlMapping(default, []);
+        if (nodes.Find(Node.Name) is not null)
+            return new EditFault(EditFaultKind.Exists, $"there is a node '{Node.Name}' already");
+        var addresses = MappingBuilder.Words(Node.Addresses);
+        var entry = new MappingBuilder().Add("address", addresses.Items is [var one] ? one : addresses)
+            .AddUnless(Node.Port == NodeConfiguration.DefaultPort, "port", $"{Node.Port}")
+            .Add("number", $"{Number}");
+        nodes = nodes.Put(Node.Name, entry.Mapping);
+        file = file.Put("nodes", nodes);
+        var members = nodes.Entries.Select(each => each.Value).OfType<YamlMapping>()
+            .Where(each => each.TextOf("remote") != "true").ToList();
+        var isPair = members.Count == 2 && members.All(each => each.TextOf("votes") is "" or "1")
+            && file.ItemsOf(DeviceTree.Key).OfType<YamlMapping>()
+                .All(each => each.TextOf("agent") != FencingDevice.WatchdogAgent);
+        file = file.Put("quorum", "two-node", isPair ? "true" : "");
+        return null;
+    }
+}

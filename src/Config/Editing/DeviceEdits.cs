@@ -1,0 +1,143 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Adds a fence device to a cluster file.</summary>
+/// <param name="Words">See <see cref="UpdateDevice"/>.</param>
+internal sealed record AddDevice(string Id, string Agent, IReadOnlyList<string> Words) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if (DeviceTree.Find(file, Id) is not null)
+            return new EditFault(
+                EditFaultKind.Exists,
+                $"there is a fence device '{Id}' already; 'ocf fence device update {Id}' changes it");
+        var device = new MappingBuilder().Add("id", Id).Add("agent", Agent).Mapping;
+        file = file.PutItems(DeviceTree.Key, [.. file.ItemsOf(DeviceTree.Key), device]);
+        return new UpdateDevice(Id, Words).Change(ref file);
+    }
+}
+
+/// <summary>Changes settings of a fence device. One that is empty goes back to its default.</summary>
+/// <param name="Words">
+/// As for <c>pcs stonith</c>: parameters of the agent and <c>pcmk_*</c>. After <c>meta</c> come keys of the device.
+/// </param>
+internal sealed record UpdateDevice(string Id, IReadOnlyList<string> Words) : FileEdit
+{
+    private static readonly string[] Keys = ["targets", "timeout", "delay", "action", "cuts", "resources"];
+
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if (DeviceTree.Find(file, Id) is not { } former) return DeviceTree.Unknown(file, Id);
+        var (device, isMeta, delay) = (former, false, default(string));
+        foreach (var word in Words)
+        {
+            if (word == "meta") isMeta = true;
+            else if (word == "op") return EditFault.Misread("the nodes monitor a device by themselves; omit 'op ...'");
+            else if (word.Split('=', 2) is not [{ Length: > 0 } name, var value])
+                return EditFault.Misread($"'{word}' is no setting; write NAME=VALUE");
+            else if (name == "pcmk_delay_base") delay = value;
+            else if (name == "pcmk_delay_max")
+                return EditFault.Misread("a random delay is not supported; use pcmk_delay_base=5s for one node");
+            else if ((isMeta ? name : KeyOf(name)) is not { } key) device = device.Put("params", name, value);
+            else if (Keys.Contains(key)) device = device.Put(key, ValueOf(key, value));
+            else return EditFault.Misread($"a device has no '{key}'.{Suggestion.Hint(key, Keys, "settings")}");
+        }
+
+        device = FollowMap(former, device);
+        string[] nodes = [.. (file.Find("nodes") as YamlMapping)?.Entries.Select(each => each.Key.Value) ?? []];
+        if (delay is not null && PutDelay(ref device, delay, nodes) is { } wrong) return EditFault.Misread(wrong);
+        file = DeviceTree.Replace(file, former, [device]);
+        return null;
+    }
+
+    private static string? KeyOf(string name) => name switch
+    {
+        "pcmk_host_list" or "targets" => "targets",
+        "pcmk_off_timeout" or "pcmk_reboot_timeout" => "timeout",
+        "action" => name,
+        _ => null,
+    };
+
+    private static YamlNode? ValueOf(string key, string value) => key switch
+    {
+        _ when value == "" => null,
+        "targets" or "resources" when value != "all" =>
+            MappingBuilder.Words(value.Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries)),
+        "delay" => Delays(HostMap.Read(value)),
+        "timeout" => MappingBuilder.Word(ResourceWords.WithUnit(value)),
+        _ => MappingBuilder.Word(value),
+    };
+
+    private static YamlMapping Delays(IEnumerable<(string Node, string Time)> delays) => delays
+        .Aggregate(new MappingBuilder(), (all, each) => all.Add(each.Node, ResourceWords.WithUnit(each.Time))).Mapping;
+
+    /// <summary>As in Pacemaker, the map names the targets unless a list says otherwise.</summary>
+    private static YamlMapping FollowMap(YamlMapping former, YamlMapping device)
+    {
+        var (before, after, targets) = (MappedBy(former), MappedBy(device), TargetsOf(device));
+        var follows = ReferenceEquals(device.Find("targets"), former.Find("targets"))
+            && (targets.Length == 0 || targets.ToHashSet().SetEquals(before));
+        return follows && after.Length > 0 && !after.SequenceEqual(before)
+            ? device.Put("targets", MappingBuilder.Words(after))
+            : device;
+    }
+
+    /// <summary>Pacemaker names the node whose fencing is delayed, and a cluster file the nodes that wait.</summary>
+    private static string? PutDelay(ref YamlMapping device, string value, string[] nodes)
+    {
+        var delays = value.Contains(':') ? HostMap.Read(value) : [.. TargetsOf(device).Select(node => (node, value))];
+        if (IsZero(value)) device = device.Put("delay", null);
+        else if (delays.Where(each => !IsZero(each.Plug)).ToList() is [var (target, time)] && nodes.Contains(target))
+            device = device.Put("delay", Delays(nodes.Except([target]).Select(node => (node, time))));
+        else return $"pcmk_delay_base lets one node win a fence race; name it, as in pcmk_delay_base={nodes[0]}:5s";
+        return null;
+
+        static bool IsZero(string time) => time is "" or "0" or "0s";
+    }
+
+    private static string[] MappedBy(YamlMapping device) =>
+    [
+        .. HostMap.Read((device.Find("params") as YamlMapping)?.TextOf(HostMap.Parameter) ?? "")
+            .Select(each => each.Node),
+    ];
+
+    private static string[] TargetsOf(YamlMapping device) => device.Find("targets") is YamlScalar only
+        ? [only.Value]
+        : [.. device.ItemsOf("targets").OfType<YamlScalar>().Select(each => each.Value)];
+}
+
+/// <summary>Takes a fence device out of a cluster file.</summary>
+internal sealed record DeleteDevice(string Id) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        if (DeviceTree.Find(file, Id) is not { } device) return DeviceTree.Unknown(file, Id);
+        // A level without one of two power supplies would confirm the fencing of a node that still runs.
+        if (file.Find("fencing-topology") is YamlMapping levels && levels.Entries.Any(each => IsIn(each.Value)))
+            return EditFault.Misread($"'fencing-topology' uses '{Id}'; change both with 'ocf config apply'");
+        file = DeviceTree.Replace(file, device, []);
+        return null;
+    }
+
+    private bool IsIn(YamlNode node) =>
+        node is YamlSequence list ? list.Items.Any(IsIn) : (node as YamlScalar)?.Value == Id;
+}
+
+/// <summary>The fence devices of a file that is changed.</summary>
+internal static class DeviceTree
+{
+    public const string Key = "fencing";
+
+    public static YamlMapping? Find(YamlMapping file, string id) =>
+        file.ItemsOf(Key).OfType<YamlMapping>().FirstOrDefault(each => each.TextOf("id") == id);
+
+    public static EditFault Unknown(YamlMapping file, string id)
+    {
+        var known = file.ItemsOf(Key).OfType<YamlMapping>().Select(each => each.TextOf("id"));
+        return new(EditFaultKind.Unknown, $"there is no fence device '{id}'.{Suggestion.Hint(id, known, "devices")}");
+    }
+
+    public static YamlMapping Replace(YamlMapping file, YamlMapping device, YamlNode[] by) =>
+        file.PutItems(Key, [.. file.ItemsOf(Key).SelectMany(each => ReferenceEquals(each, device) ? by : [each])]);
+}

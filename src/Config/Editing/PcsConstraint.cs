@@ -1,0 +1,48 @@
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Adds or removes a constraint in the grammar of <c>pcs constraint KIND</c>.</summary>
+/// <param name="Words">Such as <c>add vip with Promoted db-clone INFINITY</c> or <c>remove vip db</c>.</param>
+internal sealed record PcsConstraint(string Kind, IReadOnlyList<string> Words) : FileEdit
+{
+    private const string CloneSuffix = "-clone";
+
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        string[] ids = [.. ResourceTree.IdsOf(file)];
+        string[] words = [.. Words.Select(word => Translate(word, ids))];
+        if (words is ["remove" or "delete", .. var named]) return Remove(ref file, named);
+        if (words is ["add", .. var rest]) words = rest;
+        if (words is [] or ["set", ..] or [_, "rule", ..])
+            return EditFault.Misread(
+                "write 'colocation add A with B', 'order A then B', 'location A prefers NODE' or "
+                + "'location A if CONDITION'; a tag takes the place of a resource set");
+        if (Kind == "colocation") words = [.. words.Select(word => Score.Parse(word) is null ? word : $"score={word}")];
+        return ConstraintTree.Add(ref file, [Kind, .. words]);
+    }
+
+    private string Translate(string word, string[] ids) => word.ToLowerInvariant() switch
+    {
+        _ when ids.Contains(word) => word,
+        "master" or "promoted" when Kind == "colocation" => "promoted",
+        "slave" or "unpromoted" when Kind == "colocation" => "unpromoted",
+        "started" when Kind == "colocation" => "started",
+        _ => Array.Find(ids, id => word == id + CloneSuffix) ?? word,
+    };
+
+    /// <summary>Constraints have no ids, so any words that fit only one of them name it.</summary>
+    private EditFault? Remove(ref YamlMapping file, string[] words)
+    {
+        if (words.Length == 0) return EditFault.Misread("name the resources of the constraint");
+        if (ConstraintTree.Remove(ref file, [Kind, .. words]) is not { } fault) return null;
+        var fitting = ConstraintTree.Describe(file)
+            .Where(each => each.Split(' ') is var has && has[0] == Kind && !words.Except(has).Any()).ToList();
+        return fitting switch
+        {
+            [] => fault,
+            [var only] => ConstraintTree.Remove(ref file, only.Split(' ')),
+            _ => EditFault.Misread($"several constraints fit; write out one of them: {string.Join("; ", fitting)}"),
+        };
+    }
+}
