@@ -15,6 +15,7 @@ public sealed class ScenarioVerbTests
         ["node standby"] = "standby: n1",
         ["node unstandby"] = "unstandby: n1",
         ["node leave"] = "leave: n1",
+        ["cluster stop"] = "cluster-stop: n1",
         ["node maintenance"] = "maintenance: n1",
         ["node unmaintenance"] = "unmaintenance: n1",
         ["node lock"] = "lock-node: n1",

@@ -13,5 +13,6 @@ internal static class ClusterCommands
         JoinCommand.Create(terminal),
         DestroyCommand.Create(terminal),
         StatusCommand.Create(terminal),
+        StopCommand.Create(terminal),
     };
 }

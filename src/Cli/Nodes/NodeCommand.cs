@@ -32,7 +32,7 @@ internal static class NodeCommand
         var root = new Option<string?>("--agents") { Description = "Where resource agents are (OCF_ROOT)" };
         var fences = new Option<string?>("--fence-agents") { Description = "Where fence agents are" };
         var patience = SecondsOption.Create("--stop-timeout", "Seconds that a clean stop may take");
-        var ordinary = new Option<bool>("--no-realtime") { Description = "Run at ordinary priority" };
+        var ordinary = new Option<bool>("--no-realtime") { Description = "Use ordinary priority, and lock no memory" };
         var level = NumberOption.Optional(
             "--max-protocol-level", "N", "Offer no newer level, so that an upgrade can be taken back",
             ProtocolLevel.Oldest, ProtocolLevel.Newest);

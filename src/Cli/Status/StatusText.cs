@@ -79,6 +79,7 @@ internal sealed class StatusText(TextWriter writer)
         {
             if (node.Condition is NodeCondition.Standby or NodeCondition.Maintenance or NodeCondition.Pending)
                 Item($"Node {node.Name}: {node.Condition.ToString().ToLowerInvariant()}");
+            if (node.Condition is NodeCondition.Detached) Item($"Node {node.Name}: detached (resources left running)");
             if (node.Condition is NodeCondition.Unclean) Item($"Node {node.Name}: UNCLEAN (offline)");
         }
 

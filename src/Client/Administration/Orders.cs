@@ -138,6 +138,12 @@ public sealed class Orders
     public async Task SettleAsync(TimeSpan timeout, CancellationToken cancellation = default) => Judge(
         await SendOnceAsync(new AwaitSettled(timeout), timeout, cancellation).ConfigureAwait(false), mayBeDone: true);
 
+    /// <summary>Has all nodes of this partition leave, and ends when they have. No client can veto that.</summary>
+    /// <param name="timeout">At most an hour. After it the outcome is unknown, and the nodes go on leaving.</param>
+    /// <param name="cancellation">Ends the wait, not the command.</param>
+    public async Task StopClusterAsync(TimeSpan timeout, CancellationToken cancellation = default) => Judge(
+        await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false), mayBeDone: false);
+
     /// <summary>A node of an earlier release skips the fields of level 3: a ban would never end, for example.</summary>
     private async Task<OrderGiven> AdaptAsync(OrderGiven order, CancellationToken cancellation)
     {

@@ -31,12 +31,46 @@ missing() {
     exit 5
 }
 
+fail() {
+    echo "ocf-exit-reason:$1" >&2
+    exit 1
+}
+
+# systemd must not restart the unit behind the cluster's back, nor stop it at shutdown before the node has. The drop-in
+# is in /run, so a boot removes it.
+override() {
+    [ -w /run/systemd/system ] && [ ! -e "$dropin" ] || return 0
+    (
+        umask 022
+        mkdir -p "${dropin%/*}" && {
+            printf '# Written by Ocf, and removed when it stops this unit.\n[Unit]\nBefore=ocf.service\n'
+            case $unit in *.service) printf '[Service]\nRestart=no\n' ;; esac
+        } > "$dropin.new"
+    ) && mv "$dropin.new" "$dropin" && systemctl daemon-reload && return 0
+    rm -f "$dropin"
+    return 1
+}
+
+release() {
+    [ -e "$dropin" ] && rm "$dropin" || return 0
+    rmdir "${dropin%/*}" 2> /dev/null
+    systemctl daemon-reload
+}
+
 if [ "$class" = systemd ]; then
     command -v systemctl > /dev/null || missing "$1" "systemctl is not installed"
+    case $name in
+    *.service | *.socket | *.mount | *.automount | *.swap | *.timer | *.path | *.target) unit=$name ;;
+    *) unit=$name.service ;;
+    esac
+    dropin=/run/systemd/system/$unit.d/50-ocf.conf
     case $1 in
     start | stop)
+        # With the drop-in a stop would wait for the stop job of ocf.service, which waits for this agent.
+        if [ "$1" = stop ]; then release; else override || fail "cannot install $dropin"; fi
         systemctl "$1" "$name"
         code=$?
+        [ $code = 5 ] && release
         [ $code = 5 ] && missing "$1" "systemd knows no service $name"
         [ $code = 0 ] && exit 0
         exit 1
@@ -44,13 +78,23 @@ if [ "$class" = systemd ]; then
     monitor)
         # A service that starts or stops still runs.
         case $(systemctl is-active "$name") in
-        active | reloading | activating | deactivating) exit 0 ;;
+        active)
+            # The cluster may have adopted it. A missing drop-in is no reason for a recovery.
+            override
+            exit 0
+            ;;
+        activating)
+            case $(systemctl show "$name" --property=SubState) in
+            *=auto-restart*) fail "$name has ended, and systemd is about to restart it" ;;
+            esac
+            exit 0
+            ;;
+        reloading | refreshing | deactivating) exit 0 ;;
         inactive | failed | unknown) exit 7 ;;
         esac
         [ -d /run/systemd/system ] || missing "$1" "systemd does not run"
         # The service may run, and must not be started elsewhere.
-        echo "ocf-exit-reason:systemd does not tell how $name is" >&2
-        exit 1
+        fail "systemd does not tell how $name is"
         ;;
     esac
     exit 3

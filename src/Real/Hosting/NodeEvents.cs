@@ -31,12 +31,13 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
     private NodeSet _reachable;
     private ViewId _view;
     private int _level;
+    private Departing? _departure;
 
     /// <summary>Something that the node's status shows may have changed.</summary>
     public event Action? Changed;
 
     /// <summary>The node has left cleanly.</summary>
-    public event Action? Left;
+    public event Action<Departing>? Left;
 
     /// <summary>This life of the node counts as over.</summary>
     public event Action? Overruled;
@@ -124,11 +125,19 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
             case LockObeyed:
                 log.Notice("leave", "this node is locked and leaves; 'ocf node unlock' on a member lets it return");
                 break;
-            case LeftCluster:
-                log.Notice("leave", "left the cluster");
+            case LeavingWithQuorum:
+                log.Notice("leave", "the nodes that leave take quorum with them; this node leaves too, so that its "
+                    + "watchdog does not reset it, and then waits for them");
                 break;
-            case GoodbyeSaid:
-                Left?.Invoke();
+            case Reattached:
+                log.Notice("start", "back after a detach: this node adopts the resources that run here");
+                break;
+            case LeftCluster left:
+                _departure = left;
+                log.Notice("leave", left.Detaches ? "detached: the resources keep running" : "left the cluster");
+                break;
+            case GoodbyeSaid when _departure is not null:
+                Left?.Invoke(_departure);
                 break;
         }
     }

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Real;
 
@@ -20,6 +21,7 @@ internal sealed class NodeLife(
 {
     // Null: the next life has the configuration that this one has at its end.
     private readonly TaskCompletionSource<LifeEnd?> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Departing? _departure;
 
     /// <param name="file">The content of the cluster file.</param>
     /// <param name="settings">What it says.</param>
@@ -74,7 +76,7 @@ internal sealed class NodeLife(
         signals.Follow(null);
         await port.StopAsync().ConfigureAwait(false);
         var end = said ?? new LifeEnd(0, port.Running);
-        if (end is { Code: NodeExitCode.Left, Next: null }) await PartAsync(node, control).ConfigureAwait(false);
+        if (_departure is { } departure) await PartAsync(departure, node, control).ConfigureAwait(false);
         return end;
     }
 
@@ -103,7 +105,11 @@ internal sealed class NodeLife(
 
     private void Listen(RealNode node, NodeEvents events, ClusterFilePort port, NodeLog log)
     {
-        events.Left += () => End(NodeExitCode.Left);
+        events.Left += departure =>
+        {
+            _departure = departure;
+            _ended.TrySetResult(departure.Restarts ? null : new LifeEnd(NodeExitCode.Left, null));
+        };
         events.Overruled += () => _ended.TrySetResult(null);
         var edited = new DateTimeOffset(File.GetLastWriteTimeUtc(options.ConfigPath)).ToUnixTimeSeconds();
         node.LastChange = revision => ConfigurationChange.HeaderOf(revision.Text) is var (at, by)
@@ -147,9 +153,9 @@ internal sealed class NodeLife(
         foreach (var fault in faults) log.Warning("agents", fault);
     }
 
-    private static async Task PartAsync(RealNode node, ControlServer control)
+    private static async Task PartAsync(Departing departure, RealNode node, ControlServer control)
     {
-        node.ForgetBoot();
+        if (!departure.Detaches) node.ForgetBoot();
 
         // What it said last is on its way; a moment lets it reach the wire.
         await Task.Delay(50).ConfigureAwait(false);
@@ -162,7 +168,7 @@ internal sealed class NodeLife(
 
     private void Stop(NodeLog log, ControlCommands commands)
     {
-        log.Notice("stop", "asked to stop: moving resources away and leaving the cluster");
+        log.Notice("stop", "asked to stop: moving managed resources away and leaving the cluster");
         SystemdNotifier.Stopping();
         commands.Leave(options.StopTimeout);
         _ = Task.Delay(options.StopTimeout).ContinueWith(

@@ -18,6 +18,8 @@ public static class NodeProcess
         options = options.WithFullPaths();
         using var early = new NodeLog(log, options.LogFormat, options.Node ?? "-");
         using var signals = new StopSignals();
+        if (options.Realtime && MemoryLock.Lock() is { } why)
+            early.Notice("start", $"memory is not locked, so swapping can get this node fenced: {why}");
         try
         {
             var file = ReadFile(options.ConfigPath);

@@ -76,6 +76,9 @@ public interface IExactTruth : IProgramTruth
     /// <summary>The node's date, in seconds since 1970; null if unknown.</summary>
     long? DateOn(NodeId node) => null;
 
+    /// <summary>The nodes that began to detach, and have not adopted their resources since.</summary>
+    NodeSet Detached => NodeSet.Empty;
+
     bool IsInMaintenance(NodeId node) => false;
 
     /// <summary>Whether failures ban the resource from the node: a fatal one, or as many as its threshold.</summary>

@@ -56,6 +56,7 @@ public static class StandardVerbs
         FenceConfirm.Word,
         HealthReport.Word,
         MaintenanceMode.Word,
+        ClusterStop.Word,
         EditCluster.Word,
         KillClient.Word);
 }

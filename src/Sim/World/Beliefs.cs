@@ -23,6 +23,9 @@ internal sealed class Beliefs(World world)
     /// <summary>The events that slices observe, since the checkers last looked.</summary>
     public List<RaisedEvent> NewlyRaised { get; } = [];
 
+    /// <summary>The nodes that have announced a detach, and have not reattached.</summary>
+    public NodeSet Detached { get; private set; }
+
     public View? ViewOf(NodeId node) => _views[node.Index];
 
     public bool IsQuorate(NodeId node) => _quorate[node.Index];
@@ -41,6 +44,14 @@ internal sealed class Beliefs(World world)
 
         switch (raised)
         {
+            case ResourcesLeftRunning { Instances: not null }:
+                Detached += node;
+                _departedIn[node.Index] = world.Nodes[node.Index].Life;
+                world.Truth.Changed |= Aspect.Views;
+                break;
+            case Reattached:
+                Detached -= node;
+                break;
             case LeftCluster:
                 // Its goodbye counts, also if it is killed before it has repeated that.
                 _departedIn[node.Index] = world.Nodes[node.Index].Life;

@@ -1,5 +1,6 @@
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Scenarios;
 
 namespace Ocf.Sim;
@@ -102,6 +103,9 @@ internal sealed class SimNode : IWorldPart, IClock
 
     /// <summary>The daemon has left the cluster cleanly and ends when its step does.</summary>
     public bool HasLeft { get; set; }
+
+    /// <summary>How its last departure was to end.</summary>
+    public Departing? Departure { get; set; }
 
     public Instant Now => new(Clock.Read(_world.Simulation.Now));
     public long Date => Clock.Date(_world.Simulation.Now);
@@ -299,10 +303,12 @@ internal sealed class SimNode : IWorldPart, IClock
         if (_host != host) return;
         if (HasLeft)
         {
-            EndLife("leaves the cluster");
+            var detaches = Departure is { Detaches: true };
+            EndLife(detaches ? "detaches, and leaves its resources running" : "leaves the cluster");
             _world.Watcher.Coverage.Count(HostingProbes.Left);
             LeftCleanly = true;
-            _departures++;
+            if (!detaches) _departures++;
+            if (Departure is { Restarts: true }) BeginAnew("waits for quorum");
         }
 
         if (!host.IsHalted || _host != host) return;

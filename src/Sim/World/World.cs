@@ -189,6 +189,7 @@ internal sealed class World : IHostObserver
     void IHostObserver.OnRaised(NodeId node, int component, Event raised)
     {
         if (raised is OperatorAnswer answer) Operators.Answered(node, answer);
+        else if (raised is Departing departure) Nodes[node.Index].Departure = departure;
         else if (raised is GoodbyeSaid) Nodes[node.Index].HasLeft = true;
         else if (raised is LifeOver over) Nodes[node.Index].BeginAnew(over.Why);
         else if (raised is FailureNoticed failure && Nodes[node.Index].Stack is { Context: var context })

@@ -169,6 +169,8 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public long? DateOn(NodeId node) => world.Nodes[node.Index].Date;
 
+    public NodeSet Detached => world.Truth.Beliefs.Detached;
+
     public bool IsInMaintenance(NodeId node) => Wishes.IsInMaintenance(node);
 
     public IReadOnlyList<AttributeValue>? AttributesOn(NodeId node) =>

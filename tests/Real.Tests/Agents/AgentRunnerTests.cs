@@ -114,7 +114,7 @@ public sealed class AgentRunnerTests : IDisposable
     {
         var file = _folder.At("runs");
         _folder.Script("commands/bin/systemctl", $$"""
-            [ "$2" = nginx ] || exit 5
+            [ "${2:-ocf-test}" = ocf-test ] || exit 5
             case $1 in
             start) touch {{file}} ;;
             stop) rm -f {{file}} ;;
@@ -127,10 +127,20 @@ public sealed class AgentRunnerTests : IDisposable
                 AgentAction.Monitor, AgentAction.Start, AgentAction.Monitor, AgentAction.Stop, AgentAction.Stop,
                 AgentAction.Monitor,
             ])
-            codes.Add((await CodeOf("systemd:nginx", action)).Code);
+            codes.Add((await CodeOf("systemd:ocf-test", action)).Code);
         Assert.Equal([7, 0, 0, 0, 0, 7], codes);
         Assert.Equal((AgentOutcome.Exited, 5), await CodeOf("systemd:apache", AgentAction.Start));
         Assert.Equal((AgentOutcome.Exited, 0), await CodeOf("systemd:apache", AgentAction.Stop));
+    }
+
+    [Theory]
+    [InlineData("start-post", 0)]
+    [InlineData("auto-restart", 1)]
+    [InlineData("auto-restart-queued", 1)]
+    public async Task A_service_that_systemd_restarts_has_failed(string state, int code)
+    {
+        _folder.Script("commands/bin/systemctl", $"[ $1 = show ] && echo SubState={state} || echo activating");
+        Assert.Equal((AgentOutcome.Exited, code), await CodeOf("systemd:ocf-test", AgentAction.Monitor));
     }
 
     /// <summary>The exit codes of a status are those of the Linux Standard Base.</summary>

@@ -10,6 +10,8 @@ public sealed class LabOperatorTests(ITestOutputHelper output)
     [InlineData("an-edit-outlives-a-new-cluster-file", "change 3 is in force")]
     [InlineData("an-update-outlives-its-client", "the client that changes the configuration is killed")]
     [InlineData("bans-tickets-and-reports-place-a-resource", "'ticket grant site' has no effect yet")]
+    [InlineData("a-node-under-maintenance-restarts-without-fencing", "end with exit code 0")]
+    [InlineData("a-cluster-stop-keeps-the-order-of-resources", "end with exit code 0")]
     public async Task The_claims_hold_for_real(string name, string line)
     {
         var scenario = LabRuns.Scenario($"../../../scenarios/operators/{name}.yaml");

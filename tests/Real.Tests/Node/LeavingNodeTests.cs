@@ -38,6 +38,35 @@ public sealed class LeavingNodeTests : ChangingCluster
     }
 
     [Fact]
+    public async Task A_signal_under_maintenance_detaches_and_a_cluster_stop_ends_all_nodes()
+    {
+        var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";
+        await StartAsync("a b c", text);
+        await RunAsync("node", "maintenance", "a");
+        using var first = Nodes["a"];
+        first.Interrupt();
+        Assert.True(await first.EndAsync(90) == 0, $"{first}");
+        var peer = new Cluster(Folder.At("b.sock"));
+        await peer.Orders.StandbyAsync("c");
+        var status = await peer.GetStatusAsync();
+        Assert.True(status.Nodes[0] is { IsDetached: true, IsUnclean: false });
+        Assert.Equal(["a"], status["web"].RunsOn);
+
+        await StartNodeAsync("a", text);
+        await UntilStatusSaysAsync("Online: [ b ]");
+        await RunAsync("node", "unmaintenance", "a");
+        Assert.Equal((1, 0), (Count("start", "web"), Count("stop", "web")));
+
+        using var refused = await OcfProgram.RunAsync(60, "cluster", "stop", "--socket", Socket);
+        Assert.Contains("add --all", refused.Error);
+        Assert.Contains("stop web on a\n  stop node a\n", await RunAsync("cluster", "stop", "--dry-run"));
+        Assert.Equal("cluster stop: stopped a, b, c\n", await RunAsync("cluster", "stop", "--all"));
+        foreach (var node in Nodes.Values) Assert.True(await node.EndAsync(90) == 0, $"{node}");
+        Assert.Equal((1, 1), (Count("start", "web"), Count("stop", "web")));
+        Assert.False(File.Exists(Folder.At("fenced")));
+    }
+
+    [Fact]
     public async Task A_program_vetoes_the_leave_of_another_node_and_is_told_when_that_node_is_locked_out()
     {
         var text = Text("a b c", "web", network: 186) + "timing: {token: 2s}\n";

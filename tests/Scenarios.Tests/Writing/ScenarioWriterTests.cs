@@ -57,6 +57,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, lock-node: {node: bob, then-start: true}, for: 9s}
         - {after: 1s, unlock-node: any}
         - {after: 1s, leave: bob}
+        - {after: 1s, cluster-stop: bob}
         - {after: 1s, revoke: {ticket: site-a, standby: true}}
         - {after: 1s, report: {resource: vip, node: any, health: failed-here}}
         - {after: 1s, edit: property set batch-limit=1}

@@ -69,6 +69,7 @@ public sealed class ScenarioExpanderTests
           - {at: 279s, fence: any, for: 1s..2s}
           - {at: 280s, fence-confirm: {node: any, how: power-off}, for: 1s..2s}
           - {at: 300s, chaos: {mean-gap: 5s}, for: 10s}
+          - {at: 390s, cluster-stop: any, for: 1s..2s}
           - {at: 400s, stop: {}}
         expect:
           invariants: [no-split-brain]

@@ -18,6 +18,9 @@ internal sealed class Farewell(TimingOptions timing)
     /// <inheritdoc cref="PeersFenced"/>
     public NodeSet Fenced { get; set; }
 
+    /// <inheritdoc cref="Departing.Detaches"/>
+    public bool Detaches { get; set; }
+
     public void Take(TimingOptions next) => timing = next;
 
     public void Begin(Instant now, NodeSet others, Connectivity picture, ulong incarnation, Effects effects)
@@ -28,7 +31,7 @@ internal sealed class Farewell(TimingOptions timing)
         HasBegun = true;
         _unaware = peers - Fenced;
         _until = now + timing.Token;
-        effects.Send(others - Fenced, new Goodbye(incarnation));
+        effects.Send(others - Fenced, GoodbyeOf(incarnation));
         Look(now, effects);
     }
 
@@ -43,10 +46,13 @@ internal sealed class Farewell(TimingOptions timing)
     public void Repeat(Instant now, ulong incarnation, Effects effects)
     {
         Invariant.That(HasBegun);
-        effects.Send(_unaware, new Goodbye(incarnation));
+        effects.Send(_unaware, GoodbyeOf(incarnation));
         effects.After(timing.Heartbeat, BeatDue.Instance);
         Look(now, effects);
     }
+
+    private Message GoodbyeOf(ulong incarnation) =>
+        Detaches ? new DetachGoodbye(incarnation) : new Goodbye(incarnation);
 
     private void Look(Instant now, Effects effects)
     {

@@ -83,8 +83,8 @@ public sealed class HeartbeatLiveness(
             case DiskAnswered:
                 _disk.OnAnswer(input.Now);
                 break;
-            case Goodbye goodbye:
-                OnGoodbye(input.Now, input.From, goodbye, effects);
+            case Goodbye or DetachGoodbye:
+                OnGoodbye(input.Now, input.From, input.Event, effects);
                 break;
             case BeaconSet beacon:
                 _beacon = beacon;
@@ -96,7 +96,8 @@ public sealed class HeartbeatLiveness(
             case PeersFenced fenced:
                 _farewell.Fenced = fenced.Nodes;
                 break;
-            case Departing:
+            case Departing departing:
+                _farewell.Detaches = departing.Detaches;
                 _farewell.Begin(input.Now, _others, new Connectivity(self, [.. _heard]), _incarnation, effects);
                 break;
             case Reconfigured changed:
@@ -250,7 +251,7 @@ public sealed class HeartbeatLiveness(
         ArmBeat(now, effects);
     }
 
-    private void OnGoodbye(Instant now, NodeId from, Goodbye goodbye, Effects effects)
+    private void OnGoodbye(Instant now, NodeId from, Event goodbye, Effects effects)
     {
         if (!_others.Contains(from) || !_peers[from].IsHeard) return;
         if (_farewell.HasBegun)
@@ -259,11 +260,12 @@ public sealed class HeartbeatLiveness(
             return;
         }
 
-        if (goodbye.Incarnation != _peers[from].Incarnation) return;
-        Invariant.That(goodbye.Incarnation > 0);
+        var incarnation = goodbye is Goodbye left ? left.Incarnation : ((DetachGoodbye)goodbye).Incarnation;
+        if (incarnation != _peers[from].Incarnation) return;
+        Invariant.That(incarnation > 0);
         _peers[from].HasDeparted = true;
         Reports.HasNews = true;
-        effects.Raise(new PeerLeft(from, goodbye.Incarnation));
+        if (goodbye is Goodbye) effects.Raise(new PeerLeft(from, incarnation));
         if (!Hears.Contains(from)) return;
         _peers.Hears -= from;
         Beat(now, effects);

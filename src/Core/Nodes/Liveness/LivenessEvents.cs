@@ -61,6 +61,10 @@ public sealed partial record Heartbeat(
 [Wire(1, 1)]
 public sealed partial record Goodbye(ulong Incarnation) : Message;
 
+/// <summary>In the place of a <see cref="Goodbye"/>: the daemon ends, but the resources of its node run on.</summary>
+[Wire(1, 20), Since(3)]
+internal sealed partial record DetachGoodbye(ulong Incarnation) : Message;
+
 /// <summary>Time for the next heartbeat, and to see which peers have been silent.</summary>
 public sealed record BeatDue : Alarm
 {
@@ -100,7 +104,17 @@ public sealed record BeaconSet(ulong Value, int Level, NodeSet Refuses, bool IsM
 public abstract record LeaveBegun : Event;
 
 /// <summary>Asked by a layer above: this node leaves, and beats no more.</summary>
-public abstract record Departing : Event;
+public abstract record Departing : Event
+{
+    /// <summary>Its resources run on, so it must not count as off.</summary>
+    internal bool Detaches { get; init; }
+
+    /// <summary>The others may rely on a watchdog that an earlier incarnation has started.</summary>
+    internal bool KeepsWatchdog { get; init; }
+
+    /// <summary>The daemon does not end, but begins a new incarnation.</summary>
+    internal bool Restarts { get; init; }
+}
 
 /// <summary>These peers are fenced but may run, and would take a goodbye for the right to go on alone.</summary>
 internal sealed record PeersFenced(NodeSet Nodes) : Event;

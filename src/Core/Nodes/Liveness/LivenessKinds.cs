@@ -15,7 +15,7 @@ public static class LivenessKinds
         Messages =
         [
             Heartbeat.Wire, Goodbye.Wire, GetLiveness.Wire, LivenessTold.Wire, NetworkBeat.Wire, ProbesAsked.Wire,
-            SizeProbe.Wire,
+            DetachGoodbye.Wire, SizeProbe.Wire,
         ],
         Hears =
         [

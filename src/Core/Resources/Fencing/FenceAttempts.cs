@@ -164,13 +164,18 @@ internal sealed class FenceAttempts(OffKnowledge off, FenceRate rate, ClusterCon
         Invariant.That(!knownOff.Overlaps(off.View.Nodes));
         Invariant.That(off.View.Id.CompareTo(Told.View) >= 0);
         var fenced = configuration.Properties.ShutdownLock ? off.Fenced : NodeSet.Empty;
-        var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff;
+        var detached = off.Detachments.Away;
+        var isNews = Told.View != off.View.Id || Told.KnownOff != knownOff || Told.Detached != detached;
         if (!isNews && (Told.Pending, Told.Unsteady, Told.Fenced) == (pending, rate.Unsteady, fenced)) return;
-        Told = new FencingChanged(off.View.Id, knownOff, pending) { Unsteady = rate.Unsteady, Fenced = fenced };
+        Told = new FencingChanged(off.View.Id, knownOff, pending)
+        {
+            Unsteady = rate.Unsteady, Fenced = fenced, Detached = detached,
+        };
         effects.Raise(Told);
         var members = configuration.MemberNodes;
         if (isNews && OwnAccess.MattersIn(configuration)) effects.Raise(new PeersFenced(off.Fenced & members));
-        if (isNews) effects.Raise(new NodesKnownOff(knownOff & members, off.Fenced & members));
+        if (isNews)
+            effects.Raise(new NodesKnownOff((knownOff | off.Detachments.Ended) & members, off.Fenced & members));
     }
 
     private bool IsToGo(NodeId target) =>

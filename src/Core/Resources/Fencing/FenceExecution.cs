@@ -13,13 +13,16 @@ internal sealed record FenceResult(
 /// One attempt with the devices of a level: all turn the node off, and when all say that they have, all are asked for
 /// its state, as far as they can show it. If an answer is missing, the result is unknown.
 /// </summary>
-internal sealed class FenceExecution(Absences absences, ClusterConfiguration configuration)
+internal sealed class FenceExecution(Absences absences, Detachments detachments, ClusterConfiguration configuration)
 {
     // A node has at most a few dozen peers; more than that at work at once would be a coordinator gone wild.
     private const int MaxCalls = NodeSet.Capacity * FencingLevel.MaxDevices;
 
     // The first part may have begun before all members were in the view.
     private const int WholeWait = WatchdogTimes.Steps + 1;
+
+    private const string WatchdogStopped = "the node has detached, so its watchdog is stopped; start Ocf there, or "
+        + "switch it off and run 'ocf fence confirm'";
 
     private readonly SortedDictionary<long, Call> _calls = [];
     private long _nextCall;
@@ -37,6 +40,8 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
         if (level is null || _calls.Count + level.Devices.Count > MaxCalls)
             return running.End(now, FenceOutcome.Failed, "this node cannot use that fencing device");
         if (configuration.WhyNoReset(level) is { } why) return running.End(now, FenceOutcome.Failed, why);
+        if (level.Devices.Any(device => device.IsWatchdog) && detachments.Away.Nodes.Contains(order.Target))
+            return running.End(now, FenceOutcome.Failed, WatchdogStopped);
         var watchdog = configuration.WatchdogOf(order.Target);
         running.ToAsk.AddRange(level.Devices.Where(device => !device.IsWatchdog || device.Id == watchdog?.Id));
         AskAll(running, PowerAction.Off, effects);
@@ -151,6 +156,7 @@ internal sealed class FenceExecution(Absences absences, ClusterConfiguration con
             return Reply(PowerOutcome.Failed, "it is a member, and is told to reset itself");
         }
 
+        if (detachments.Away.Nodes.Contains(order.Target)) return Reply(PowerOutcome.Failed, WatchdogStopped);
         var left = view.Id == call.Running.View ? due.Steps : WholeWait;
         call.Running.View = view.Id;
         if (left == 0 || absences.HasBeenReset(order.Target)) return Reply(PowerOutcome.Off, "");

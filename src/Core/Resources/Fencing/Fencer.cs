@@ -24,21 +24,21 @@ public sealed class Fencer : IFencing, IDescribed
         Messages =
         [
             FenceExecute.Wire, FenceExecuted.Wire, OffNotice.Wire, FenceReport.Wire, FenceOrdered.Wire, FenceNode.Wire,
-            NodeFenced.Wire, AbsenceReport.Wire,
+            NodeFenced.Wire, AbsenceReport.Wire, DetachAnnounced.Wire, DetachStored.Wire,
         ],
-        Records = [OffRecord.Wire, FenceHistoryRecord.Wire],
+        Records = [OffRecord.Wire, FenceHistoryRecord.Wire, DetachRecord.Wire],
         Hears =
         [
             typeof(QuorumDecided), typeof(FenceWanted), typeof(NodeDeparted), typeof(NodeLeaving), typeof(PeerLeft),
             typeof(DeviceDoubted), typeof(NodesKeptOut), typeof(LastingEventKept), typeof(Reconfigured),
-            typeof(StorageChanged),
+            typeof(StorageChanged), typeof(ResourcesLeftRunning), typeof(LeaseChanged),
         ],
         Raises =
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
-            typeof(NodesBarred), typeof(PeersFenced),
+            typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded),
         ],
-        Tells = [typeof(FenceBegun), typeof(FenceEnded)],
+        Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
         Commands = [typeof(FenceNode)],
     };
 
@@ -61,12 +61,14 @@ public sealed class Fencer : IFencing, IDescribed
         _rate = new FenceRate(configuration.Nodes.Count);
         _attempts = new FenceAttempts(_off, _rate, configuration);
         _absences = new Absences(self, configuration);
-        _execution = new FenceExecution(_absences, configuration);
+        _execution = new FenceExecution(_absences, _off.Detachments, configuration);
         _orders = new FenceOrders(_off, configuration);
         _access = new OwnAccess(self);
     }
 
     public NodeSet KnownOff => _attempts.Told.KnownOff;
+
+    internal DetachedNodes Detached => _attempts.Told.Detached;
 
     public NodeSet Pending => _attempts.Told.Pending;
 
@@ -116,7 +118,7 @@ public sealed class Fencer : IFencing, IDescribed
             case Started started:
                 OnStarted(started);
                 break;
-            case Message:
+            case Message or ResourcesLeftRunning or LeaseChanged:
                 StepMessages(input, effects);
                 break;
             default:
@@ -160,6 +162,9 @@ public sealed class Fencer : IFencing, IDescribed
                 if (IsAboutThisLife(notice)) effects.Raise(new DeclaredOff());
                 NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
+                break;
+            case DetachAnnounced or DetachStored or ResourcesLeftRunning or LeaseChanged:
+                _off.Detachments.Step(input, effects);
                 break;
             case AbsenceReport absence:
                 _absences.OnReport(input.From, absence);
@@ -225,7 +230,9 @@ public sealed class Fencer : IFencing, IDescribed
     private void OnQuorumDecided(Instant now, QuorumDecided decided, Effects effects)
     {
         _off.Take(decided, effects);
-        _absences.OnView(decided.View, _off.KnownOff, effects);
+        _off.Detachments.OnQuorumDecided(decided.View, effects);
+        // The absence of a detached node proves nothing, also to a member that has yet to learn of the detach.
+        _absences.OnView(decided.View, _off.KnownOff | _off.Detachments.Away.Nodes, effects);
         _attempts.Reconcile(now, effects);
     }
 

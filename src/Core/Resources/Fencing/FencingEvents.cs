@@ -38,6 +38,8 @@ public sealed record FencingChanged(ViewId View, NodeSet KnownOff, NodeSet Pendi
 
     /// <summary>Those of <see cref="KnownOff"/> that did not leave cleanly, if there are shutdown locks.</summary>
     internal NodeSet Fenced { get; init; }
+
+    internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
 }
 
 /// <summary>How an attempt to fence ended. Only <see cref="Confirmed"/> releases recovery.</summary>

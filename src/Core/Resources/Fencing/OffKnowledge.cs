@@ -17,6 +17,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     public NodeId Self => self;
 
+    public ClusterConfiguration Configuration => configuration;
+
+    public Detachments Detachments => field ??= new Detachments(this);
+
     /// <summary>Null until the first view of this life.</summary>
     public View? View { get; private set; }
 
@@ -71,6 +75,8 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         foreach (var record in records)
             if (record is OffRecord off)
                 _ledger.Learn(off.Fact);
+            else if (record is DetachRecord detach)
+                Detachments.Restore(detach);
     }
 
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
@@ -110,6 +116,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         }
 
         LearnAll(notice, effects);
+        Detachments.OnNotice(from, effects);
         return true;
     }
 
@@ -158,6 +165,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         for (var i = 0; i < notice.Facts.Count; i++)
             if (_ledger.Learn(notice.Facts[i]))
                 Remember(notice.Facts[i], effects);
+        Detachments.Learn(notice.Detachments, effects);
     }
 
     /// <summary>
@@ -176,8 +184,9 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         if (!isForThisLife || !configuration.Quorum.TwoNode) effects.Write(new OffRecord(fact));
     }
 
-    private void Notify(Effects effects)
+    public void Notify(Effects effects)
     {
-        if (View is { } view) effects.Send(view.Nodes - self, new OffNotice(view.Id, _ledger.Facts));
+        if (View is { } view)
+            effects.Send(view.Nodes - self, new OffNotice(view.Id, _ledger.Facts, Detachments.Facts));
     }
 }

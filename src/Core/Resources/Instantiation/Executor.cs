@@ -36,7 +36,11 @@ public sealed class Executor : IInstantiation, IDescribed
             typeof(CareChanged), typeof(StorageChanged), typeof(FailuresRecalled), typeof(ResourceProcessEnded),
             typeof(CallEnded), typeof(Reconfigured), typeof(NodeNewsWanted),
         ],
-        Raises = [typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered)],
+        Raises =
+        [
+            typeof(EverythingStopped), typeof(StorageUnused), typeof(FailuresChanged), typeof(StateEntered),
+            typeof(ResourcesLeftRunning),
+        ],
         Tells = [typeof(FailureNoticed)],
         Commands =
         [
@@ -58,6 +62,7 @@ public sealed class Executor : IInstantiation, IDescribed
     private readonly ResourceWatch _watch;
     private readonly Reconciler _reconciler;
     private readonly StandAlone _alone;
+    private readonly DetachCheck _detach;
 
     public Executor(ClusterConfiguration configuration, NodeId self)
     {
@@ -66,6 +71,7 @@ public sealed class Executor : IInstantiation, IDescribed
         _notices = new PeerNotices(_resources, _calls);
         _reconciler = new Reconciler(_resources, _calls);
         _alone = new StandAlone(_resources, _calls);
+        _detach = new DetachCheck(_resources, _calls, _alone);
         _orders = new OrderIntake(_resources, _calls, _notices, _alone);
         _watch = new ResourceWatch(_resources, _calls, _alone);
     }
@@ -97,6 +103,12 @@ public sealed class Executor : IInstantiation, IDescribed
     public void Step(in Input input, Effects effects)
     {
         _resources.Date = _watch.SecondsAt(input.Now);
+        StepEvents(input, effects);
+        _detach.AfterStep(effects);
+    }
+
+    private void StepEvents(in Input input, Effects effects)
+    {
         switch (input.Event)
         {
             case Started started:
@@ -119,6 +131,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 OnAgentFree(resource, effects);
                 break;
             case NodeLeaving leaving:
+                _detach.OnNodeLeaving(leaving, effects);
                 _alone.OnNodeLeaving(leaving, effects);
                 break;
             case LeaseChanged changed:

@@ -35,7 +35,11 @@ public sealed partial record ExpectedRecord(
 /// Told by the resource manager of this node: the node is to leave. From now on nothing is started here in this life.
 /// With <paramref name="StopNow"/> the executor also stops all resources, as no coordinator can move them away.
 /// </summary>
-public sealed record NodeLeaving(bool StopNow) : LeaveBegun;
+public sealed record NodeLeaving(bool StopNow) : LeaveBegun
+{
+    /// <summary>The executor probes what it takes for stopped, and raises <see cref="ResourcesLeftRunning"/>.</summary>
+    internal bool ProbesFirst { get; init; }
+}
 
 /// <summary>Told by the resource manager of this node: what operators want to be left alone here.</summary>
 /// <param name="IsManaged">By group: whether this node may stop it on its own authority.</param>

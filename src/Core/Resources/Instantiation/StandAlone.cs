@@ -31,6 +31,9 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The node leaves, and there is no coordinator to move things away.</summary>
     public bool StopsEverything { get; private set; }
 
+    /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
+    public bool MayRejoin => _mayRejoin;
+
     /// <summary>
     /// Whether this node stops what it runs on its own authority: no other may decide for it. A process that starts
     /// again beside running resources is alone at first, and gets a moment to find the others. So does a node that is

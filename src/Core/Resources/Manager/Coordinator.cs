@@ -34,7 +34,8 @@ internal sealed class Coordinator
         _said = new WhatIsSaid(Configuration);
         Dates = new DateRules(Configuration);
         Peers = new PeerRounds(view, Reports, Actions);
-        Departure = new Departure(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
+        Departure = new Departure(view, decisions, SendReport);
+        Grants = new DepartureGrants(view, Reports, Actions, new LockedNodes(view, decisions, Reports));
         Requests = new OperatorRequests(view, Reports, decisions, Spread);
         _lastTargets = new LastTargets(Configuration.Groups.Count);
         Plan = new Plan(Configuration.Groups.Count);
@@ -52,6 +53,10 @@ internal sealed class Coordinator
     public SickNodes? Sick => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
     public Departure Departure { get; }
+
+    public DepartureGrants Grants { get; }
+
+    public NodeSet Detached => _fencing.Detached.Nodes & Configuration.AllNodes;
 
     public OperatorRequests Requests { get; }
 
@@ -72,7 +77,7 @@ internal sealed class Coordinator
 
     /// <summary>Everything that can run does, and nothing is under way.</summary>
     public bool IsStable => _view.IsCoordinator && Reports.AreComplete && Actions.Count == 0 && FencingWanted.IsEmpty
-        && Plan.IsSettled && !_awaitsOrphans && !Departure.Locked.IsUnderWay;
+        && Plan.IsSettled && !_awaitsOrphans && !Grants.Locked.IsUnderWay;
 
     private StateCurrency Currency => State.Judge(_said.Tickets.AreKnown);
 
@@ -115,9 +120,9 @@ internal sealed class Coordinator
         Reports.Begin(view);
         Actions.Forget();
         Peers.Begin(view);
-        Departure.Forget();
+        Grants.Forget();
         Requests.Forget();
-        effects.Send(view.Coordinator, Report(view.Id));
+        SendReport(effects);
         if (!_view.IsHead) return;
         Reports.AskMissing(view, effects);
         _askAgain.Arm(effects);
@@ -278,7 +283,7 @@ internal sealed class Coordinator
 
         if (Actions.Count > 0) _askAgain.Arm(effects);
 
-        Departure.GoOn(effects);
+        Grants.GoOn(effects);
         if (IsStable) Requests.TellSettled(effects);
     }
 
@@ -307,6 +312,7 @@ internal sealed class Coordinator
         Quorate = _view.IsQuorate,
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
+        Detached = _fencing.Detached,
         Unsteady = _fencing.Unsteady | (Sick?.Nodes ?? NodeSet.Empty),
         Seen = reports.Seen,
         Missed = Missing.Missed, Flapping = Missing.Flapping, Rejoining = Missing.Rejoining,
@@ -342,7 +348,13 @@ internal sealed class Coordinator
         : _fencing.KnownOff;
 
     /// <summary>What this node tells the coordinator of a view about itself, beside its resources.</summary>
-    public MemberReport Report(ViewId view) => new(view, Reports.Seen, Departure.IsLeaving, _decisions.State);
+    public MemberReport Report(ViewId view) => new(
+        view, Reports.Seen, Departure.IsLeaving, _decisions.State, Departure.IsDetaching, Departure.IsDetached);
+
+    private void SendReport(Effects effects)
+    {
+        if (_view.Current is { } view) effects.Send(view.Coordinator, Report(view.Id));
+    }
 
     private void Absorb(NodeId node, int resource, in ResourceStatus status, bool refused)
     {

@@ -1,36 +1,59 @@
 using Ocf.Kernel;
-using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
 /// <summary>
-/// A clean stop. The node that leaves never starts anything again in its life, so once it runs nothing this stays true,
-/// and the others may count it as off as soon as it is out of the view.
+/// The clean stop of this node. It starts nothing again in this incarnation, so once it runs nothing the others may
+/// count it as off. If it runs only what the cluster must not stop, it detaches instead (<see cref="Detachments"/>).
 /// </summary>
-internal sealed class Departure(ManagerView view, MemberReports reports, OrderedActions actions, LockedNodes locked)
+/// <param name="report">Sends this node's <see cref="MemberReport"/> to the coordinator.</param>
+internal sealed class Departure(ManagerView view, OperatorDecisions decisions, Action<Effects> report)
 {
-    private NodeSet _departed;
+    private DetachRecorded? _recorded;
+    private (bool IsDetaching, bool IsDetached) _reported;
+    private bool _awaitsProbes;
+    private bool _leavesResources;
+    private bool _hadQuorum;
+    private bool _mayLeave;
+    private bool _mayDetach;
 
     /// <summary>This node was asked to leave.</summary>
     public bool IsLeaving { get; private set; }
 
-    /// <summary>Nothing runs here any more, and the others know or need not know it.</summary>
+    /// <summary>The others know how this node ends, or need not know it.</summary>
     public bool HasLeft { get; private set; }
 
-    public LockedNodes Locked => locked;
+    /// <summary>It leaves only because of <see cref="QuorumEnding"/>, so a new incarnation follows.</summary>
+    public bool Restarts { get; set; }
 
-    /// <summary>A new view begins with what its members report in it.</summary>
-    public void Forget()
+    /// <summary>See <see cref="MemberReport"/>.</summary>
+    public bool IsDetaching => _awaitsProbes || (_leavesResources && !IsDetached);
+
+    /// <summary>Without a watchdog an unknown detach is safe: the others take the node for lost.</summary>
+    public bool IsDetached => _leavesResources && (MayStopWatchdog
+        || (!MayHaveStartedWatchdog && (_recorded?.View == view.Id || view.Decided is { Quorate: false })));
+
+    public IEnumerable<string> Warnings
     {
-        _departed = NodeSet.Empty;
-        locked.Forget();
+        get
+        {
+            if (IsLeaving) yield return "is leaving the cluster";
+            if (_leavesResources && !IsDetached && _recorded?.View == view.Id)
+                yield return "cannot detach, because it may stop its watchdog only with a majority; start other nodes";
+        }
     }
+
+    private bool MayStopWatchdog => _recorded is { IsByMajority: true };
+
+    private bool MayHaveStartedWatchdog =>
+        view.Configuration.WatchdogOf(view.Self) is { } watchdog && (_hadQuorum || watchdog.IsPoisonPill);
 
     public void Begin(Effects effects)
     {
         Invariant.That(!IsLeaving && !HasLeft);
-        IsLeaving = true;
-        effects.Raise(new NodeLeaving(StopNow: !view.IsQuorate));
+        (IsLeaving, _awaitsProbes) = (true, decisions.IsUnderMaintenance);
+        effects.Raise(new NodeLeaving(StopNow: !view.IsQuorate) { ProbesFirst = _awaitsProbes });
+        Report(effects);
     }
 
     /// <summary>
@@ -38,81 +61,52 @@ internal sealed class Departure(ManagerView view, MemberReports reports, Ordered
     /// </summary>
     public void OnQuorumDecided(Effects effects)
     {
+        _hadQuorum |= view.Decided is { Quorate: true };
         if (IsLeaving && !view.IsQuorate) effects.Raise(new NodeLeaving(StopNow: true));
     }
 
-    /// <summary>The coordinator sends locked members away, and tells fencing of each drained member.</summary>
-    public void GoOn(Effects effects)
+    public void Take(in Input input)
     {
-        if (view.Current is null || !reports.AreComplete) return;
-        Invariant.That(view.IsCoordinator);
-        foreach (var node in locked.Due)
-            if (IsDrained(node))
-                locked.OnDrained(node, effects);
-        foreach (var node in reports.Leaving - _departed)
-        {
-            if (!IsDrained(node)) continue;
-            _departed += node;
-            effects.Raise(new NodeDeparted(node));
-            effects.After(view.Configuration.Timing.Token, new DepartureKnown(view.Current.Id, node));
-        }
-
-        Invariant.That(reports.Leaving.Contains(_departed));
-    }
-
-    private void OnDepartureKnown(DepartureKnown known, Effects effects)
-    {
-        if (view.Current is null || known.View != view.Current.Id || !view.IsHead) return;
-        Invariant.That(_departed.Contains(known.Node));
-        effects.Send(known.Node, new DepartGranted(known.View));
-    }
-
-    private void OnEverythingStopped(Effects effects)
-    {
-        Invariant.That(IsLeaving);
-        if (!view.IsQuorate) SayLeft(effects);
-    }
-
-    private void OnDepartGranted(NodeId from, DepartGranted granted, Effects effects)
-    {
-        if (IsLeaving && view.IsFromCoordinator(from, granted.View)) SayLeft(effects);
-    }
-
-    private bool IsDrained(NodeId node)
-    {
-        Invariant.That(reports.Reported.Contains(node));
-        for (var i = 0; i < view.Configuration.Resources.Count; i++)
-            if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasOn(i, node))
-                return false;
-        return !reports.Orphans.AreOn(node);
-    }
-
-    private void SayLeft(Effects effects)
-    {
-        Invariant.That(IsLeaving);
-        if (HasLeft) return;
-        HasLeft = true;
-        effects.Raise(new LeftCluster());
-    }
-
-    /// <summary>True if this node has left with this input.</summary>
-    public bool Step(in Input input, Effects effects)
-    {
-        var hadLeft = HasLeft;
         switch (input.Event)
         {
             case EverythingStopped:
-                OnEverythingStopped(effects);
+                Invariant.That(IsLeaving);
+                _mayLeave |= !view.IsQuorate;
                 break;
             case DepartGranted granted:
-                OnDepartGranted(input.From, granted, effects);
+                _mayLeave |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
                 break;
-            case DepartureKnown known:
-                OnDepartureKnown(known, effects);
+            case DetachGranted granted:
+                _mayDetach |= IsLeaving && view.IsFromCoordinator(input.From, granted.View);
+                break;
+            case ResourcesLeftRunning left:
+                (_awaitsProbes, _leavesResources) = (false, left.Instances is not null);
+                break;
+            case DetachRecorded recorded when !MayStopWatchdog:
+                _recorded = recorded;
                 break;
         }
+    }
 
-        Invariant.That(IsLeaving || !HasLeft);
-        return HasLeft && !hadLeft;
+    /// <summary>After each step while it leaves; true if this node has left with that step.</summary>
+    /// <param name="mustStay">It has yet to see other nodes go, for a client that stops the cluster.</param>
+    public bool TryFinish(bool mustStay, Effects effects)
+    {
+        Invariant.That(IsLeaving);
+        if (HasLeft) return false;
+        if (_reported != (IsDetaching, IsDetached)) Report(effects);
+        if (mustStay || !(_mayLeave || (IsDetached && (_mayDetach || !view.IsQuorate)))) return false;
+        HasLeft = true;
+        effects.Raise(new LeftCluster
+        {
+            Detaches = !_mayLeave, KeepsWatchdog = !_mayLeave && !MayStopWatchdog, Restarts = Restarts,
+        });
+        return true;
+    }
+
+    private void Report(Effects effects)
+    {
+        _reported = (IsDetaching, IsDetached);
+        report(effects);
     }
 }

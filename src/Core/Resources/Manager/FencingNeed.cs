@@ -16,15 +16,19 @@ public static class FencingNeed
     public static void Find(in Situation situation, Plan plan)
     {
         var properties = situation.Configuration.Properties;
+        foreach (var node in situation.Away)
+            if (IsLeftAlone(situation, node))
+                plan.Spared += node;
         if (!properties.FencingEnabled)
         {
             // A lost node counts as off, but a transitional view may lack a node that is plainly alive.
             plan.NotKnownOff = (situation.Rejoining & situation.Seen) - situation.Members - situation.KnownOff;
+            plan.NotKnownOff |= situation.Away;
             return;
         }
 
         var lost = situation.Configuration.AllNodes - situation.Members - situation.KnownOff;
-        var unseen = lost - situation.Seen;
+        var unseen = lost - situation.Seen - situation.Away;
         if (!properties.StartupFencing)
         {
             lost -= unseen;
@@ -32,7 +36,8 @@ public static class FencingNeed
         }
 
         plan.NotKnownOff = lost;
-        plan.AwaitedUnseen = situation.DeadtimeOver ? NodeSet.Empty : unseen;
+        plan.AwaitedUnseen = situation.DeadtimeOver ? NodeSet.Empty : lost - situation.Seen - plan.Spared;
+        lost -= plan.Spared;
         if (properties.MaintenanceMode) return;
         // Both halves of a pair have quorum, and a remote node may work for the one that wins.
         if (situation.Configuration.Quorum.TwoNode && (lost - unseen).Overlaps(situation.Configuration.MemberNodes))
@@ -70,13 +75,27 @@ public static class FencingNeed
         {
             if (text != "") text += "; ";
             text += situation.Configuration.NameOf(node);
-            if (!situation.Members.Contains(node))
+            if (situation.Away.Contains(node))
+                text += " has detached, and its resources are managed again";
+            else if (!situation.Members.Contains(node))
                 text += situation.Seen.Contains(node) ? " was lost and may still run resources" : " never showed up";
             else
                 text += StopFailure(situation, node);
         }
 
         return text;
+    }
+
+    /// <summary>Until all members have reported, this node may not know of a maintenance.</summary>
+    private static bool IsLeftAlone(in Situation situation, NodeId node)
+    {
+        if (situation.Configuration.Properties is { MaintenanceMode: true } or { FencingEnabled: false }
+            || situation.Maintenance.Contains(node) || situation.Reported != situation.Members) return true;
+        foreach (var group in situation.Configuration.Groups)
+        foreach (var member in group.Members)
+            if (situation.IsManaged[group.Index] && situation.Detached.IsActiveOn(node, member.Id))
+                return false;
+        return situation.Detached.Described.Contains(node);
     }
 
     /// <summary>

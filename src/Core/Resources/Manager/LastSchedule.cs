@@ -12,7 +12,7 @@ internal sealed class LastSchedule(SchedulerModel model)
     private readonly NodeSet[] _active = new NodeSet[model.Related.Length];
     private List<ulong> _facts = [];
     private List<ulong> _lastFacts = [];
-    private (object? Facts, object Tickets, object Locks) _said;
+    private (object? Facts, object Tickets, object Locks, object Detached) _said;
 
     public StepsAhead Steps { get; } = new(model);
 
@@ -25,15 +25,16 @@ internal sealed class LastSchedule(SchedulerModel model)
         _facts.Clear();
         _facts.EnsureCapacity(_lastFacts.Count);
         AddFacts(situation, plan, _facts);
-        if (_said != (situation.Facts, situation.Tickets, situation.Locks) || !_facts.SequenceEqual(_lastFacts))
+        var said = (situation.Facts, situation.Tickets, situation.Locks, situation.Detached);
+        if (_said != said || !_facts.SequenceEqual(_lastFacts))
         {
             (_facts, _lastFacts) = (_lastFacts, _facts);
-            _said = (situation.Facts, situation.Tickets, situation.Locks);
+            _said = said;
             Take(MigrationDeadlock.Avoid(model, SchedulerStatus.Describe(model, situation, plan)));
         }
 
         Steps.Reopen();
-        foreach (var nodes in _active) Invariant.That(situation.Members.Contains(nodes));
+        foreach (var nodes in _active) Invariant.That((situation.Members | plan.Spared).Contains(nodes));
     }
 
     private void Take(Schedule schedule)
@@ -61,7 +62,8 @@ internal sealed class LastSchedule(SchedulerModel model)
         facts.Add(situation.Maintenance.Bits);
         facts.Add(situation.Leaving.Bits);
         facts.Add((plan.Fence & situation.Members).Bits); // The scheduler takes every other node for down.
-        facts.Add(plan.NotKnownOff.IsEmpty ? 0UL : 1);
+        facts.Add((plan.NotKnownOff - plan.Spared).IsEmpty ? 0UL : 1);
+        facts.Add(plan.Spared.Bits);
         facts.Add(situation.MayMigrate ? 1UL : 0);
         facts.Add(situation.AreTicketsKnown ? 1UL : 0);
         facts.Add((ulong)situation.Currency);

@@ -14,10 +14,15 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
     private readonly List<Order> _orders = [];
     private bool _asksPrograms;
 
+    /// <summary>Of two nodes that both stop the cluster, the one with the lower number leaves last.</summary>
+    public bool IsAwaitedByLowerNode { get; private set; }
+
     public void OnRequest(NodeId from, OperatorRequest request, Effects effects)
     {
         Invariant.That(request.Action == OperatorAction.Leave);
         if (request.Node != view.Self || request.View != view.Id) return;
+        coordinator.Departure.Restarts = false;
+        IsAwaitedByLowerNode |= !request.MayBeVetoed && from.Index < view.Self.Index;
         _orders.RemoveAll(each => each.View != view.Id || (each.From == from && each.Id < request.Id));
         var known = _orders.Find(each => each.From == from);
         var veto = request.MayBeVetoed && !coordinator.Departure.IsLeaving ? known?.Veto ?? "" : "";
@@ -41,8 +46,18 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
         LeaveUnasked(effects);
     }
 
+    public void OnQuorumEnding(NodeId from, QuorumEnding ending, Effects effects)
+    {
+        if (!view.IsFromCoordinator(from, ending.View) || coordinator.Departure.IsLeaving) return;
+        var restarts = coordinator.Departure.Restarts || !_asksPrograms;
+        effects.Raise(new LeavingWithQuorum());
+        LeaveUnasked(effects);
+        coordinator.Departure.Restarts = restarts;
+    }
+
     public void LeaveUnasked(Effects effects)
     {
+        coordinator.Departure.Restarts = false;
         if (coordinator.Departure.IsLeaving) return;
         Invariant.That(!coordinator.Departure.HasLeft); // No program could be told a further step.
         _asksPrograms = true;
@@ -70,7 +85,6 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
 
         if (decided.Veto != "") return;
         coordinator.Departure.Begin(effects);
-        if (view.Current is { } current) effects.Send(current.Coordinator, coordinator.Report(current.Id));
     }
 
     private sealed record Order(NodeId From, ViewId View, long Id)
@@ -81,3 +95,6 @@ internal sealed class LeaveOrders(ManagerView view, Coordinator coordinator)
 
 /// <summary>Another component has found that this node must leave.</summary>
 internal sealed record LeaveRequired : Event;
+
+/// <summary>This node begins to leave because of <see cref="QuorumEnding"/>. For the log.</summary>
+internal sealed record LeavingWithQuorum : Event;

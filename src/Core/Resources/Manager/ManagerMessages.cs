@@ -7,9 +7,22 @@ namespace Ocf.Resources;
 /// <param name="Seen">The nodes with which it shared a view, or heard of one that did, in this life.</param>
 /// <param name="Leaving">It was asked to leave, and starts nothing any more.</param>
 /// <param name="Operator">The decisions that it knows, for a coordinator whose own log may lack some.</param>
+/// <param name="IsDetaching">It probes whether it has to detach, or waits for the members to store that.</param>
+/// <param name="IsDetached">It is ready to end with its resources running.</param>
 [Wire(7, 0)]
-public sealed partial record MemberReport(ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator) : Message
+public sealed partial record MemberReport(
+    ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator, [Since(InstanceState.Level)] bool IsDetaching,
+    [Since(InstanceState.Level)] bool IsDetached) : Message
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public MemberReport(ViewId View, NodeSet Seen, bool Leaving, OperatorState Operator)
+        : this(View, Seen, Leaving, Operator, false, false)
+    {
+    }
+
+    public void Deconstruct(out ViewId View, out NodeSet Seen, out bool Leaving, out OperatorState Operator) =>
+        (View, Seen, Leaving, Operator, _, _) = this;
+
     public override Channel Channel => Channel.Reliable;
 }
 

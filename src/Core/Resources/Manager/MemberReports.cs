@@ -28,6 +28,12 @@ internal sealed class MemberReports(ManagerView view)
     /// <summary>Members of the view that have reported that they leave.</summary>
     public NodeSet Leaving { get; private set; }
 
+    /// <summary>Those of them that report <see cref="MemberReport.IsDetaching"/>.</summary>
+    public NodeSet Detaching { get; private set; }
+
+    /// <summary>Those of them that report <see cref="MemberReport.IsDetached"/>.</summary>
+    public NodeSet Detached { get; private set; }
+
     /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
     public NodeSet Reported => _resourcesReported & _membersReported;
 
@@ -42,7 +48,7 @@ internal sealed class MemberReports(ManagerView view)
         Array.Clear(_reportedUpTo);
         _resourcesReported = NodeSet.Empty;
         _membersReported = NodeSet.Empty;
-        (Leaving, _revoking) = (NodeSet.Empty, default);
+        (Leaving, Detaching, Detached, _revoking) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty, default);
         Invariant.That(!AreComplete);
     }
 
@@ -96,6 +102,8 @@ internal sealed class MemberReports(ManagerView view)
         Seen |= report.Seen & view.Configuration.AllNodes;
         Invariant.That(Seen.Contains(view.Members)); // Else a lost one would be taken for slow to boot.
         if (report.Leaving) Leaving += from;
+        Detaching = report.IsDetaching ? Detaching + from : Detaching - from;
+        Detached = report.IsDetached ? Detached + from : Detached - from;
         _membersReported += from;
     }
 

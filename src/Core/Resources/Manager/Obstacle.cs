@@ -29,6 +29,7 @@ public enum ObstacleKind
     RanTwice,
     ShutdownLock,
     WaitsForState,
+    Detached,
 }
 
 /// <summary>Why a group does not run in full: kept as values, made a sentence only on request.</summary>
@@ -63,6 +64,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.WaitsForFencing => $"waiting for {where} to be confirmed off: it may still run there",
             ObstacleKind.WaitsForUnseen => $"giving {where} time to show up: it may run there",
             ObstacleKind.WaitsForState => $"waiting for the replicated state, which says whether it may run on {where}",
+            ObstacleKind.Detached => $"it may run on {where}, which has detached: start Ocf there",
             ObstacleKind.Disabled => "it is disabled",
             ObstacleKind.Blocked => $"{what} failed on {where} ({Detail}) and is left as it is: clean it up",
             ObstacleKind.KeptDown => $"{what} failed on {where} ({Detail}) and stays stopped: clean it up",

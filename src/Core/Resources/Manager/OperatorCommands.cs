@@ -10,11 +10,15 @@ namespace Ocf.Resources;
 internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decisions)
 {
     private readonly List<WaitingCommand> _waiting = [];
-    private NodeSet _knownOff;
+    private (ViewId View, NodeSet Nodes) _ended;
     private long _lastRequestId;
     private bool _forwardArmed;
 
     public int Count => _waiting.Count;
+
+    /// <summary>A client stops the cluster, and it is still open how another node ends.</summary>
+    public bool AwaitsOthers => _waiting.Exists(each => each.Command is { StopsCluster: true, Node: var node }
+        && node != view.Self && (view.Members.Contains(node) || _ended.View != view.Id));
 
     public OrderCalls Calls => field ??= new OrderCalls(view, OnCommand);
 
@@ -30,6 +34,9 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
                 break;
             case AwaitSettled request:
                 Calls.OnAwaitSettled(request, effects);
+                break;
+            case StopCluster request:
+                Calls.OnStopCluster(input.Now, request, effects);
                 break;
             case OperatorRequestDone done:
                 OnDone(done, effects);
@@ -87,7 +94,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
     public void OnFencingChanged(FencingChanged changed, Effects effects)
     {
         Invariant.That(!changed.KnownOff.Contains(view.Self));
-        _knownOff = changed.KnownOff;
+        _ended = (changed.View, changed.KnownOff | changed.Detached.Nodes);
         Forward(effects);
     }
 
@@ -221,7 +228,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
         var life = view.Current?.IncarnationOf(node) ?? 0;
         if (node != view.Self && life == 0)
         {
-            if (!_knownOff.Contains(node)) return;
+            if (!_ended.Nodes.Contains(node)) return;
             waiting.WasSoAlready = !waiting.IsSent;
             End(waiting, OperatorOutcome.Done, "", effects);
             return;

@@ -51,6 +51,9 @@ internal sealed class OperatorDecisions
     /// <summary>By group: whether it may be started and stopped.</summary>
     public IReadOnlyList<bool> IsManaged => _isManaged;
 
+    /// <summary>Nothing is started, stopped or monitored on this node.</summary>
+    public bool IsUnderMaintenance => _care.IsUnderMaintenance;
+
     /// <summary>By group: the node to which an operator moved it, if one did.</summary>
     public IReadOnlyList<NodeId?> Preferred => _preferred;
 

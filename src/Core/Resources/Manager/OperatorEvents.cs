@@ -39,6 +39,9 @@ public sealed record OperatorCommand(OperatorAction Action, NodeId Node, int Res
     /// <summary>It stands for an <see cref="AwaitSettled"/>: its action is never passed on.</summary>
     internal bool OnlyWaits { get; init; }
 
+    /// <summary>It is one of the commands to leave that make up a <see cref="StopCluster"/>.</summary>
+    internal bool StopsCluster { get; init; }
+
     /// <summary>The life of the node that is to leave; zero for the first life that is found in a view.</summary>
     public ulong Life { get; init; }
 
@@ -91,5 +94,5 @@ public sealed record ClusterPictureWanted : Event;
 /// <summary>Raised when this node knows what every member of its view runs, or has no view.</summary>
 public sealed record ClusterPictureTaken : Event;
 
-/// <summary>Raised on a node that has left cleanly: nothing runs here any more and the process may end.</summary>
+/// <summary>Raised on a node that has left cleanly or has detached: the process may end.</summary>
 public sealed record LeftCluster : Departing;

@@ -62,6 +62,27 @@ internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effec
         else effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, BadTimeout));
     }
 
+    /// <summary>All nodes get their command at once, so that no resource moves from one to the next.</summary>
+    public void OnStopCluster(Instant now, StopCluster request, Effects effects)
+    {
+        var why = !IsTimeout(request.Timeout) ? BadTimeout
+            : view.Configuration.RemoteNodes.Contains(view.Self) ? "this is a remote node; give the command on a member"
+            : view.Current is null ? "this node has just started and knows no members yet; try again"
+            : null;
+        if (why is not null)
+        {
+            effects.Answer(request.Call, new OrderAnswered(OperatorOutcome.Refused, why));
+            return;
+        }
+
+        var leave = new OperatorCommand(OperatorAction.Leave, view.Self, 0)
+        {
+            StopsCluster = true, IsForced = true, Patience = request.Timeout, Call = request.Call,
+        };
+        _batches.Add(new Batch(request.Call, leave, [], now + request.Timeout) { Submitted = view.Members.Count });
+        foreach (var node in view.Members) submit(leave with { Node = node }, effects);
+    }
+
     public void OnAnswered(ClientCall call, OrderAnswered answer, Effects effects)
     {
         if (_batches.Find(each => each.Call == call) is not { } batch) effects.Answer(call, answer);

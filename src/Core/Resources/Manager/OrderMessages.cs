@@ -94,3 +94,15 @@ public sealed partial record AwaitSettled(TimeSpan Timeout) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
 }
+
+/// <summary>
+/// Has all nodes of the view leave, this one last. Clients can delay that and cannot veto it. Answered as a command.
+/// </summary>
+/// <param name="Timeout">The time within which it is answered, at most an hour.</param>
+[Wire(7, 57), Since(3)]
+public sealed partial record StopCluster(TimeSpan Timeout) : ClientRequest
+{
+    internal override string Audited => "cluster stop";
+
+    public override ClientAccess Needs => ClientAccess.Administer;
+}

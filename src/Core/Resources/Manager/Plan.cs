@@ -50,6 +50,9 @@ public sealed class Plan(int groups)
     /// <summary>Those of them that were never seen and are given time to show up.</summary>
     public NodeSet AwaitedUnseen { get; set; }
 
+    /// <summary>Those of them that have detached, and whose resources are still to be left alone.</summary>
+    internal NodeSet Spared { get; set; }
+
     public Obstacle[] Obstacles { get; } = new Obstacle[groups];
 
     public NodeId?[] Targets { get; } = new NodeId?[groups];
@@ -62,7 +65,7 @@ public sealed class Plan(int groups)
     {
         Scheduled = null;
         Actions.Clear();
-        Fence = NotKnownOff = AwaitedUnseen = NodeSet.Empty;
+        Fence = NotKnownOff = AwaitedUnseen = Spared = NodeSet.Empty;
         Array.Clear(Obstacles);
         Array.Clear(Targets);
     }
@@ -81,7 +84,7 @@ public sealed class Plan(int groups)
     {
         get
         {
-            if (Actions.Count > 0 || !(Fence | NotKnownOff).IsEmpty) return false;
+            if (Actions.Count > 0 || !(Fence | (NotKnownOff - Spared)).IsEmpty) return false;
             foreach (var obstacle in Obstacles)
                 if (obstacle.IsPassing)
                     return false;

@@ -29,7 +29,8 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             NodeReport.Wire, ResourceReport.Wire, MemberReportWanted.Wire, MemberReport.Wire, OperatorRequest.Wire,
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
-            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire,
+            StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
+            QuorumEnding.Wire, StopCluster.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -37,14 +38,19 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
-            typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired),
+            typeof(RestartsAwaited), typeof(AttributesCurrent), typeof(LeaveRequired), typeof(ResourcesLeftRunning),
+            typeof(DetachRecorded),
         ],
         Raises =
         [
             typeof(NodeLeaving), typeof(FenceWanted), typeof(NodeDeparted), typeof(LeftCluster), typeof(CareChanged),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(DecisionsWanted), typeof(LeaveProposed),
         ],
-        Tells = [typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed)],
+        Tells =
+        [
+            typeof(OperatorAnswer), typeof(OrderTaken), typeof(ClusterPictureTaken), typeof(LockObeyed),
+            typeof(LeavingWithQuorum),
+        ],
         Commands = [typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(HistoryWanted)],
     };
 
@@ -82,7 +88,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
     {
         get
         {
-            if (IsLeaving) yield return "is leaving the cluster";
+            foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
+            foreach (var node in _coordinator.Grants.Awaited)
+                yield return $"holds back leaving nodes until {Configuration.NameOf(node)} is ready to leave too";
+            foreach (var node in _coordinator.Detached)
+                yield return $"knows that {Configuration.NameOf(node)} has detached, and nothing monitors its "
+                    + "resources; start Ocf there";
             foreach (var node in _decisions.State.Locked & Configuration.AllNodes)
                 yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
             foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
@@ -179,7 +190,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
             case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
-            case MemberStays or RollCallOver when _coordinator.Departure.Locked.Step(input):
+            case MemberStays or RollCallOver when _coordinator.Grants.Locked.Step(input):
             case DateDue due when _coordinator.Dates.OnDue(due, effects):
                 _coordinator.Replan(effects);
                 break;
@@ -202,6 +213,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:
             case ClusterSettledWanted or ClusterSettled or ForwardAgainDue or CommandOverdue or OrderGiven or RollCall:
             case LifetimeDue or DecisionsLogged or LeaveDecided or LockedOut or AwaitSettled or LeaveRequired:
+            case QuorumEnding or StopCluster or DepartureKnown or DetachDue or DeparturesOverdue:
                 StepOperator(input, effects);
                 break;
             case HistoryWanted or HistoryDue or ClusterPictureWanted or GetStatus or PreviewRequest:
@@ -216,13 +228,21 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case AttributesCurrent or StateOverdue:
                 _coordinator.OnStateNews(input.Event, effects);
                 break;
-            case EverythingStopped or DepartGranted or DepartureKnown:
-                if (_coordinator.Departure.Step(input, effects)) _commands.OnLeft(effects);
+            case EverythingStopped or DepartGranted or DetachGranted or ResourcesLeftRunning or DetachRecorded:
+                _coordinator.Departure.Take(input);
                 break;
         }
 
-        _commands.Calls.Advance(input.Now, effects);
-        _status.AnswerDue(input.Now, effects);
+        AfterStep(input.Now, effects);
+    }
+
+    private void AfterStep(Instant now, Effects effects)
+    {
+        if (IsLeaving
+            && _coordinator.Departure.TryFinish(_commands.AwaitsOthers && !_leaveOrders.IsAwaitedByLowerNode, effects))
+            _commands.OnLeft(effects);
+        _commands.Calls.Advance(now, effects);
+        _status.AnswerDue(now, effects);
         Invariant.That(IsCoordinator || _coordinator.FencingWanted.IsEmpty);
     }
 
@@ -288,6 +308,12 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 break;
             case LockedOut locked:
                 _leaveOrders.OnLockedOut(input.From, locked, effects);
+                break;
+            case DepartureKnown or DetachDue or DeparturesOverdue:
+                _coordinator.Grants.OnTimer(input.Event, effects);
+                break;
+            case QuorumEnding ending:
+                _leaveOrders.OnQuorumEnding(input.From, ending, effects);
                 break;
             case LeaveRequired:
                 _leaveOrders.LeaveUnasked(effects);

@@ -240,6 +240,7 @@ internal sealed class ScheduledPlan
         var stuck = table.In(resource, ResourceState.StopFailed) & _situation.Members;
         if (!stuck.IsEmpty) return After(ObstacleKind.StopFailed, stuck, resource);
         var heldBack = _rules.HeldBackBy(resource);
+        if (!heldBack.IsEmpty && _plan.Spared.Contains(heldBack)) return Obstacle.Of(ObstacleKind.Detached, heldBack);
         if (heldBack.Overlaps(_plan.AwaitedUnseen))
             return Obstacle.Of(ObstacleKind.WaitsForUnseen, _plan.AwaitedUnseen & heldBack);
         var fences = _situation.Configuration.Properties.FencingEnabled;

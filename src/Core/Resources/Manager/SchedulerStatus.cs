@@ -77,7 +77,9 @@ internal static class SchedulerStatus
         var resting = situation.Standby | situation.StandbyByFailure | situation.Leaving | plan.Fence;
         var records = new List<NodeRecord>(model.Input.Nodes.Count);
         foreach (var node in situation.Configuration.AllNodes)
-            records.Add(Describe(model, situation, node, resting.Contains(node), plan.Fence.Contains(node)));
+            records.Add((plan.Spared & situation.Detached.Described).Contains(node)
+                ? DescribeDetached(model, situation, node)
+                : Describe(model, situation, node, resting.Contains(node), plan.Fence.Contains(node)));
         var input = model.Input with
         {
             Resources = changed is null ? model.Input.Resources : InstanceRoles.Gather(model.Groups, changed),
@@ -140,7 +142,8 @@ internal static class SchedulerStatus
     /// </summary>
     private static NodeSet HeldOn(in Situation situation, Plan plan, ResourceGroup group)
     {
-        if (plan.NotKnownOff.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
+        var lost = plan.NotKnownOff - (plan.Spared & situation.Detached.Without(group.Members));
+        if (lost.IsEmpty && (situation.KnowsState || situation.LacksAttributes)) return NodeSet.Empty;
         if (group.CloneOptions is null) return PlaceOf(situation, group) is { } here ? NodeSet.Of(here) : NodeSet.Empty;
         return group.IsPromotable && !situation.IsStale ? situation.HomesOf(group) & situation.Members : NodeSet.Empty;
     }
@@ -231,8 +234,29 @@ internal static class SchedulerStatus
             name, name, true, true, "member", "member", false, false, situation.Maintenance.Contains(node),
             attributes is null ? NoAttributes : [SchedulerModel.Block(attributes)], records)
         {
-            IsDegraded = situation.Flapping.Contains(node),
+            IsDegraded = situation.Flapping.Contains(node), IsLeaving = situation.Leaving.Contains(node),
         };
+    }
+
+    /// <summary>As a member under maintenance, so that what depends on its resources keeps running.</summary>
+    private static NodeRecord DescribeDetached(SchedulerModel model, in Situation situation, NodeId node)
+    {
+        var (name, records) = (situation.Configuration.NameOf(node), new List<ResourceRecord>());
+        List<(string Name, string Value)> attributes = [.. situation.Facts?[node.Index] ?? []];
+        foreach (var resource in situation.Configuration.Resources)
+        {
+            var state = situation.Detached.StateOf(node, resource.Id);
+            var operations = state == ResourceState.Promoted && resource.IsPromotable ? Promoted
+                : situation.Detached.IsActiveOn(node, resource.Id) ? Started
+                : Stopped;
+            records.Add(RecordOf(model, resource, operations));
+            if (resource.IsPromotable)
+                attributes.Add(($"master-{resource.Id}", SchedulerModel.Text(StalePolicy.ScoreOf(state))));
+        }
+
+        return new NodeRecord(
+            name, name, true, true, "member", "member", false, false, UnderMaintenance: true,
+            [SchedulerModel.Block(attributes)], records);
     }
 
     private static ResourceRecord RecordOf(

@@ -18,6 +18,11 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// <summary>Nodes outside the view that are confirmed off.</summary>
     public required NodeSet KnownOff { get; init; }
 
+    internal DetachedNodes Detached { get; init; } = DetachedNodes.None;
+
+    /// <summary>The detached nodes that are neither back nor off.</summary>
+    internal NodeSet Away => (Detached.Nodes & Configuration.AllNodes) - Members - KnownOff;
+
     /// <summary>Nodes with which some member shared a view, or heard of one that did, in its present life.</summary>
     public required NodeSet Seen { get; init; }
 

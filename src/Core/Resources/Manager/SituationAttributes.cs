@@ -14,6 +14,7 @@ namespace Ocf.Resources;
 internal static class SituationAttributes
 {
     private const string Cluster = "ocf-situation";
+    private const string Detached = "ocf-detached";
     private const long None = long.MinValue;
 
     public static AttributeBlock Write(Situation now)
@@ -41,6 +42,10 @@ internal static class SituationAttributes
             }
         }
 
+        if (!now.Away.IsEmpty) Add(Detached, Of(now.Away));
+        foreach (var node in now.Away & now.Detached.Described)
+        foreach (var resource in configuration.Resources)
+            Add(NameOf(resource, node), (long)now.Detached.StateOf(node, resource.Id));
         return SchedulerModel.Block(values);
 
         void Add(string name, params long[] numbers) =>
@@ -78,6 +83,7 @@ internal static class SituationAttributes
             KnownOff = Nodes(off), Seen = Nodes(seen), Standby = Nodes(standby), Locked = Nodes(locked),
             Unsteady = Nodes(unsteady), Flapping = Nodes(flapping), Maintenance = Nodes(maintenance),
             Leaving = Nodes(leaving), MayMigrate = mayMigrate != 0, Currency = (StateCurrency)currency,
+            Detached = ReadDetached(configuration, Nodes(Find(Detached)?[0] ?? 0), Find),
             IsWanted = groups.ConvertAll(each => each[0] != 0),
             EnabledMembers =
                 [.. configuration.Groups.Select(each => Math.Min(each.Members.Count, (int)groups[each.Index][7]))],
@@ -107,6 +113,16 @@ internal static class SituationAttributes
                where each.Key.StartsWith(prefix, StringComparison.Ordinal)
                select (each.Key[prefix.Length..], each.Value),
         ];
+    }
+
+    private static DetachedNodes ReadDetached(ClusterConfiguration cluster, NodeSet nodes, Func<string, long[]?> find)
+    {
+        return new(nodes, nodes.Select(node => new DetachRecord(new(node, 0, true), [.. InstancesOn(node)])));
+
+        IEnumerable<InstanceState> InstancesOn(NodeId node) =>
+            from resource in cluster.Resources
+            from state in find(NameOf(resource, node))?.Take(1) ?? []
+            select new InstanceState(resource.Id, (ResourceState)state);
     }
 
     private static string NameOf(ResourceGroup group) => $"ocf-group-{group.Id}";

@@ -31,6 +31,8 @@ public sealed class StatusBuilder
 
     private NodeId Self => Stack.Context.Self;
 
+    private DetachedNodes Detached => (Stack.Of<IFencing>() as Fencer)?.Detached ?? DetachedNodes.None;
+
     /// <summary>For an observer between two steps. No member is asked, so only a coordinator knows them all.</summary>
     public static StatusTold Read(HostFacts host, Instant now)
     {
@@ -48,8 +50,8 @@ public sealed class StatusBuilder
     private NodeSummary Summarize(NodeId node) => new(
         _cluster.NameOf(node), _members.Contains(node), _reported.Contains(node), _manager.Standby.Contains(node),
         _manager.Maintenance.Contains(node), node.Index, _cluster.RemoteNodes.Contains(node),
-        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff).Contains(node),
-        IsPending: _view is null && node == Self);
+        IsUnclean: _view is not null && !(_members | Stack.Of<IFencing>().KnownOff | Detached.Nodes).Contains(node),
+        IsPending: _view is null && node == Self, IsDetached: (Detached.Nodes - _members).Contains(node));
 
     private IEnumerable<ResourceSummary> Summarize(ResourceGroup group)
     {
@@ -67,6 +69,9 @@ public sealed class StatusBuilder
                 if (InstanceOn(node, resource.Index) is var instance
                     and not { State: ResourceState.Stopped, FailCount: 0 })
                     instances.Add(instance);
+            foreach (var node in (Detached.Described & _cluster.AllNodes) - _members)
+                if (Detached.IsActiveOn(node, resource.Id))
+                    instances.Add(new(_cluster.NameOf(node), Detached.StateOf(node, resource.Id), 0, ""));
             yield return new ResourceSummary(
                 resource.Id, group.Id, IsDisabled: place >= enabled, _manager.IsManaged(group.Index), obstacle,
                 instances, resource.Agent, resource.MigrationThreshold, clone);

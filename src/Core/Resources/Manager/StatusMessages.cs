@@ -86,11 +86,12 @@ public sealed partial record StatusTold(
 /// <param name="Number">By which views name the node.</param>
 /// <param name="IsUnclean">The node is lost and not confirmed off, so it may still run resources.</param>
 /// <param name="IsPending">This is the node that answers, and it has no view yet.</param>
+/// <param name="IsDetached">Its daemon was stopped and has left resources running.</param>
 [Wire]
 public readonly partial record struct NodeSummary(
     [Max(MemberTold.MaxName)] string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance,
     [Since(3), Max(NodeSet.Capacity - 1)] int Number, [Since(3)] bool IsRemote, [Since(3)] bool IsUnclean,
-    [Since(3)] bool IsPending)
+    [Since(3)] bool IsPending, [Since(3)] bool IsDetached = false)
 {
     /// <summary>With the fields of protocol level 2.</summary>
     public NodeSummary(string Name, bool IsMember, bool HasReported, bool IsStandby, bool IsInMaintenance)
@@ -103,12 +104,13 @@ public readonly partial record struct NodeSummary(
         { IsMember: true, IsInMaintenance: true } => NodeCondition.Maintenance,
         { IsMember: true } => IsStandby ? NodeCondition.Standby : NodeCondition.Online,
         { IsPending: true } => NodeCondition.Pending,
+        { IsDetached: true } => NodeCondition.Detached,
         _ => IsUnclean ? NodeCondition.Unclean : NodeCondition.Offline,
     };
 
     public void Deconstruct(
         out string Name, out bool IsMember, out bool HasReported, out bool IsStandby, out bool IsInMaintenance) =>
-        (Name, IsMember, HasReported, IsStandby, IsInMaintenance, _, _, _, _) = this;
+        (Name, IsMember, HasReported, IsStandby, IsInMaintenance, _, _, _, _, _) = this;
 }
 
 /// <summary>The flags of a <see cref="NodeSummary"/> in one of Pacemaker's words.</summary>
@@ -120,6 +122,7 @@ public enum NodeCondition
     Pending,
     Offline,
     Unclean,
+    Detached,
 }
 
 /// <summary>A resource, and its instances on the node that answers and on the members that have reported.</summary>

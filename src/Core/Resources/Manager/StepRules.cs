@@ -198,13 +198,14 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     /// <summary>The lost nodes that may run the resource; of a unique group any of its members.</summary>
     private NodeSet MayRun(int resource)
     {
-        if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes;
         var group = model.GroupOf(resource);
-        if (group.CloneOptions is not null) return mayRun[resource];
+        var idle = situation.Detached.Without(group.Members);
+        if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes - idle;
+        if (group.CloneOptions is not null) return mayRun[resource] - idle;
         var nodes = NodeSet.Empty;
         for (var i = 0; i < group.Members.Count; i++) nodes |= mayRun[group.Members[i].Index];
         Invariant.That(nodes.Contains(mayRun[resource]));
-        return nodes;
+        return nodes - idle;
     }
 
     /// <summary>Only what is stopped, starts or was seen in the unpromoted role is certainly not promoted.</summary>

@@ -33,7 +33,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
     {
         var fencing = new Plan(0);
         FencingNeed.Find(now, fencing);
-        var unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff : NodeSet.Empty;
+        var unclean = cluster.Properties.FencingEnabled ? fencing.NotKnownOff - fencing.Spared : NodeSet.Empty;
         if (!unclean.IsEmpty)
             yield return Wait(OfCluster, $"recovery needs the fencing of {Names(unclean)}", ForFencing(unclean));
         foreach (var group in cluster.Groups)
@@ -44,7 +44,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             if (picture.WhyNotAsWanted(group) is not "" and var why)
                 yield return Wait(group.Id, why, RemediesFor(obstacle, group, now));
             else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
-                && now.HomesOf(group).IsEmpty)
+                && now.HomesOf(group).IsEmpty && now.Detached.Without(group.Members).Contains(fencing.Spared))
                 yield return Wait(group.Id, "no instance may be promoted", ForPromotion(group, now));
         }
     }
@@ -71,6 +71,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             ObstacleKind.RanTwice => [CleanUp(id) with { Condition = "after checking its data" }],
             ObstacleKind.RunsTwice => [new("after stopping all but one by hand", refresh)],
             ObstacleKind.ShutdownLock => [.. obstacle.Nodes.Select(Start), new("to run it elsewhere", refresh)],
+            ObstacleKind.Detached => [.. obstacle.Nodes.Select(Start), .. obstacle.Nodes.Select(Confirm)],
             ObstacleKind.NoTicket => [Grant(obstacle.Detail)],
             ObstacleKind.AllStopped => [new("", "ocf property set stop-all-resources=false")],
             ObstacleKind.Unmanaged => [Manage(group)],

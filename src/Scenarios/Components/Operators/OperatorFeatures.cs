@@ -28,6 +28,9 @@ internal static class OperatorFeatures
             draft.AddStep($"at: {second}s, edit: property set batch-limit=2");
             draft.AddStep($"at: {second}s..{second}010ms, kill-client: config");
         }),
+        new("a restart under maintenance", 6, RestartUnderMaintenance),
+        new("a stop of the cluster", 12, draft => draft.AddStep(
+            $"at: 5s..25s, for: 3s..15s, cluster-stop: {draft.OneOf(draft.Members)}")),
         new("a removed node", 6, RemoveNode)
         {
             Fits = draft => (draft.Members.Length > 2 || draft.IsPair || draft.HasRemotes)
@@ -35,6 +38,14 @@ internal static class OperatorFeatures
             Excludes = ["routers", "an opt-in cluster"],
         },
     ];
+
+    /// <summary>The maintenance ends before the node is back, or after that.</summary>
+    private static void RestartUnderMaintenance(Draft draft)
+    {
+        var node = draft.OneOf(draft.OneOf(draft.Nodes), draft.Members[0], "all");
+        draft.AddStep($"at: 4s..8s, for: 5s..30s, maintenance: {node}");
+        draft.AddStep($"at: 8s..14s, restart: {{node: {node}, down-for: {draft.OneOf("100ms..3s", "3s..50s")}}}");
+    }
 
     /// <summary>Three members may become a pair, and a pair a single node, until the node is added again.</summary>
     private static void RemoveNode(Draft draft)

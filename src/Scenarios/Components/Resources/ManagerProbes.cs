@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Scenarios;
 
 /// <summary>What the resource manager decides.</summary>
@@ -13,8 +15,10 @@ public static class ManagerProbes
 
     public static Probe TakenOver { get; } = new("manager: taken over from a lost node");
 
+    internal static Probe Detached { get; } = Probe.Of<LeftCluster>("manager: a node detached", left => left.Detaches);
+
     public static IReadOnlyList<Probe> All { get; } =
     [
-        NodeLetGo, RestartInPlace, MovedInOrder, MovedAlive, TakenOver,
+        NodeLetGo, RestartInPlace, MovedInOrder, MovedAlive, TakenOver, Detached,
     ];
 }

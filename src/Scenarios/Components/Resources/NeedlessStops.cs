@@ -42,7 +42,7 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         foreach (var node in truth.Cluster.AllNodes - _troubled)
         {
             var hasLostQuorum = HasLostQuorum(node);
-            if ((hasLostQuorum && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
+            if (((hasLostQuorum || LeavesWithQuorum(node)) && MayLoseQuorum(node, well)) || !truth.HasStorage(node)
                 || truth.FenceAttempts(node) >= FencingChanged.UnsteadyAfter) _troubled += node;
             else if (hasLostQuorum)
                 _lostQuorumBy[node.Index] ??= QuorumDoubts(node, well).FirstOrDefault(truth.Exemptions.Allows);
@@ -126,6 +126,11 @@ internal sealed class NeedlessStops(IExactTruth truth, StopCauses causes, Func<l
         else if (_quorateLife[node.Index] > 0) since ??= truth.Now;
         return hasWaited || (since is not null && (truth.ViewOf(node) is not null || truth.RemoteNodes.Contains(node)));
     }
+
+    /// <summary>A node that a watchdog would reset stops its resources before a leave takes its quorum.</summary>
+    private bool LeavesWithQuorum(NodeId node) =>
+        truth.NewlyRaised.Any(each => each.Node == node && each.Raised is LeavingWithQuorum)
+        && truth.Cluster.WatchdogOf(node) is { IsPoisonPill: false };
 
     /// <summary>A healthy node keeps its quorum while the healthy nodes are a majority.</summary>
     private bool MayLoseQuorum(NodeId node, NodeSet well)

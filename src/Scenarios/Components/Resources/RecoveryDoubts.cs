@@ -52,6 +52,8 @@ internal sealed class RecoveryDoubts(
         var hasFencing = truth.Cluster.Properties.FencingEnabled;
         if (hasFencing && LacksFenceDevice()) yield return FencingUnavailable;
         if (hasFencing && NeedsPillForUnstarted()) yield return NeverRegistered;
+        if (truth is IExactTruth exact && !(exact.Detached - core).Those(node => StaysDetached(node, exact)).IsEmpty)
+            yield return DetachedNode;
         if (!hasFencing && resources.Exists(each => !core.Contains(truth.ActiveOn(each.Index))))
             yield return UnfencedCopy;
         if (LacksState() && tied.Exists(NeedsState)) yield return StateNotCurrent;
@@ -77,6 +79,10 @@ internal sealed class RecoveryDoubts(
 
         return !targets.Contains(due);
     }
+
+    private bool StaysDetached(NodeId node, IExactTruth exact) => !IsConfirmedByOperator(node)
+        && (exact.IsInMaintenance(node) || !truth.Cluster.Properties.FencingEnabled
+            || truth.Cluster.LevelsOf(node).All(level => level.Devices.Any(each => each.IsWatchdog || each.IsKdump)));
 
     private bool NeedsPillForUnstarted() => truth is IExactTruth exact && truth.Cluster.Properties.StartupFencing
         && !(truth.Cluster.AllNodes - truth.RemovedNodes - core - truth.Exemptions.Quorums.Joined)

@@ -35,6 +35,11 @@ internal static class RecoveryExemptions
         "A node that must be fenced or unfenced first has no fence device, a broken one, only kdump, or only a poison "
         + "pill on a disk where a fault kept it from registering.");
 
+    public static Exemption DetachedNode { get; } = new(
+        "detached-node",
+        "A node outside the core has detached, and is under maintenance or has no fence device but its stopped "
+        + "watchdog.");
+
     public static Exemption UnfencedCopy { get; } = new(
         "unfenced-copy", "Fencing is disabled, and the resource or a tied one is still active outside the core.");
 
@@ -91,5 +96,6 @@ internal static class RecoveryExemptions
         UnclearCore, ChangeUnknown, WaitsForAll, EmptyDisks, FencingUnavailable, UnfencedCopy, StateNotCurrent,
         AwaitsCleanup, FailedStop, UnnoticedDeath, BrokenAgent, FrozenByTicket, ShutdownLock, CommandInDoubt,
         BanInDoubt, WaitsInPlace, ReservedCapacity, UnevaluatedRule, VotesUnknown, NeverJoined, NeverRegistered,
+        DetachedNode,
     ];
 }

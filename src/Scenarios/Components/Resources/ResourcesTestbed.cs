@@ -1,4 +1,5 @@
 using Ocf.Groups;
+using Ocf.Resources;
 
 namespace Ocf.Scenarios;
 
@@ -49,7 +50,7 @@ public static class ResourcesTestbed
     {
         Features = ResourceFeatures.All,
         Promises = [Exclusive, Converges],
-        Observes = [typeof(AttributesChanged)],
+        Observes = [typeof(AttributesChanged), typeof(LeavingWithQuorum), typeof(LeftCluster)],
         Metrics = [FailoverSeconds, UnavailableSeconds],
         Facts = ResourceFacts.All,
         Probes = [.. AgentProbes.All, .. ManagerProbes.All],

@@ -20,13 +20,16 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     // By resource: the nodes that have had a cause since they last began to promote it.
     private readonly NodeSet[] _hadCause = new NodeSet[truth.ResourceCount];
 
-    public Aspect Judges => _hasPrimaries ? Aspect.Resources | Aspect.Views : Aspect.None;
+    public Aspect Judges => _hasPrimaries ? Aspect.Resources | Aspect.Views | Aspect.Raised : Aspect.None;
 
     public bool IsExercised { get; private set; }
 
     public string? Look()
     {
         var isolated = FindIsolated();
+        foreach (var raised in truth.NewlyRaised)
+            if (raised.Raised is LeavingWithQuorum) // NeedlessStops judges whether its quorum had to end.
+                isolated += raised.Node;
         for (var i = 0; i < _hadCause.Length; i++)
         {
             var role = truth.Promotion(i);

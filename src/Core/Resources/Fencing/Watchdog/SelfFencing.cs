@@ -113,10 +113,9 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
             case DeclaredOff:
                 Tell(PowerAction.Off, effects);
                 break;
-            case Departing:
-                // Nothing runs here any more.
+            case Departing departing:
                 _hasLeft = true;
-                Tell(PowerAction.On, effects);
+                if (!departing.KeepsWatchdog) Tell(PowerAction.On, effects);
                 break;
         }
 
@@ -156,7 +155,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
         var isNew = decided.View.Id != _decided?.View.Id || decided.Quorate != _decided.Quorate;
         Invariant.That(decided.View.Contains(_self));
         _decided = decided;
-        if (_watchdog is null || !isNew) return;
+        if (_watchdog is null || !isNew || _hasLeft) return;
         if (!decided.Quorate)
         {
             Hold(false, effects);

@@ -44,6 +44,9 @@ public sealed record NodeRecord(
 {
     /// <summary>The node may be lost soon, so it is the last choice at equal scores. A CIB cannot say that.</summary>
     internal bool IsDegraded { get; init; }
+
+    /// <summary>A node of Ocf that is leaving. It stops even what a lost ticket has frozen.</summary>
+    internal bool IsLeaving { get; init; }
 }
 
 /// <summary>What a node has done with a resource.</summary>

@@ -43,7 +43,9 @@ internal sealed class TicketRules(ClusterState state)
                 Forbid(instance, isPromotedOnly);
                 break;
             case "freeze" when instance.Primitives.Any(each => each.IsActive):
-                foreach (var each in instance.Primitives) (each.IsManaged, each.IsFrozen) = (false, true);
+                foreach (var each in instance.Primitives)
+                    if (Array.Exists(each.RunningOn, node => node.Record is { IsLeaving: true })) Forbid(each, false);
+                    else (each.IsManaged, each.IsFrozen) = (false, true);
                 break;
             default:
                 Forbid(instance, isPromotedOnly);

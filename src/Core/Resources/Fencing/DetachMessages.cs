@@ -1,0 +1,46 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// That incarnation of a node ends with its resources running and its watchdog stopped, or has adopted them. Of two
+/// facts the one of the later incarnation counts, and an incarnation detaches after it has adopted.
+/// </summary>
+[Wire]
+public readonly partial record struct DetachFact(NodeId Node, ulong Incarnation, bool IsDetached)
+{
+    internal bool IsOlderThan(DetachFact other) =>
+        Incarnation != other.Incarnation ? Incarnation < other.Incarnation : !IsDetached && other.IsDetached;
+}
+
+/// <summary>The newest fact about a node.</summary>
+/// <param name="Instances">Empty if the fact came from a third node.</param>
+[Wire(5, 40), Since(InstanceState.Level)]
+internal sealed partial record DetachRecord(
+    DetachFact Fact, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Record
+{
+    public override ulong Key => Fact.Node.Index;
+}
+
+/// <summary>The sender is going to end its daemon, and to leave its resources in these states.</summary>
+[Wire(5, 10), Since(InstanceState.Level)]
+internal sealed partial record DetachAnnounced(
+    ViewId View, [Max(InstanceState.MaxCount)] IReadOnlyList<InstanceState> Instances) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>The sender has stored the announcement while it was in that view.</summary>
+[Wire(5, 11), Since(InstanceState.Level)]
+internal sealed partial record DetachStored(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>All members of that view have stored that this node detaches.</summary>
+/// <param name="IsByMajority">Every later quorum will know it, so the watchdog may be stopped.</param>
+internal sealed record DetachRecorded(ViewId View, bool IsByMajority) : Event;
+
+/// <summary>This node is back after it had detached, and can be fenced as any other.</summary>
+internal sealed record Reattached : Event;

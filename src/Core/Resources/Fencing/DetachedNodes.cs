@@ -1,0 +1,52 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>The nodes outside a view that have detached, and what they left running. It never changes.</summary>
+internal sealed class DetachedNodes
+{
+    private readonly SortedDictionary<string, ResourceState>?[] _states;
+
+    /// <param name="records">Of those nodes that have not started since.</param>
+    public DetachedNodes(NodeSet nodes, IReadOnlyList<DetachRecord> records)
+    {
+        (Nodes, Records, _states) = (nodes, records, new SortedDictionary<string, ResourceState>?[nodes.IndexLimit]);
+        foreach (var (fact, instances) in records.Where(each => each.Instances.Count > 0))
+        {
+            Described += fact.Node;
+            var states = _states[fact.Node.Index] = new(StringComparer.Ordinal);
+            foreach (var (resource, state) in instances) states[resource] = state;
+        }
+    }
+
+    public static DetachedNodes None { get; } = new(NodeSet.Empty, []);
+
+    public NodeSet Nodes { get; }
+
+    /// <summary>Those whose resources are known. The others may run anything.</summary>
+    public NodeSet Described { get; }
+
+    public IReadOnlyList<DetachRecord> Records { get; }
+
+    public ResourceState StateOf(NodeId node, string resource) =>
+        _states.ElementAtOrDefault(node.Index)?.TryGetValue(resource, out var state) == true
+            ? state
+            : ResourceState.Unknown;
+
+    /// <summary>Whether the node has reported that it leaves the resource behind, healthy or not.</summary>
+    public bool IsActiveOn(NodeId node, string resource) =>
+        StateOf(node, resource) is not (ResourceState.Stopped or ResourceState.Unknown);
+
+    /// <summary>The nodes on which all these resources were stopped.</summary>
+    public NodeSet Without(IReadOnlyList<Resource> resources)
+    {
+        var nodes = Described;
+        foreach (var node in Described)
+        foreach (var resource in resources)
+            if (StateOf(node, resource.Id) != ResourceState.Stopped)
+                nodes -= node;
+        return nodes;
+    }
+
+    public override string ToString() => Nodes.ToString();
+}

@@ -1,0 +1,146 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Which nodes have ended their daemon and left resources running (paper 4.4.3). Such a node is not off, and no
+/// watchdog resets it. It stops its watchdog only when a majority has stored that, so each later quorum knows.
+/// </summary>
+/// <remarks>
+/// A later incarnation does not void the fact by joining, because it may die before its watchdog runs. It revokes the
+/// fact itself, once it holds a lease.
+/// </remarks>
+internal sealed class Detachments(OffKnowledge off)
+{
+    private readonly SortedDictionary<int, DetachRecord> _records = [];
+    private DetachedNodes _away = DetachedNodes.None;
+    private IReadOnlyList<InstanceState>? _announced;
+    private (ViewId View, NodeSet By) _stored;
+    private NodeSet _witnessed;
+    private bool _hasHeldLease;
+
+    public IReadOnlyList<DetachFact> Facts =>
+        _records.Count == 0 ? [] : [.. _records.Values.Select(each => each.Fact)];
+
+    /// <summary>The detached nodes outside the view; the same object while nothing changes.</summary>
+    public DetachedNodes Away
+    {
+        get
+        {
+            if (_records.Count == 0 || off.View is not { } view) return _away;
+            var (nodes, current) = (NodeSet.Empty, new List<DetachRecord>());
+            foreach (var record in _records.Values)
+            {
+                var (node, incarnation, isDetached) = record.Fact;
+                if (!isDetached || view.Contains(node) || !Cluster.AllNodes.Contains(node)
+                    || off.Facts.Any(each => each.Node == node && each.Life >= incarnation)) continue;
+                nodes += node;
+                if (incarnation >= view.LastLifeOf(node)) current.Add(record);
+            }
+
+            nodes -= off.KnownOff;
+            current.RemoveAll(each => !nodes.Contains(each.Fact.Node));
+            if (nodes != _away.Nodes || !current.SequenceEqual(_away.Records)) _away = new(nodes, current);
+            return _away;
+        }
+    }
+
+    /// <summary>
+    /// Those whose daemon has ended, which for quorum, the log and locks is the same as a leave. Both nodes of a pair
+    /// may have stored the fact of the other, so there it counts only in the incarnation that got the announcement.
+    /// </summary>
+    public NodeSet Ended
+    {
+        get
+        {
+            var nodes = Away.Records.Aggregate(NodeSet.Empty, (all, each) => all + each.Fact.Node);
+            return Cluster.Quorum.TwoNode ? nodes & _witnessed : nodes;
+        }
+    }
+
+    private ClusterConfiguration Cluster => off.Configuration;
+
+    public void Restore(DetachRecord record) => _records[record.Fact.Node.Index] = record;
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case ResourcesLeftRunning left:
+                _announced = left.Instances;
+                Announce(off.View?.Nodes ?? NodeSet.Empty, effects);
+                break;
+            case LeaseChanged { IsHeld: true }:
+                _hasHeldLease = true;
+                Reattach(effects);
+                break;
+            case DetachAnnounced announced when off.View is { } view && IsFromMember(input.From, announced.View):
+                Store(new DetachFact(input.From, view.IncarnationOf(input.From), true), announced.Instances, effects);
+                _witnessed += input.From;
+                effects.Send(input.From, new DetachStored(view.Id));
+                break;
+            case DetachStored stored when off.View is { } view && IsFromMember(input.From, stored.View):
+                OnStored(input.From, view, effects);
+                break;
+        }
+    }
+
+    public void OnQuorumDecided(View view, Effects effects)
+    {
+        Reattach(effects);
+        Announce(view.Nodes, effects);
+    }
+
+    public void Learn(IReadOnlyList<DetachFact> facts, Effects effects)
+    {
+        if (facts.Count == 0 || off.View is not { Level: >= InstanceState.Level }) return;
+        foreach (var fact in facts)
+            if (!_records.TryGetValue(fact.Node.Index, out var known) || known.Fact.IsOlderThan(fact))
+                Store(fact, [], effects);
+    }
+
+    /// <summary>An announcement may have overtaken the view, and a notice shows that its sender has that now.</summary>
+    public void OnNotice(NodeId from, Effects effects)
+    {
+        Reattach(effects);
+        if (off.View?.Contains(from) == true) Announce(NodeSet.Of(from), effects);
+    }
+
+    private bool IsFromMember(NodeId from, ViewId view) => off.View?.Id == view && off.View.Contains(from);
+
+    private void Announce(NodeSet to, Effects effects)
+    {
+        if (_announced is not null && off.View is { } view) effects.Send(to, new DetachAnnounced(view.Id, _announced));
+    }
+
+    private void OnStored(NodeId from, View view, Effects effects)
+    {
+        _stored = (view.Id, (_stored.View == view.Id ? _stored.By : NodeSet.Empty) + from);
+        var members = view.Nodes - view.Remotes;
+        if (!_stored.By.Contains(members + off.Self)) return;
+        // Half of a pair has quorum, and is no majority.
+        var isMajority = off.IsQuorate && (members.Count > 1 || new Votes(Cluster.Nodes).AreMostlyWith(members));
+        effects.Raise(new DetachRecorded(view.Id, isMajority));
+    }
+
+    private void Reattach(Effects effects)
+    {
+        if (!_records.TryGetValue(off.Self.Index, out var own) || !own.Fact.IsDetached) return;
+        if (!off.IsQuorate || off.View is not { } view || own.Fact.Incarnation >= view.IncarnationOf(off.Self)) return;
+        if (!_hasHeldLease && Cluster.WatchdogOf(off.Self) is not null) return;
+        Store(new DetachFact(off.Self, view.IncarnationOf(off.Self), false), [], effects);
+        off.Notify(effects);
+        effects.Raise(new Reattached());
+    }
+
+    private void Store(DetachFact fact, IReadOnlyList<InstanceState> instances, Effects effects)
+    {
+        var record = new DetachRecord(fact, instances);
+        if (_records.TryGetValue(fact.Node.Index, out var known) && (known == record || fact.IsOlderThan(known.Fact)))
+            return;
+        _witnessed -= fact.Node;
+        effects.Write(_records[fact.Node.Index] = record);
+    }
+}

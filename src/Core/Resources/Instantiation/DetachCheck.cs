@@ -1,0 +1,63 @@
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// Finds out whether a leaving node has to detach (paper 4.4.1): something still runs on it, and all of that is
+/// unmanaged or under maintenance.
+/// </summary>
+internal sealed class DetachCheck(LocalResources resources, AgentCalls calls, StandAlone alone)
+{
+    private InstanceState[]? _reported;
+    private bool _isAnswerDue;
+
+    /// <summary>Under maintenance an administrator may have started anything, and no monitor would show it.</summary>
+    public void OnNodeLeaving(NodeLeaving leaving, Effects effects)
+    {
+        if (!leaving.ProbesFirst) return;
+        _isAnswerDue = true;
+        foreach (var resource in resources.All)
+            if (resource is { State: ResourceState.Stopped, CallId: 0, IsOrphan: false, IsUnprobed: false })
+                resources.Enter(resource, ResourceState.Unknown, effects);
+        calls.ProbeUnknown(effects);
+    }
+
+    public void AfterStep(Effects effects)
+    {
+        if (!resources.IsLeaving || alone.MayRejoin || resources.View is not { } view) return;
+        var active = resources.All.Where(each => each.State != ResourceState.Stopped);
+        if (view.Level < InstanceState.Level || !active.Any() || active.Any(resources.IsManaged)) Report(null, effects);
+        else if (!active.Any(IsBusy)) Report(Instances(), effects);
+    }
+
+    private static bool IsBusy(LocalResource resource) =>
+        resource.State.IsChanging() || resource is { State: ResourceState.Unknown, CallId: not 0 };
+
+    private InstanceState[] Instances() =>
+    [
+        .. resources.All.OrderBy(each => each.State == ResourceState.Stopped).Take(InstanceState.MaxCount)
+            .Select(each => new InstanceState(each.Definition.Id, each.State)),
+    ];
+
+    private void Report(InstanceState[]? instances, Effects effects)
+    {
+        if (!_isAnswerDue && (instances ?? []).SequenceEqual(_reported ?? [])) return;
+        (_reported, _isAnswerDue) = (instances, false);
+        effects.Raise(new ResourcesLeftRunning(instances));
+    }
+}
+
+/// <summary>The state in which a node that detaches leaves a resource.</summary>
+[Wire]
+internal readonly partial record struct InstanceState([Max(WireBounds.Id)] string Resource, ResourceState State)
+{
+    /// <summary>The protocol level since which nodes detach.</summary>
+    public const int Level = 3;
+
+    /// <summary>So many fit a message. A resource that is not listed may be running.</summary>
+    public const int MaxCount = 500;
+}
+
+/// <summary>Raised by the executor of a leaving node, and again when it changes.</summary>
+/// <param name="Instances">Null if the node does not detach: nothing runs, or something is still to be stopped.</param>
+internal sealed record ResourcesLeftRunning(IReadOnlyList<InstanceState>? Instances) : Event;

@@ -1,0 +1,159 @@
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// When the coordinator lets leaving members go, in one view. A member whose vote quorum needs waits for the others
+/// that leave: without quorum their resources would stop in no order, and a watchdog would reset them meanwhile
+/// (a-shutdown-of-all-nodes-lets-a-slow-stop-end).
+/// </summary>
+internal sealed class DepartureGrants(
+    ManagerView view, MemberReports reports, OrderedActions actions, LockedNodes locked)
+{
+    /// <summary>For a member on which nothing is under way. Its clients may delay it by 30 s.</summary>
+    private static readonly TimeSpan StuckTimeout = TimeSpan.FromSeconds(40);
+
+    private Stages _drained;
+    private Stages _detached;
+    private NodeSet _warned;
+    private bool _isTimerSet;
+    private bool _isOverdue;
+
+    public LockedNodes Locked => locked;
+
+    /// <summary>The members for which others that could go are waiting.</summary>
+    public NodeSet Awaited { get; private set; }
+
+    private NodeSet Ready => _drained.Due | (_detached.Due & reports.Detached);
+
+    /// <summary>A new view begins with what its members report in it.</summary>
+    public void Forget()
+    {
+        (_drained, _detached, _warned, Awaited) = (default, default, NodeSet.Empty, NodeSet.Empty);
+        (_isTimerSet, _isOverdue) = (false, false);
+        locked.Forget();
+    }
+
+    /// <summary>Sends locked members away, and tells fencing of each drained member.</summary>
+    public void GoOn(Effects effects)
+    {
+        if (view.Current is null || !reports.AreComplete) return;
+        Invariant.That(view.IsCoordinator);
+        foreach (var node in locked.Due)
+            if (IsDrained(node))
+                locked.OnDrained(node, effects);
+        foreach (var node in reports.Leaving - reports.Detaching - _drained.Found)
+        {
+            if (!IsDrained(node)) continue;
+            _drained.Found += node;
+            effects.Raise(new NodeDeparted(node));
+            effects.After(view.Configuration.Timing.Token, new DepartureKnown(view.Id, node));
+        }
+
+        foreach (var node in reports.Detached - _detached.Found - _drained.Found)
+        {
+            _detached.Found += node;
+            effects.After(view.Configuration.Timing.Token, new DetachDue(view.Id, node));
+        }
+
+        Invariant.That(reports.Leaving.Contains(_drained.Found));
+        Grant(effects);
+    }
+
+    public void OnTimer(Event timer, Effects effects)
+    {
+        if (timer is DepartureKnown known && known.View == view.Id) _drained.Due += known.Node;
+        else if (timer is DetachDue due && due.View == view.Id) _detached.Due += due.Node;
+        else if (timer is DeparturesOverdue overdue && overdue.View == view.Id) _isOverdue = true;
+        else return;
+        Invariant.That(view.IsHead && _drained.Found.Contains(_drained.Due));
+        Grant(effects);
+    }
+
+    private void Grant(Effects effects)
+    {
+        Awaited = NodeSet.Empty;
+        foreach (var node in Ready)
+        {
+            var isDrained = _drained.Due.Contains(node);
+            ref var stages = ref isDrained ? ref _drained : ref _detached;
+            if (stages.Granted.Contains(node) || MustWait(node, effects)) continue;
+            stages.Granted += node;
+            effects.Send(node, isDrained ? new DepartGranted(view.Id) : new DetachGranted(view.Id));
+        }
+    }
+
+    private bool MustWait(NodeId node, Effects effects)
+    {
+        var rest = view.Members - _drained.Granted - _detached.Granted - node;
+        // These need a majority, which the last node of a pair is not.
+        var awaited = reports.Detaching & rest;
+        if (view.Decided is { Quorate: true }
+            && !NodeQuorum.WouldLast(view.Configuration, rest & view.Configuration.MemberNodes))
+        {
+            Warn(rest - reports.Leaving - _warned, effects);
+            awaited = ((reports.Leaving | _warned) & rest) - Ready;
+        }
+
+        if (awaited.IsEmpty || (_isOverdue && !IsProgressing(awaited))) return false;
+        if (!_isTimerSet) effects.After(StuckTimeout, new DeparturesOverdue(view.Id));
+        (_isTimerSet, Awaited) = (true, Awaited | awaited);
+        return true;
+    }
+
+    /// <summary>A node with a poison pill needs no warning, because its disk feeds its watchdog.</summary>
+    private void Warn(NodeSet staying, Effects effects)
+    {
+        if (view.Current is not { Level: >= InstanceState.Level }) return;
+        foreach (var node in staying)
+        {
+            if (view.Configuration.WatchdogOf(node) is not { IsPoisonPill: false }) continue;
+            _warned += node;
+            effects.Send(node, new QuorumEnding(view.Id));
+        }
+    }
+
+    /// <summary>Each action has a timeout, and a stop on one node may wait for an action on another.</summary>
+    private bool IsProgressing(NodeSet nodes)
+    {
+        if (actions.Count > 0 || nodes.Overlaps(_drained.Found | reports.Detached)) return true;
+        for (var i = 0; i < view.Configuration.Resources.Count; i++)
+            if (!reports.Table.ChangingOn(i).IsEmpty)
+                return true;
+        return false;
+    }
+
+    private bool IsDrained(NodeId node)
+    {
+        Invariant.That(reports.Reported.Contains(node));
+        for (var i = 0; i < view.Configuration.Resources.Count; i++)
+            if (!reports.Table.In(i, ResourceState.Stopped).Contains(node) || actions.HasOn(i, node))
+                return false;
+        return !reports.Orphans.AreOn(node);
+    }
+
+    /// <param name="Due">A token has passed, so nodes that were stopped at the same time have reported it.</param>
+    private record struct Stages(NodeSet Found, NodeSet Due, NodeSet Granted);
+}
+
+/// <summary>The coordinator to a node that has announced its detach: no other node needs it any more.</summary>
+[Wire(7, 55), Since(InstanceState.Level)]
+internal sealed partial record DetachGranted(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>
+/// The coordinator to a node that its watchdog would reset when the leaving members are gone. The node leaves with
+/// them, and waits for quorum in a new incarnation, whose watchdog does not run until then.
+/// </summary>
+[Wire(7, 56), Since(InstanceState.Level)]
+internal sealed partial record QuorumEnding(ViewId View) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+internal sealed record DetachDue(ViewId View, NodeId Node) : Alarm;
+
+internal sealed record DeparturesOverdue(ViewId View) : Alarm;
