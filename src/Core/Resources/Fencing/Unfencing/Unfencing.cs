@@ -27,11 +27,10 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
     private static readonly TimeSpan Notice = TimeSpan.FromMilliseconds(200);
 
     private readonly NodeId _self;
-    private readonly NodeSet _unfencingPeers;
     private readonly List<Gate> _gates = [];
     private readonly AwaitedRestarts _restarts = new();
     private View? _view;
-    private NoQuorumPolicy _policy;
+    private ClusterConfiguration _configuration;
     private StorageLifeOver? _end;
     private StorageAccess _told = StorageAccess.Open;
     private int _toldCuts;
@@ -43,13 +42,11 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
 
     public Unfencing(NodeId self, ClusterConfiguration configuration)
     {
-        (_self, _policy) = (self, configuration.Properties.NoQuorumPolicy);
+        (_self, _configuration) = (self, configuration);
         Invariant.That(configuration.AllNodes.Contains(self));
-        foreach (var device in configuration.Fencing.Where(static each => each.LeavesPower))
-        {
-            _unfencingPeers |= device.Targets - self;
-            if (device.Targets.Contains(self)) _gates.Add(new Gate(device));
-        }
+        foreach (var device in configuration.Fencing)
+            if (device.LeavesPower && device.Targets.Contains(self))
+                _gates.Add(new Gate(device));
     }
 
     public static ComponentKind Kind { get; } = new("unfencing", "storage", 18)
@@ -71,7 +68,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
             : "it is let in again when all that used the storage here has stopped"
         select $"{(gate.Access == StorageAccess.Cut ? "is" : "may be")} fenced by {gate.Device.Id}: {why}";
 
-    private bool MayAct => _isQuorate || _policy == NoQuorumPolicy.Ignore;
+    private bool MayAct => _isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 
     public void Describe(StateText state)
     {
@@ -87,7 +84,9 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 foreach (var gate in _gates) Ask(gate, PowerAction.Check, effects);
                 break;
             case ViewInstalled installed:
-                if (_view is not null) _restarts.Presume(_unfencingPeers, _view, installed.View, effects);
+                foreach (var device in _configuration.Fencing)
+                    if (device.LeavesPower && _view is not null)
+                        _restarts.Presume(device.Targets - _self, _view, installed.View, effects);
                 _restarts.OnView(_view = installed.View, effects);
                 break;
             case QuorumDecided decided:
@@ -96,7 +95,7 @@ public sealed class Unfencing : IComponent, IDescribed, IReported
                 if (_end is not null && MayAct) End(_end, effects);
                 break;
             case Reconfigured changed:
-                _policy = changed.Next.Properties.NoQuorumPolicy;
+                _configuration = changed.Next;
                 if (!_hasJoined) CheckAgain(effects);
                 break;
             case PowerReply reply when GateOf(reply.Id) is { } gate:
