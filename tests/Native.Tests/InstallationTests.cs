@@ -20,6 +20,15 @@ public sealed class InstallationTests(Shell shell) : IClassFixture<Shell>
             "$TREE/tests/Native.Tests/installation.sh" "$TREE/artifacts/bare-root" packages machines
             """));
 
+    [Fact(Explicit = true), Needs(Need.Root, Need.Namespaces, Need.NetworkTools, Need.Cgroups, Need.Debootstrap)]
+    public void The_manual_leads_from_install_through_disaster_to_restore() => Assert.Contains(
+        "ok: the restored cluster fails over",
+        Run("""
+            "$TREE/tests/Native.Tests/bare-root.sh" "$TREE/artifacts/bare-root"
+            mkdir disaster
+            "$TREE/tests/Native.Tests/disaster.sh" "$TREE/artifacts/bare-root" packages disaster
+            """));
+
     [Fact(Explicit = true)]
     public void The_tool_and_the_tarballs_simulate_the_same_runs()
     {
