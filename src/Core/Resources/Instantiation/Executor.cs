@@ -269,6 +269,7 @@ public sealed class Executor : IInstantiation, IDescribed
             if (hasEnded && resource is { CallId: 0, State: not (ResourceState.Unknown or ResourceState.Expected) })
                 _calls.LookAgain(resource, effects);
             else if (resource.IsOutdated) _resources.Report(resource, effects);
+        _alone.OnCareChanged(effects);
         _reconciler.ReloadOutdated(effects);
     }
 

@@ -98,6 +98,12 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         TellUnused(effects);
     }
 
+    /// <summary>No coordinator stops a resource that is managed again on a node without its storage.</summary>
+    public void OnCareChanged(Effects effects)
+    {
+        if (IsCutOff) StopAll(again: false, effects);
+    }
+
     public void OnStopAgainDue(StopAgainDue due, Effects effects)
     {
         if (resources.Numbered(due.Resource) is not { } resource || due.Generation != resource.Generation) return;
