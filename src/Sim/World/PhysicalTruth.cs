@@ -59,8 +59,11 @@ internal sealed class PhysicalTruth
 
     public long LastFaultAt { get; private set; }
 
-    public bool MayHaveLostState => _world.Nodes.Count(each => each.Disk.NumberIn(ulong.MaxValue) > 0) * 2
-        >= _world.Configuration.MemberNodes.Count || _world.Exemptions.Quorums.IsFoundedAnew;
+    public bool MayHaveLostState => ReplacedDisks.Count * 2 >= _world.Configuration.MemberNodes.Count
+        || ReplacedDisks.Overlaps(_world.Exemptions.Quorums.WereAlone) || _world.Exemptions.Quorums.IsFoundedAnew;
+
+    public NodeSet ReplacedDisks =>
+        _world.Configuration.AllNodes.Those(node => _world.Nodes[node.Index].Disk.NumberIn(ulong.MaxValue) > 0);
 
     public int ResourceCount => _resources.Length;
 

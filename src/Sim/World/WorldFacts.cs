@@ -243,8 +243,7 @@ internal sealed class WorldFacts(World world, Func<int, bool> isStepDone) : ISer
 
     public TimingOptions TimingOf(NodeId node) => world.Nodes[node.Index].Program.File.Timing;
 
-    public NodeSet ReplacedDisks =>
-        Cluster.AllNodes.Those(node => world.Nodes[node.Index].Disk.NumberIn(ulong.MaxValue) > 0);
+    public NodeSet ReplacedDisks => world.Truth.ReplacedDisks;
 
     public bool MayHaveLostState => world.Truth.MayHaveLostState;
 

@@ -111,6 +111,11 @@ public sealed class GroupQuorum : IComponent
         _view = view;
         if (view.Level >= GuardLevel) _guardedSince ??= view.Id;
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
+        // Until the cluster has had quorum, no node can tell that its disk is a replacement
+        // (a-group-survives-a-new-disk-before-the-first-quorum).
+        if (view.Level >= GuardLevel && view.Newcomers == view.Nodes)
+            foreach (var vote in _votes.Values)
+                vote.Announce(view.Nodes - _self, effects);
         if (_early.Count == 0) return;
         var early = _early.ToArray();
         _early.Clear();

@@ -63,11 +63,21 @@ internal sealed class GroupVote(NodeId self, PrimaryRecord known, ulong doubted 
         effects.Write(known);
     }
 
-    /// <summary>Other nodes have formed the first primary. A node with members learns that in its attempt.</summary>
+    /// <summary>Sends the last primary to nodes that may not know of any.</summary>
+    public void Announce(NodeSet to, Effects effects)
+    {
+        if (known.Last.Number > 0) effects.Send(to, new FirstPrimaryFormed(known.Group, known.Last));
+    }
+
+    /// <summary>
+    /// A primary has been formed. A node with members learns that in its attempt, and one that was in it and knows
+    /// nothing has lost its disk.
+    /// </summary>
     public void Witness(GroupPrimary first, Effects effects)
     {
-        if (known is { Last.Number: 0, Tried.Count: 0 } && !_now.Nodes.Contains(self))
-            effects.Write(known = known with { Last = first });
+        if (known is not { Last.Number: 0, Tried.Count: 0 }) return;
+        if (first.Nodes.Contains(self)) MarkForgotten(effects);
+        else if (!_now.Nodes.Contains(self)) effects.Write(known = known with { Last = first });
     }
 
     /// <summary>Whether a primary may have been formed, or may yet be with that node in an earlier view.</summary>
