@@ -51,6 +51,8 @@ internal sealed class ClusterFiles
 
     public static string IdOf(XElement element) => Text(element, "id");
 
+    public static int ScoreOf(XElement constraint) => Written.Score(Text(constraint, "score"));
+
     public static string Text(XElement element, string attribute) => element.Attribute(attribute)?.Value ?? "";
 
     public XElement? Find(string id) => _named.GetValueOrDefault(id);

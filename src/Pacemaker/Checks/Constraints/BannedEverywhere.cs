@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
 
@@ -17,6 +18,6 @@ internal static class BannedEverywhere
             $"delete one of {string.Join(", ", bans.Select(ClusterFiles.IdOf))}");
 
     private static bool IsBan(XElement constraint) => constraint.Name.LocalName == "rsc_location"
-        && ClusterFiles.Text(constraint, "score") == "-INFINITY"
+        && ClusterFiles.ScoreOf(constraint) == Score.MinusInfinity
         && ClusterFiles.Text(constraint, "role") is "" or "Started";
 }

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Ocf.Resources;
 
 namespace Ocf.Pacemaker;
 
@@ -9,7 +10,7 @@ internal static class TogetherAndApart
 
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from apart in files.Constraints
-        where apart.Name.LocalName == "rsc_colocation" && ClusterFiles.Text(apart, "score") == "-INFINITY"
+        where apart.Name.LocalName == "rsc_colocation" && ClusterFiles.ScoreOf(apart) == Score.MinusInfinity
         where ClusterFiles.Text(apart, "rsc-role") == "" && ClusterFiles.Text(apart, "with-rsc-role") == ""
         let one = ClusterFiles.Text(apart, "rsc")
         let other = ClusterFiles.Text(apart, "with-rsc")
@@ -27,7 +28,7 @@ internal static class TogetherAndApart
         files.Find(id)?.Parent is { Name.LocalName: "group" } group ? group : null;
 
     private static bool IsTogether(XElement constraint, string one, string other) =>
-        constraint.Name.LocalName == "rsc_colocation" && ClusterFiles.Text(constraint, "score") == "INFINITY"
+        constraint.Name.LocalName == "rsc_colocation" && ClusterFiles.ScoreOf(constraint) == Score.Infinity
         && (ClusterFiles.Text(constraint, "rsc"), ClusterFiles.Text(constraint, "with-rsc")) is var pair
         && (pair == (one, other) || pair == (other, one));
 }

@@ -1,3 +1,5 @@
+using Ocf.Resources;
+
 namespace Ocf.Pacemaker;
 
 /// <summary>An infinite preference beats any stickiness: the resource goes back as soon as its node is there.</summary>
@@ -8,7 +10,7 @@ internal static class ForcedReturn
     private static IEnumerable<Finding> Find(ClusterFiles files) =>
         from constraint in files.Constraints
         where constraint.Name.LocalName == "rsc_location"
-            && ClusterFiles.Text(constraint, "score") is "INFINITY" or "+INFINITY"
+            && ClusterFiles.ScoreOf(constraint) == Score.Infinity
             && !ClusterFiles.IdOf(constraint).StartsWith("cli-", StringComparison.Ordinal)
             && ClusterFiles.Text(constraint, "role") == ""
         let resource = ClusterFiles.Text(constraint, "rsc")
