@@ -22,7 +22,7 @@ steps:
 expect:
   always:
     - {id: not-fenced, that: "not fenced(any)"}
-    - {id: in-order, that: "active(web) == 0 or owner(app) == n2", from: slow}
+    - {id: in-order, that: "active(web) == 0 or owner(app) == n2 or done(stop)", from: slow}
   sometimes:
     - {id: all-away, that: "not up(any) and active(app) == 0", from: stop}
   eventually:

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Ocf.Kernel;
 
 namespace Ocf.Real;
 
@@ -13,11 +14,20 @@ internal static partial class MemoryLock
     /// <returns>Why the memory is not locked; null if it is.</returns>
     public static string? Lock()
     {
-        // Under a finite limit a later allocation would fail, which is worse than swapping.
-        if (SetLimit(LockedMemory, [nuint.MaxValue, nuint.MaxValue]) != 0)
-            return "RLIMIT_MEMLOCK is limited; set LimitMEMLOCK=infinity or 'ulimit -l unlimited'";
-        return LockAll(AllOnFault) == 0 ? null : $"mlockall: {Marshal.GetLastPInvokeErrorMessage()}";
+        Span<nuint> limit = [0, 0];
+        Invariant.That(GetLimit(LockedMemory, limit) == 0);
+        if (limit[0] == nuint.MaxValue)
+            return LockAll(AllOnFault) == 0 ? null : $"mlockall: {Marshal.GetLastPInvokeErrorMessage()}";
+
+        // Under a finite limit a later allocation would fail, which is worse than swapping. With a limit of zero the
+        // call succeeds only by CAP_IPC_LOCK, to which no limit applies.
+        var isLocked = SetLimit(LockedMemory, [0, limit[1]]) == 0 && LockAll(AllOnFault) == 0;
+        _ = SetLimit(LockedMemory, limit);
+        return isLocked ? null : "it needs CAP_IPC_LOCK, LimitMEMLOCK=infinity or 'ulimit -l unlimited'";
     }
+
+    [LibraryImport("libc", EntryPoint = "getrlimit")]
+    private static partial int GetLimit(int resource, Span<nuint> softAndHard);
 
     [LibraryImport("libc", EntryPoint = "setrlimit")]
     private static partial int SetLimit(int resource, ReadOnlySpan<nuint> softAndHard);

@@ -44,6 +44,8 @@ public sealed class LeavingNodeTests : ChangingCluster
         await StartAsync("a b c", text);
         await RunAsync("node", "maintenance", "a");
         using var first = Nodes["a"];
+        var locked = File.ReadLines($"/proc/{first.Id}/status").Single(line => line.StartsWith("VmLck:"));
+        Assert.Equal(first.Error.Contains("memory is not locked"), locked.EndsWith(" 0 kB"));
         first.Interrupt();
         Assert.True(await first.EndAsync(90) == 0, $"{first}");
         var peer = new Cluster(Folder.At("b.sock"));
