@@ -13,6 +13,8 @@ internal sealed class LabActs(LabCluster lab) : IActs
 
     public IClusterEditor Editor { get; } = new EditedCluster(lab.Cluster, lab.Changes.Apply, lab.Changes.Kill);
 
+    public IRecoveryActs Recovery => lab.Recovery;
+
     public void Kill(NodeId node, string why)
     {
         lab[node].KillDaemon();

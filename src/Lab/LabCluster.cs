@@ -36,6 +36,7 @@ internal sealed class LabCluster : IDisposable
         Truth = new LabTruth(this, Agents.WitnessLog, stepDone);
         Operator = new LabOperator(this, _ending.Token);
         Changes = new LabChanges(this, shell, folder);
+        Recovery = new LabRecovery(this, shell, folder);
         Programs = new LabPrograms(this);
         Switches = new LabSwitches(this, scenario);
         _switch = new LabSwitch(Agents.SwitchSocket, Switches.HandleAsync);
@@ -65,6 +66,8 @@ internal sealed class LabCluster : IDisposable
     public LabOperator Operator { get; }
 
     public LabChanges Changes { get; }
+
+    public LabRecovery Recovery { get; }
 
     public LabPrograms Programs { get; }
 
@@ -126,7 +129,7 @@ internal sealed class LabCluster : IDisposable
     }
 
     /// <summary>A node rewrites its cluster file when it applies a change, so each has its own.</summary>
-    private string FileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
+    public string FileOf(LabNode node) => Path.Combine(_folder, $"cluster-{node.Name}.yaml");
 
     private void OnCablesChanged()
     {

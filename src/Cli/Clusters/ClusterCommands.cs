@@ -14,5 +14,8 @@ internal static class ClusterCommands
         DestroyCommand.Create(terminal),
         StatusCommand.Create(terminal),
         StopCommand.Create(terminal),
+        BackupCommand.Create(terminal),
+        RestoreCommand.Create(terminal),
+        RecoverCommand.Create(terminal),
     };
 }

@@ -30,7 +30,7 @@ internal static class FenceCommand
                 terminal.Output.WriteLine($"{target}: off");
             });
         command.Add(dryRun);
-        command.Add(Confirm(terminal));
+        command.Add(ConfirmCommand.Create(terminal));
         command.Add(History(terminal));
         command.Add(StorageCommand.Create(terminal));
         var edits = new DeviceEditCommands(terminal);
@@ -40,20 +40,6 @@ internal static class FenceCommand
             edits.Add(), edits.Update(), edits.Delete(),
         });
         return command;
-    }
-
-    private static Command Confirm(Terminal terminal)
-    {
-        var node = new Argument<string>("NODE") { Description = "A lost node that you have made sure is off" };
-        node.CompleteNodes();
-        return ClientCommand.Create(
-            "confirm", "Tell the cluster that a lost node is off, where no device can", [node],
-            async (parsed, cluster, stop) =>
-            {
-                var target = parsed.GetRequiredValue(node);
-                await cluster.Fencing.ConfirmOffAsync(target, LocalNode.Operator(), stop);
-                terminal.Output.WriteLine($"{target}: counts as off, by your word");
-            });
     }
 
     private static Command History(Terminal terminal) => ClientCommand.Create(

@@ -15,6 +15,7 @@ internal static class NodeCommand
         var command = new Command("node", "Run and steer a node of a real cluster")
         {
             Run(), KeyGen(terminal), AttributeCommand.Create(terminal), LivenessCommand.Create(terminal),
+            VotesCommand.Create(terminal),
         };
         foreach (var kind in OperatorActionKind.All)
             if (kind.Subject == OperatorSubject.Node)

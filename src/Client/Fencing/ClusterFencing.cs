@@ -24,9 +24,13 @@ public sealed class ClusterFencing
     /// spares every later life.
     /// </summary>
     /// <exception cref="RequestRefusedException">This node can give no order about that node.</exception>
-    public async Task<ulong> LifeOfAsync(string node, CancellationToken cancellation = default)
+    public Task<ulong> LifeOfAsync(string node, CancellationToken cancellation = default) =>
+        IncarnationOfAsync(node, isOff: false, cancellation);
+
+    /// <summary>For a confirmation the node answers without quorum too.</summary>
+    internal async Task<ulong> IncarnationOfAsync(string node, bool isOff, CancellationToken cancellation)
     {
-        var told = await AskAsync(new FenceNode(node, "", IsOff: false, Patience), cancellation).ConfigureAwait(false)
+        var told = await AskAsync(new FenceNode(node, "", isOff, Patience), cancellation).ConfigureAwait(false)
             ?? throw new NodeUnavailableException("the node ended before it answered");
         return told.Life ?? throw new RequestRefusedException(told.Why);
     }
@@ -51,7 +55,7 @@ public sealed class ClusterFencing
     /// <param name="node">Its name.</param>
     /// <param name="by">Who has made sure of it, for the history.</param>
     /// <param name="cancellation">Ends the wait, not the order.</param>
-    /// <exception cref="RequestRefusedException">The node is a member, or this node has no quorum.</exception>
+    /// <exception cref="RequestRefusedException">The node is a member.</exception>
     public Task ConfirmOffAsync(string node, string by, CancellationToken cancellation = default) =>
         OrderAsync(new FenceNode(node, by, IsOff: true, Patience), cancellation);
 
@@ -89,7 +93,7 @@ public sealed class ClusterFencing
 
     private async Task OrderAsync(FenceNode order, CancellationToken cancellation)
     {
-        var life = order.Life ?? await LifeOfAsync(order.Node, cancellation).ConfigureAwait(false);
+        var life = order.Life ?? await IncarnationOfAsync(order.Node, order.IsOff, cancellation).ConfigureAwait(false);
         switch (await AskAsync(order with { Life = life }, cancellation).ConfigureAwait(false))
         {
             case NodeFenced { Outcome: FenceOutcome.Confirmed }:

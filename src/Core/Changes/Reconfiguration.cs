@@ -19,6 +19,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed
     private readonly ChangeContext _context;
     private readonly RemovalGuard _removal;
     private readonly RevisionFollower _follower;
+    private readonly Recovery _recovery;
+    private readonly BackupSource _backups;
     private readonly List<(long Timer, ChangeConfiguration Request)> _changes = [];
     private readonly List<(long? Timer, GetConfiguration Request)> _reads = [];
     private readonly List<(long Call, PreviewChange Request)> _previews = [];
@@ -32,6 +34,8 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         _context = context;
         _removal = new RemovalGuard(context);
         _follower = new RevisionFollower(context, _removal);
+        _recovery = new Recovery(context, _follower);
+        _backups = new BackupSource(context);
     }
 
     /// <inheritdoc cref="RevisionFollower.Obstacle"/>
@@ -44,21 +48,28 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         Messages =
         [
             ChangeConfiguration.Wire, ChangeDecided.Wire, GetConfiguration.Wire, ConfigurationTold.Wire,
-            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire,
+            PreviewChange.Wire, RemovalProofWanted.Wire, RemovalProof.Wire, NodeRemoved.Wire, RecoverCluster.Wire,
+            RecoveryPlan.Wire, GenerationStored.Wire, GetBackup.Wire, BackupTold.Wire,
         ],
-        Records = [RemovalRecord.Wire],
+        Records = [RemovalRecord.Wire, GenerationRecord.Wire],
         Hears =
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
-            typeof(ComponentCommandDone), typeof(JoinersPromised),
+            typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
-        Tells = [typeof(RevisionProgress)],
-        Commands = [typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange)],
+        Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
+        Commands =
+        [
+            typeof(ChangeConfiguration), typeof(GetConfiguration), typeof(PreviewChange), typeof(RecoverCluster),
+            typeof(GetBackup),
+        ],
     };
 
     public void Step(in Input input, Effects effects)
     {
+        _recovery.Step(input, effects);
+        if (_recovery.IsRestarting) return;
         switch (input.Event)
         {
             case ComponentCommandDone done:
@@ -90,6 +101,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed
             case PreviewChange preview:
                 OnPreview(preview, effects);
                 break;
+            case GetBackup backup:
+                effects.Answer(backup.Call, _backups.Answer(backup));
+                break;
             case ChangeTimer timer:
                 OnTimer(timer.Id, effects);
                 break;
@@ -101,9 +115,10 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         }
 
         if (!_context.IsConsistent) return;
-        _follower.Advance(needsFile: _changes.Count + _reads.Count > 0, effects);
+        _follower.Advance(needsFile: _changes.Count + _reads.Count > 0 || _recovery.IsAsked, effects);
         ServeChanges(effects);
         ServeReads(effects);
+        _recovery.Advance(effects);
     }
 
     public void Describe(StateText state)

@@ -11,3 +11,13 @@ namespace Ocf.Hosting;
 public sealed partial record BootRecord(
     ulong Incarnation, NodeId Self, [Max(NodeSet.Capacity, 255)] IReadOnlyList<string> Members,
     [Since(2)] bool HadOtherNodes = false, [Since(2)] ulong FirstLife = 0) : Record;
+
+/// <summary>
+/// The generation of the next incarnation. The host stops all other components when one writes this, so nothing acts
+/// for the former generation while the disk works.
+/// </summary>
+[Wire(40, 33), Since(ClusterGeneration.Level)]
+internal sealed partial record GenerationRecord(ClusterGeneration Generation) : Record, ILevelRecord
+{
+    int ILevelRecord.Level => ClusterGeneration.Level;
+}

@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Hosting;
@@ -36,6 +37,9 @@ public sealed class NodeHost
     private long _written;
     private long _durable;
     private Instant _diskSilentSince;
+
+    // The component that has written a GenerationRecord, or -1.
+    private int _lastActive = -1;
 
     public NodeHost(NodeId self, Stack stack, Ports ports, IHostObserver? observer = null)
     {
@@ -93,10 +97,20 @@ public sealed class NodeHost
         SetLevel(level);
         var incarnation = Math.Max((last?.Incarnation ?? 0) + 1, leastIncarnation);
         Write(_boot = StoreOwner.Note(last, incarnation, level, Self, configuration));
-        var started = StoreOwner.StartOf(_boot) with { Boot = machine, Date = date, Speaks = Speaks, Level = level };
+        var started = StoreOwner.StartOf(_boot) with
+        {
+            Boot = machine, Date = date, Speaks = Speaks, Level = level,
+            Generation = records.OfType<GenerationRecord>().SingleOrDefault()?.Generation,
+            History = records.OfType<IViewHistory>().SingleOrDefault(),
+        };
         foreach (var (component, own) in _routes.ByOwner(records).Index())
             Tell(component, own is null ? started : started with { Records = own }, _written);
         Drain();
+        if (started.Generation?.Role != GenerationRole.StoodDown) return;
+
+        // The survivors run the resources, and take this node for off.
+        var stopping = configuration.Properties with { NoQuorumPolicy = NoQuorumPolicy.Stop };
+        OnCommand(new Reconfigured(configuration with { Properties = stopping }, date));
     }
 
     public void OnMessage(NodeId from, Message message)
@@ -141,7 +155,7 @@ public sealed class NodeHost
         _durable = Math.Max(_durable, sequence);
         _diskSilentSince = _ports.Clock.Now;
         foreach (var held in _held.Take(_durable))
-            if (!IsHalted) Release(held);
+            if (!IsHalted && IsActive(held.Component)) Release(held);
         if (!IsHalted) Drain();
     }
 
@@ -196,6 +210,8 @@ public sealed class NodeHost
         _inbox.Enqueue(new Pending(component, Self, happened, cause));
     }
 
+    private bool IsActive(int component) => _lastActive < 0 || _lastActive == component;
+
     private void Drain()
     {
         for (var cascade = 0; !IsHalted && _inbox.TryDequeue(out var next); cascade++)
@@ -207,6 +223,7 @@ public sealed class NodeHost
 
     private void Step(int component, NodeId from, Event happened, long cause)
     {
+        if (!IsActive(component)) return;
         var input = new Input(_ports.Clock.Now, from, happened);
         Steps++;
         _observer?.OnStep(Self, component, input);
@@ -224,6 +241,7 @@ public sealed class NodeHost
             case EffectKind.Write:
                 Invariant.That(!_routes.Kinds[component].HearsLate);
                 Write((Record)effect.Event);
+                if (effect.Event is GenerationRecord) _lastActive = component;
                 _dependsOn[component] = _written;
                 break;
             case EffectKind.Delete:

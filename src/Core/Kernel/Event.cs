@@ -115,4 +115,10 @@ public sealed record Started(ulong Incarnation, IReadOnlyList<Record> Records) :
     /// the life on that reaches protocol level 2.
     /// </summary>
     public ulong Store { get; init; }
+
+    /// <summary>Null until the cluster is recovered or restored.</summary>
+    internal ClusterGeneration? Generation { get; init; }
+
+    /// <summary>Null on an empty store, and on a remote node.</summary>
+    internal IViewHistory? History { get; init; }
 }

@@ -62,7 +62,7 @@ internal sealed class ClientSession(
                 if (!MayUse) await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
                 var ask = ClientFrames.TryDecode<ClientAsk>(frame.Span, port.Codec, out var known) ? known : null;
                 isOverrun = frame.Length > ClientFrames.MaxAsk
-                    && ask?.Request is not (ChangeConfiguration or PreviewChange);
+                    && ask?.Request is not (ChangeConfiguration or PreviewChange or RecoverCluster);
                 if (isOverrun) break;
                 if (MayUse && ask?.Request is JoinGroup or SayInGroup { Member: 0 })
                 {

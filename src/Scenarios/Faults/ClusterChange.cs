@@ -29,6 +29,9 @@ public sealed record ClusterChange
     /// <summary>Null leaves <c>two-node</c> as it is, while there are two members.</summary>
     internal bool? IsPair { get; init; }
 
+    /// <summary>Null leaves <c>wait-for-all</c> as it is, or as <see cref="IsPair"/> makes it.</summary>
+    internal bool? WaitsForAll { get; init; }
+
     /// <summary>The nodes that the file lacks.</summary>
     public NodeSet Absent { get; init; }
 
@@ -72,7 +75,8 @@ public sealed record ClusterChange
         var isPair = IsPair ?? (cluster.Quorum.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
         return Without(Absent, cluster with
         {
-            Quorum = isPair == cluster.Quorum.TwoNode ? cluster.Quorum : new QuorumOptions(isPair, isPair),
+            Quorum = new QuorumOptions(
+                isPair, WaitsForAll ?? (isPair == cluster.Quorum.TwoNode ? cluster.Quorum.WaitForAll : isPair)),
             Nodes = NodesOf(cluster),
             Timing = Token == default
                 ? cluster.Timing

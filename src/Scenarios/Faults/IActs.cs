@@ -17,6 +17,8 @@ internal interface IActs
 
     IClusterEditor Editor { get; }
 
+    IRecoveryActs Recovery { get; }
+
     /// <summary>Ends the cluster process at once, and nothing else.</summary>
     void Kill(NodeId node, string why);
 

@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Scenarios;
 
 /// <summary><c>ocf fence confirm NODE</c>, given as soon as a member with quorum has lost the node.</summary>
-internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How) : DirectVerb
+internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How, bool WithoutQuorum = false) : DirectVerb
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
@@ -23,6 +23,7 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How) :
             additionalProperties: false
             properties:
               node: {$ref: "#/definitions/nodes", description: The nodes.}
+              without-quorum: {type: boolean, description: The operator does not wait for quorum.}
               how:
                 enum: [check, power-off, lie]
                 default: check
@@ -35,7 +36,8 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How) :
           - {node: n2, how: power-off}
         """,
         (reading, value) => reading.Target(value, (nodes, given) => new FenceConfirm(
-            nodes, reading.Values.Word(given?.Take("how"), "'how'", ConfirmationBasis.Check, Bases))))
+            nodes, reading.Values.Word(given?.Take("how"), "'how'", ConfirmationBasis.Check, Bases),
+            reading.Values.Flag(given?.Take("without-quorum"), "'without-quorum'", false))))
     {
         For = UseOfFor.Allowed,
         Faults =
@@ -51,7 +53,8 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How) :
 
     internal override IReadOnlyList<Act> Needs => [Act.Command, Act.SwitchPower];
 
-    internal override YamlNode Write(StepWriter steps) => steps.Node(Nodes).Add("how", Words.Of(Bases, How)).Mapping;
+    internal override YamlNode Write(StepWriter steps) =>
+        steps.Node(Nodes).Add("how", Words.Of(Bases, How)).AddFlag("without-quorum", WithoutQuorum).Mapping;
 
     internal override IReadOnlyList<Verb> Decide(NodeChooser choose) =>
         [this with { Nodes = How == ConfirmationBasis.Check ? choose.Dark(Nodes) : choose.Powered(Nodes) }];
@@ -81,7 +84,10 @@ internal sealed record FenceConfirm(NodeSelector Nodes, ConfirmationBasis How) :
             () => stage.Now >= deadline || call.Objection() is not null || FindListener() is not null,
             () => call.Give(FindListener() ?? stage.FindQuorate(other => other != node)));
 
-        NodeId? FindListener() => stage.FindQuorate(other => stage.Facts.ViewOf(other)?.Contains(node) == false);
+        NodeId? FindListener() => stage.FindQuorate(Lacks)
+            ?? (WithoutQuorum && stage.Cluster.MemberNodes.Those(Lacks) is { IsEmpty: false } any ? any.Lowest : null);
+
+        bool Lacks(NodeId other) => stage.Facts.ViewOf(other)?.Contains(node) == false;
     }
 }
 

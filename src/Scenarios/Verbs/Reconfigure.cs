@@ -35,7 +35,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
           votes:
             type: array
             description: The votes of each member, in the order of the nodes.
-            items: {type: integer, minimum: 1, maximum: 100}
+            items: {type: integer, minimum: 0, maximum: 100}
           without:
             type: array
             description: >-
@@ -43,6 +43,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
               file. A later file that has them again is put on them, and they are restarted, before it is applied.
             items: {$ref: "#/definitions/id"}
           two-node: {type: boolean, description: Switches two-node and wait-for-all. A pair without a node has neither.}
+          wait-for-all: {type: boolean, description: Switches wait-for-all alone.}
         examples:
           - {prefer: {resource: vip, node: n2}, token: 3s}
         """,
@@ -79,6 +80,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
+        if (Change.WaitsForAll is { } waits) text.AddFlag("wait-for-all", waits, !waits);
         return text.Mapping;
     }
 
@@ -125,8 +127,9 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             IsLong = values.Flag(given.Take("long"), "'long'", false),
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
-            Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 1, MaxVotes))],
+            Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 0, MaxVotes))],
             Absent = ReadAbsent(reading, given.Take("without")),
+            WaitsForAll = given.Take("wait-for-all") is { } waits ? values.Flag(waits, "'wait-for-all'", false) : null,
         };
         if (given.Take("two-node") is { } flag) change = change with { IsPair = ReadPair(reading, flag, change) };
         given.Finish();
@@ -139,6 +142,8 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             reading.Error(
                 votes.Place, Codes.Contradiction,
                 $"'votes' needs a number for each of the {members} members, and a cluster without 'two-node'");
+        else if (votes is not null && change.Votes.Sum() == 0)
+            reading.Error(votes.Place, Codes.Contradiction, "no node has a vote, so there is never quorum");
         return new Reconfigure(change);
     }
 

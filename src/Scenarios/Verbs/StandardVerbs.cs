@@ -58,5 +58,8 @@ public static class StandardVerbs
         MaintenanceMode.Word,
         ClusterStop.Word,
         EditCluster.Word,
-        KillClient.Word);
+        KillClient.Word,
+        Recover.Word,
+        Backup.Word,
+        Restore.Word);
 }

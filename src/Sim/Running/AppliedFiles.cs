@@ -38,6 +38,9 @@ internal sealed class AppliedFiles(World world, OperatorWishes wishes)
         world.JudgeBy(next);
     }
 
+    /// <summary>A recovery or a restore has made that file of an earlier revision.</summary>
+    public void AddRevived(ClusterConfiguration next, ulong earlier) => Add(next, world.Edited[(int)earlier], _last);
+
     private void AllowMoves(ClusterConfiguration edited, ClusterChange change)
     {
         var orders = world.Truth.Orders;

@@ -16,6 +16,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
 
     public IClusterEditor Editor => field ??= new EditedCluster(world.Edited[0], Changes.Apply, Changes.Kill);
 
+    public IRecoveryActs Recovery => field ??= new SimRecovery(world, _applied, script);
+
     private ChangeClient Changes => field ??= new ChangeClient(world, _applied, script);
 
     public void Kill(NodeId node, string why) => Machine(node).StopDaemon(why);

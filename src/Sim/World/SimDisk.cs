@@ -88,6 +88,14 @@ internal sealed class SimDisk : IDisk, IWorldPart
         Work();
     }
 
+    /// <summary>Writes records while no daemon runs.</summary>
+    public void Fill(IEnumerable<Record> records)
+    {
+        Level = ProtocolLevel.Newest;
+        foreach (var record in records) Write(0, record);
+        Flush();
+    }
+
     public void Delete(long sequence, RecordRange range)
     {
         Writes++;

@@ -12,6 +12,9 @@ public sealed class LabOperatorTests(ITestOutputHelper output)
     [InlineData("bans-tickets-and-reports-place-a-resource", "'ticket grant site' has no effect yet")]
     [InlineData("a-node-under-maintenance-restarts-without-fencing", "end with exit code 0")]
     [InlineData("a-cluster-stop-keeps-the-order-of-resources", "end with exit code 0")]
+    [InlineData("../recovery/a-confirmation-ends-the-wait-of-a-pair", "'fence confirm n1' is done")]
+    [InlineData("../recovery/old-nodes-stand-down-after-a-recovery", "is recovered without n1 and n2")]
+    [InlineData("../recovery/a-restore-keeps-decisions-and-raises-tokens", "is restored from the backup")]
     public async Task The_claims_hold_for_real(string name, string line)
     {
         var scenario = LabRuns.Scenario($"../../../scenarios/operators/{name}.yaml");

@@ -62,6 +62,9 @@ public sealed class ScenarioWriterTests
         - {after: 1s, report: {resource: vip, node: any, health: failed-here}}
         - {after: 1s, edit: property set batch-limit=1}
         - {after: 1s, kill-client: config}
+        - {after: 1s, recover: any}
+        - {after: 1s, backup: any}
+        - {after: 1s, restore: all}
         - {after: 1s, maintenance-mode: false}
         - {after: 1s, fence: dc}
         - {after: 1s, fence-confirm: {node: any, how: lie}}

@@ -90,19 +90,30 @@ public sealed class GroupQuorum : IComponent
                 OnNamesTold(input.From, told, effects);
                 break;
             case Started started:
-                Invariant.That(_votes.Count == 0);
-                _forgotten.Restore(started);
-                foreach (var record in started.Records.OfType<PrimaryRecord>())
-                {
-                    var lastTried = record.Tried is [.., var last] ? last.Number : 0;
-                    _votes.Add(record.Group, new GroupVote(_self, record, lastTried));
-                    _lastNumber = Math.Max(_lastNumber, record.Number);
-                }
-
+                OnStarted(started, effects);
                 break;
         }
 
         Invariant.That(_quorate.Count <= _groups.Count);
+    }
+
+    private void OnStarted(Started started, Effects effects)
+    {
+        Invariant.That(_votes.Count == 0);
+        _forgotten.Restore(started);
+        if (started.Recovering() is not null)
+        {
+            // No primary could follow one that most of the lost nodes were in.
+            effects.Delete(new RecordRange(PrimaryRecord.Wire.Tag, 0, ulong.MaxValue));
+            return;
+        }
+
+        foreach (var record in started.Records.OfType<PrimaryRecord>())
+        {
+            var lastTried = record.Tried is [.., var last] ? last.Number : 0;
+            _votes.Add(record.Group, new GroupVote(_self, record, lastTried));
+            _lastNumber = Math.Max(_lastNumber, record.Number);
+        }
     }
 
     private void OnViewInstalled(View view, Effects effects)

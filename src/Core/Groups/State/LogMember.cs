@@ -25,6 +25,7 @@ internal sealed class LogMember(
     private LogReport?[] _reports = new LogReport?[configuration.Nodes.Count];
     private BehindRecord _behind = new(false);
     private ulong _agreed;
+    private ulong _generation;
     private bool _hasCaughtUp;
     private ViewId _reportedIn;
     private bool _hasHeardLeader;
@@ -91,13 +92,15 @@ internal sealed class LogMember(
         votes.Configuration.MemberNodes.MakeRoomIn(ref _reports);
     }
 
-    public void Restore(IReadOnlyList<Record> records, Effects effects)
+    public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null);
+        (var records, _generation) = (started.Records, started.Generation?.Number ?? 0);
         log.Restore(records, effects);
         machine.Restore(log.Snapshot);
         _agreed = machine.At.Position;
         _behind = records.OfType<BehindRecord>().SingleOrDefault() ?? _behind;
+        if (started.Recovering() is not null) AcceptLoss(effects);
         Invariant.That(machine.At == log.Snapshot.At);
     }
 
@@ -138,6 +141,26 @@ internal sealed class LogMember(
         if (View is null) return;
         if (Leading is not null) Leading.OnKnownOff(effects);
         else if (Leader is null && View.Coordinator == self) TryName(View, effects);
+    }
+
+    /// <summary>The operator or the configuration has given up what only absent nodes may have.</summary>
+    public void AcceptLoss(Effects effects) => Store(new BehindRecord(false), effects);
+
+    /// <summary>
+    /// The first leader after a gap in the epochs commits its whole log, and skips revisions too. Every other member
+    /// then gets a snapshot, which replaces whatever it has applied in the lost part of the history.
+    /// </summary>
+    /// <returns>True if the state has been replaced.</returns>
+    public bool TrySkipRevisions(StateEditor editor, Effects effects)
+    {
+        if (Leading is not null || Leader != self || View is not { } view) return false;
+        while (machine.At.Position < log.Last.Position) machine.Apply(log[machine.At.Position + 1], editor);
+        var at = new LogPoint(view.Id.Packed, log.Last.Position + EpochsBefore(view) * EpochGaps.RevisionsPerEpoch);
+        var (head, pieces) = machine.Snapshot();
+        log.Fold(new StateSnapshot(head with { At = at }, pieces), effects);
+        machine.Restore(log.Snapshot);
+        Lead(view, effects);
+        return true;
     }
 
     public void OnReportDue(ReportDue due, Effects effects)
@@ -275,6 +298,15 @@ internal sealed class LogMember(
             return;
         }
 
+        var hasTakenOver = _rule.IsTwoNode && view.Members.Count == 1 && EpochsBefore(view) > EpochGaps.Takeover;
+        if (log.Last.Term >= _generation && !hasTakenOver) Lead(view, effects);
+    }
+
+    private ulong EpochsBefore(View view) =>
+        view.Id.Epoch - Math.Min(view.Id.Epoch, ViewId.FromPacked(log.Last.Term).Epoch);
+
+    private void Lead(View view, Effects effects)
+    {
         Leading = new LogLeader(self, view, log, _rule, machine, Now, effects);
         CatchUp(effects);
         foreach (var node in view.Nodes - self)

@@ -23,6 +23,8 @@ internal sealed class ReplicatedLog
     /// <summary>What the entries up to its point have led to.</summary>
     public StateSnapshot Snapshot { get; private set; } = StateSnapshot.Empty;
 
+    public IReadOnlyList<LogEntry> Entries => _entries;
+
     public LogPoint Last => _entries.Count == 0 ? Snapshot.At : _entries[^1].At;
 
     /// <summary>The entries have grown beyond what a snapshot would save.</summary>

@@ -70,7 +70,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         [
             typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
-            typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal),
+            typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal), typeof(TakeoverBegun),
         ],
         Raises =
         [
@@ -98,6 +98,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     public IEnumerable<string> Warnings => _member.Warnings.Concat(new StateUsage(_machine, _level).Warnings);
 
     public bool IsCongested => _requests.IsCongested;
+
+    /// <summary>The log of this node, for a backup.</summary>
+    internal (StateSnapshot Snapshot, IReadOnlyList<LogEntry> Entries) Log => (_log.Snapshot, _log.Entries);
 
     private int MaxSessions => _level < ClientSessions.Level ? 0 : _node.Configuration.Properties.ClientSessions;
 
@@ -174,7 +177,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
         {
             case Started started:
                 (_requests.Life, _level) = (started.Incarnation, started.Level);
-                _member.Restore(started.Records, effects);
+                _member.Restore(started, effects);
                 StateNews.TellAll(_machine, isCurrent: false, effects);
                 break;
             case ViewInstalled installed:
@@ -191,6 +194,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _member.OnKnownOff(off.Nodes, effects);
                 _sessions.OnKnownOff(off.Nodes, effects);
                 _mayHoldForLost = true;
+                break;
+            case TakeoverBegun:
+                _member.AcceptLoss(effects);
                 break;
             case PeerLeasesExpired:
                 _mayHoldForLost = true;
@@ -258,6 +264,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     /// <summary>Draws the consequences: of a new leader, and of what is agreed on by now.</summary>
     private void GoOn(Effects effects)
     {
+        if (_member.TrySkipRevisions(_editor, effects)) OnReplaced(effects);
         var view = _member.View?.Id ?? ViewId.None;
         if (_member.ActiveLeader is not null != (_requests.Leader is not null) || view != _followedIn)
         {

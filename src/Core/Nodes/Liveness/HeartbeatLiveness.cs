@@ -22,6 +22,7 @@ public sealed class HeartbeatLiveness(
     private readonly SizeProbes _probes = new(self);
     private readonly Farewell _farewell = new(timing);
     private readonly Fitness _fitness = new(configuration, timing);
+    private readonly GenerationFilter _generations = new();
     private Heartbeat[] _heard = [.. Enumerable.Repeat(Heartbeat.None, members.IndexLimit)];
     private NodeSet _others = members - self;
     private ulong _incarnation;
@@ -41,7 +42,7 @@ public sealed class HeartbeatLiveness(
     /// <summary>The peers of which many heartbeats are lost or late, and this node if its disk is slow.</summary>
     public NodeSet Doubts { get; private set; }
 
-    public IEnumerable<string> Warnings => Reports.Warnings;
+    public IEnumerable<string> Warnings => Reports.Warnings.Concat(_generations.WarningsAbout(_others, nameOf));
 
     public IEnumerable<StatusValue> Status => Reports.Status();
 
@@ -142,6 +143,7 @@ public sealed class HeartbeatLiveness(
 
         ref var peer = ref _peers[from];
         if (heartbeat.Incarnation < peer.Incarnation) return; // A packet of an earlier life, late on the wire.
+        if (!_generations.Admits(from, heartbeat.Generation, _heard[self.Index], effects)) return;
         if (!_fitness.IsFit(now, from, heartbeat, _heard[from.Index], _beacon.Level, effects)) return;
         // Lives begin with one. And only a peer with another configuration can hear nodes that this one lacks.
         var (isSame, nodes) = (heartbeat.Configuration == _fitness.Configuration, _others + self);
@@ -246,6 +248,7 @@ public sealed class HeartbeatLiveness(
     {
         _incarnation = started.Incarnation;
         _fitness.Speaks = started.Speaks;
+        _generations.Own = started.Generation;
         _beacon = _beacon with { Level = started.Level };
         Beat(now, effects);
         ArmBeat(now, effects);
@@ -290,7 +293,7 @@ public sealed class HeartbeatLiveness(
             _heard[self.Index] = new Heartbeat(
                 _incarnation, _fitness.Configuration, Hears, _beacon.Value, _fitness.Speaks.Oldest,
                 _fitness.Speaks.Newest, _beacon.Level, round, Doubts, _beacon.Refuses, isSlow, null, narrow,
-                _probes.HasStalled);
+                _probes.HasStalled, _generations.Own);
         _told = _beacon;
         var beat = _heard[self.Index];
         effects.Send(_others, said.Round == round ? beat : beat with { Echo = _trips.BeginRound(now, round) });

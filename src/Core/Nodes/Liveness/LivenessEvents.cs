@@ -18,6 +18,7 @@ namespace Ocf.Nodes;
 /// <param name="Echo">Only in the first heartbeat of a round: it measures round trips.</param>
 /// <param name="Narrow">Those of the doubted nodes of which the sender has long got no large packets.</param>
 /// <param name="HasStalled">A delivery on one of those narrow links has stalled.</param>
+/// <param name="Generation">Absent until the cluster is recovered or restored.</param>
 [Wire(1, 0)]
 public sealed partial record Heartbeat(
     ulong Incarnation,
@@ -33,8 +34,27 @@ public sealed partial record Heartbeat(
     [Since(2)] bool HasSlowProcessor = false,
     [Since(2)] Echo? Echo = null,
     [Since(2)] NodeSet Narrow = default,
-    [Since(2)] bool HasStalled = false) : Message
+    [Since(2)] bool HasStalled = false,
+    [Since(ClusterGeneration.Level)] ClusterGeneration? Generation = null) : Message
 {
+    /// <summary>With the fields of protocol level 2.</summary>
+    public Heartbeat(
+        ulong Incarnation, ulong Configuration, NodeSet Hears, ulong Beacon, int Oldest, int Newest, int Level,
+        ulong Round, NodeSet Doubts, NodeSet Refuses, bool HasSlowProcessor, Echo? Echo, NodeSet Narrow,
+        bool HasStalled)
+        : this(
+            Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
+            Echo, Narrow, HasStalled, null)
+    {
+    }
+
+    public void Deconstruct(
+        out ulong Incarnation, out ulong Configuration, out NodeSet Hears, out ulong Beacon, out int Oldest,
+        out int Newest, out int Level, out ulong Round, out NodeSet Doubts, out NodeSet Refuses,
+        out bool HasSlowProcessor, out Echo? Echo, out NodeSet Narrow, out bool HasStalled) =>
+        (Incarnation, Configuration, Hears, Beacon, Oldest, Newest, Level, Round, Doubts, Refuses, HasSlowProcessor,
+            Echo, Narrow, HasStalled, _) = this;
+
     /// <summary>In the place of the heartbeat of a node that was never heard.</summary>
     public static Heartbeat None { get; } = new(0, 0, NodeSet.Empty, 0, 0, 0, 0);
 
@@ -150,3 +170,6 @@ public sealed record PeerReconfigured(NodeId Node) : Event;
 
 /// <summary>A node has left in good order: that life of it runs nothing any more.</summary>
 public sealed record PeerLeft(NodeId Node, ulong Life) : Event;
+
+/// <summary>A peer's heartbeat shows that the cluster was recovered or restored.</summary>
+internal sealed record NewerGenerationSeen(ClusterGeneration Generation) : Event;

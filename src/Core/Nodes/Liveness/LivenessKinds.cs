@@ -26,7 +26,7 @@ public static class LivenessKinds
         Raises =
         [
             typeof(ConnectivityChanged), typeof(PeerDiffers), typeof(PeerReconfigured), typeof(PeerLeft),
-            typeof(DiskAsked), typeof(PeerJudged),
+            typeof(DiskAsked), typeof(PeerJudged), typeof(NewerGenerationSeen),
         ],
         Tells = [typeof(GoodbyeSaid), typeof(NetworksJudged)],
         HearsLate = true,

@@ -25,7 +25,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
-            typeof(NodesDismissed), typeof(PairCaughtUp),
+            typeof(NodesDismissed), typeof(PairCaughtUp), typeof(TakeoverBegun),
         ],
         Raises =
         [
@@ -103,10 +103,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         switch (input.Event)
         {
             case ConnectivityChanged changed:
-                _state.See(changed.Connectivity);
-                foreach (var peer in changed.Connectivity.Reachable - _state.Self)
-                    _promise.Hear(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
-                return true;
+                return OnConnectivityChanged(changed);
             case PeerStuck stuck:
                 // Its link has dropped what it had, as when contact is lost.
                 _state.IsSpent |= View?.Contains(stuck.Node) == true;
@@ -128,6 +125,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 _promise.MakeRoomFor(changed.Next.AllNodes);
                 _state.Take(changed.Next);
                 return true;
+            case TakeoverBegun takeover:
+                _promise.Hear(takeover.Epoch);
+                return _state.IsSpent = true;
             case LookDue:
                 return true;
             case Message or HeldTooLong:
@@ -185,6 +185,14 @@ public sealed class Membership : IMembership, IDescribed, IReported
             default:
                 return false;
         }
+    }
+
+    private bool OnConnectivityChanged(ConnectivityChanged changed)
+    {
+        _state.See(changed.Connectivity);
+        foreach (var peer in changed.Connectivity.Reachable - _state.Self)
+            _promise.Hear(ViewId.FromPacked(changed.Connectivity.Said[peer.Index].Beacon).Epoch);
+        return true;
     }
 
     private void OnStarted(Instant now, Started started, Effects effects)

@@ -95,7 +95,7 @@ public sealed partial record PromiseRecord(
     ulong Epoch,
     NodeId Founder,
     [Max(NodeSet.Capacity)] IReadOnlyList<ulong> LastSeen,
-    bool IsNew = false) : Record;
+    bool IsNew = false) : Record, IViewHistory;
 
 /// <summary>
 /// The newest protocol level that this node promised to speak; it never sinks. Programs that speak level 1 only do not

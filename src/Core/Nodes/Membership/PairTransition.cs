@@ -29,6 +29,11 @@ internal sealed class PairTransition
         _isTwoNode = configuration.Quorum.TwoNode;
         if (started.Level < Level || configuration.Agreed.Text == "") _pair = PairOf(configuration);
         else (_pair, Required) = _stored;
+
+        // A generation begins in the same way: any of its founders may have the longest log.
+        if (started.Generation is { Role: GenerationRole.Founder } generation
+            && (started.Recovering() is not null || started.History is { IsNew: true }))
+            (_pair, Required) = (PairOf(configuration), generation.Founders);
     }
 
     /// <summary>This node has promised a view by the votes of that configuration.</summary>

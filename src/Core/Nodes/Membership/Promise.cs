@@ -58,6 +58,9 @@ internal sealed class Promise(NodeSet configured)
             IsNew = promise.IsNew;
             LifeList.Merge(_lastSeen, promise.LastSeen);
         }
+
+        Hear(EpochGaps.FirstEpochOf(started.Generation));
+        IsNew &= started.Recovering() is null;
     }
 
     /// <summary>The last life of a removed node is kept, because it may be added again.</summary>

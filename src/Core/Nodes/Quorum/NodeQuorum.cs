@@ -33,6 +33,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     private NodeSet _knownOff;
     private ViewId _allSeenIn;
     private QuorumDecided? _decided;
+    private ClusterGeneration? _generation;
+    private ComponentContext? _node;
 
     public NodeQuorum(NodeSet configured, IQuorumRule rule, bool waitForAll)
     {
@@ -49,7 +51,12 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// <summary>True while this node has yet to see every other one.</summary>
     public bool IsWaiting { get; private set; }
 
-    public IEnumerable<string> Warnings =>
+    /// <summary>The cluster was recovered without this node, which never has quorum with its present store.</summary>
+    internal bool HasStoodDown => _generation?.Role == GenerationRole.StoodDown;
+
+    public IEnumerable<string> Warnings => GenerationWarnings.Of(_generation, _decided, _node) ?? WaitWarnings;
+
+    private IEnumerable<string> WaitWarnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
         : View?.Nodes.Contains(View.Required) == false
             ? ["has no quorum until both nodes of the pair have met since 'two-node' changed; start the absent one"]
@@ -66,10 +73,17 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         ? nodes.Overlaps(cluster.MemberNodes)
         : new MajorityRule(cluster.Nodes).IsQuorate(nodes);
 
+    /// <summary>Whether one node of a pair need not wait. An earlier release relies on its peer to do so.</summary>
+    internal static bool StartsAlone(QuorumOptions? options, int level) =>
+        options is { TwoNode: true, WaitForAll: false } && level >= PairTransition.Level;
+
     public void Step(in Input input, Effects effects)
     {
         switch (input.Event)
         {
+            case Started started:
+                _generation = started.Generation;
+                break;
             case ViewInstalled installed:
                 Invariant.That(View is null || installed.View.Id.CompareTo(View.Id) > 0);
                 View = installed.View;
@@ -118,7 +132,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Create = node => new NodeQuorum(
             node.Configuration.MemberNodes,
             rule(node.Configuration),
-            waitForAll || node.Configuration.Quorum.WaitForAll),
+            waitForAll || node.Configuration.Quorum.WaitForAll) { _node = node },
         Messages = [AllSeen.Wire],
         Hears = [typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged)],
         Raises = [typeof(QuorumDecided), typeof(PastIsKnown)],
@@ -136,7 +150,8 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes));
-        var hasVotes = _rule.IsQuorate(Voters(View)) && View.Nodes.Contains(View.Required);
+        var hasVotes = _rule.IsQuorate(Voters(View)) && View.Nodes.Contains(View.Required) && !HasStoodDown;
+        if (hasVotes && StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Members without the votes may take a node for off that has worked since.
         if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
         var decided = new QuorumDecided(View, !IsWaiting && hasVotes);
@@ -157,7 +172,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     {
         Invariant.That(view.Nodes.Contains(view.Newcomers));
         var remembering = view.Nodes - view.Newcomers;
-        return remembering.IsEmpty || view.Nodes == _configured ? view.Nodes : remembering;
+        return (remembering.IsEmpty && _generation is null) || view.Nodes == _configured ? view.Nodes : remembering;
     }
 
     private void Announce(Effects effects)

@@ -43,7 +43,7 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
             effects.Answer(request.Call, new NodeFenced(FenceOutcome.Confirmed, ""));
             return new FenceEntry(
                 target, off.Self, off.Self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero,
-                $"{request.Operator} says that it is off", Id: life + 1);
+                $"{request.Operator} says that it is off", $"confirmed by {request.Operator}", Id: life + 1);
         }
 
         _waiting.Add(new Order(++_last, request, target, life));
@@ -94,7 +94,12 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
         Invariant.That(_waiting.Count <= MaxWaiting);
         if (configuration.FindNode(request.Node) is not { } target) return $"there is no node '{request.Node}'";
         if (target == off.Self) return "this is the node itself: give the order on another one";
-        if (off.View is not { } view || !off.IsQuorate) return "this node is in no partition with quorum";
+        if (off.View is not { } view) return "this node has just started; try again in a moment";
+
+        // That an incarnation is over is true in any partition. It gives no votes.
+        if (!off.IsQuorate && !(request.IsOff && configuration.MemberNodes.Contains(off.Self)))
+            return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
+                + $"ocf fence confirm {request.Node}";
         if (view.Level < FenceOrdered.Level) return "a member runs an older release, which knows no such order";
         if (request.Life is null) return null;
         if (request.Life > view.LastLifeOf(target)) return $"no life {request.Life} of {request.Node} is known here";

@@ -36,7 +36,7 @@ public sealed class Fencer : IFencing, IDescribed
         Raises =
         [
             typeof(FencingChanged), typeof(NodesKnownOff), typeof(LastingEvent), typeof(DeclaredOff),
-            typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded),
+            typeof(NodesBarred), typeof(PeersFenced), typeof(DetachRecorded), typeof(TakeoverBegun),
         ],
         Tells = [typeof(FenceBegun), typeof(FenceEnded), typeof(Reattached)],
         Commands = [typeof(FenceNode)],
@@ -116,7 +116,7 @@ public sealed class Fencer : IFencing, IDescribed
                 OnReconfigured(changed.Next, effects);
                 break;
             case Started started:
-                OnStarted(started);
+                OnStarted(started, effects);
                 break;
             case Message or ResourcesLeftRunning or LeaseChanged:
                 StepMessages(input, effects);
@@ -236,15 +236,22 @@ public sealed class Fencer : IFencing, IDescribed
         _attempts.Reconcile(now, effects);
     }
 
-    private void OnStarted(Started started)
+    private void OnStarted(Started started, Effects effects)
     {
         _life = started.Incarnation;
         Invariant.That(_off.View is null);
         _attempts.Begin(_life);
-        _off.Restore(started.Records);
+        _off.Restore(started, effects);
         foreach (var record in started.Records)
             if (record is FenceHistoryRecord past)
                 _backlog.Restore(past);
+        if (started.Recovering() is not { } generation || generation.Founders.Lowest != _self) return;
+        foreach (var lost in generation.Lost)
+            _backlog.Add(
+                new FenceEntry(
+                    lost, _self, _self, "", 0, FenceOutcome.Confirmed, TimeSpan.Zero, "an operator says that it is off",
+                    "declared lost by 'ocf cluster recover'", started.Date * 1000, generation.Number),
+                effects);
     }
 
     /// <summary>An attempt that is under way here ends with the devices with which it began.</summary>

@@ -11,6 +11,7 @@ namespace Ocf.Resources;
 internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configuration)
 {
     private readonly FenceLedger _ledger = new(configuration.AllNodes);
+    private readonly PairTakeover _takeover = new();
     private ViewId[] _noticed = new ViewId[configuration.Nodes.Count];
     private OffNotice?[] _early = new OffNotice?[configuration.Nodes.Count];
     private bool _noticesOverdue;
@@ -36,10 +37,10 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
 
     public IReadOnlyList<OffFact> Facts => _ledger.Facts;
 
-    public NodeSet KnownOff => View is null ? NodeSet.Empty : _ledger.KnownOff(View);
+    public NodeSet KnownOff => View is null ? NodeSet.Empty : _ledger.KnownOff(View) - _takeover.Held;
 
     /// <summary>Those of them that did not leave by themselves.</summary>
-    public NodeSet Fenced => View is null ? NodeSet.Empty : _ledger.Fenced(View);
+    public NodeSet Fenced => View is null ? NodeSet.Empty : _ledger.Fenced(View) - _takeover.Held;
 
     /// <summary>
     /// What the other members know of nodes that are off has been heard, or waited for. Asking them first spares a node
@@ -69,14 +70,27 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         next.AllNodes.MakeRoomIn(ref _early);
     }
 
-    public void Restore(IReadOnlyList<Record> records)
+    public void Restore(Started started, Effects effects)
     {
         Invariant.That(View is null);
-        foreach (var record in records)
-            if (record is OffRecord off)
-                _ledger.Learn(off.Fact);
-            else if (record is DetachRecord detach)
-                Detachments.Restore(detach);
+        foreach (var detach in started.Records.OfType<DetachRecord>()) Detachments.Restore(detach);
+        _takeover.OnStarted(started);
+        if (started.Recovering() is not { } generation)
+        {
+            foreach (var record in started.Records)
+                if (record is OffRecord off && _takeover.Trusts(off.Fact, configuration, started.Level))
+                    _ledger.Learn(off.Fact);
+            return;
+        }
+
+        // The lost nodes may have known later incarnations of the others, so only the operator's word counts.
+        effects.Delete(new RecordRange(OffRecord.Wire.Tag, 0, NodeSet.Capacity));
+        foreach (var node in generation.Lost)
+        {
+            var last = started.History?.LastSeen.ElementAtOrDefault(node.Index) ?? 0;
+            var fact = new OffFact(node, last, OffReason.Fenced);
+            if (_ledger.Learn(fact)) Remember(fact, effects);
+        }
     }
 
     public bool IsOver(NodeId node) => View is not null && _ledger.IsOver(node, View);
@@ -93,6 +107,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
         IsQuorate = decided.Quorate;
         if (!isNew) return;
         _noticesOverdue = false;
+        if (_takeover.OnView(View, effects) is { } held) Remember(held, effects);
         foreach (var notice in _early)
             if (notice?.View == View.Id)
                 LearnAll(notice, effects);
@@ -154,7 +169,7 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(View is not null);
         if (!_ledger.Learn(fact)) return;
-        Remember(fact, effects);
+        if (!_takeover.TryHold(fact, View, configuration, effects)) Remember(fact, effects);
         Notify(effects);
     }
 

@@ -40,7 +40,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        if (truth.Cluster.Quorum.TwoNode || truth.Cluster.Quorum.WaitForAll)
+        if (truth.Cluster.Quorum.WaitForAll)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
         return FindStartWithoutQuorum() ?? _partitions.Look();

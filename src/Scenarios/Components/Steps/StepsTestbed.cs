@@ -14,7 +14,7 @@ public static class StepsTestbed
 
     public static TestbedSlice Slice { get; } = new("steps")
     {
-        Features = [.. ChaosFeatures.All, .. OutageFeatures.All],
+        Features = [.. DisasterFeatures.All, .. ChaosFeatures.All, .. OutageFeatures.All],
         Facts =
         [
             Fact.OfStep(

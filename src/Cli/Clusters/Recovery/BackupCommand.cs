@@ -1,0 +1,63 @@
+using System.CommandLine;
+using Ocf.Changes;
+using Ocf.Client;
+using Ocf.Real;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster backup</c>: the cluster file and the replicated state in one file.</summary>
+internal static class BackupCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var file = new Argument<string>("FILE") { Description = "The backup; an earlier one is replaced" };
+        var local = new Option<bool>("--local") { Description = "Take this node's copy, which needs no quorum" };
+        var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
+        return ClientCommand.CreateVerdict(
+            "backup", "Save the configuration and the replicated state", [file], [local, timeout],
+            async (parsed, cluster, stop) =>
+            {
+                using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+                if (!parsed.GetValue(local)) await CatchUpAsync(cluster, limit.Token);
+                var (backup, path) = (await FetchAsync(cluster, limit.Token), parsed.GetRequiredValue(file));
+                try
+                {
+                    backup.Write(path);
+                }
+                catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
+                {
+                    throw new CommandFailure(ExitCode.CannotCreate, $"cannot write '{path}': {fault.Message}");
+                }
+
+                terminal.Output.WriteLine(
+                    $"{path}: change {backup.Parts[0].Head.Revision} of the configuration and the replicated state; "
+                    + "save the key file separately");
+                return ExitCode.Success;
+            });
+    }
+
+    /// <summary>After a linearizable read the node has all that was committed before the command.</summary>
+    private static async Task CatchUpAsync(Cluster cluster, CancellationToken stop)
+    {
+        if (!(await cluster.GetMembershipAsync(stop)).IsQuorate)
+            throw new RequestRefusedException(
+                "this node has no quorum, so its copy may be outdated; use another node, or --local");
+        await cluster.State.GetAsync(Groups.ClusterEntry.Prefix, stop);
+    }
+
+    private static async Task<BackupFile> FetchAsync(Cluster cluster, CancellationToken stop)
+    {
+        var (running, parts, next) = (await cluster.Configuration.GetAsync(stop), new List<BackupPart>(), 0UL);
+        do
+        {
+            var told = (await cluster.CallAsync<BackupTold>(new GetBackup(next), stop)).Parts[0];
+            parts.Add(told.Part ?? throw new RequestRefusedException(told.Refusal));
+            next = told.Next;
+        }
+        while (next != 0);
+
+        return parts[0].Head.Revision == running.Revision
+            ? new BackupFile(running.File, parts)
+            : throw new RequestRefusedException("the configuration has changed during the backup; try again");
+    }
+}

@@ -1,0 +1,69 @@
+using System.CommandLine;
+using Ocf.Changes;
+using Ocf.Client;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf cluster recover</c>: the survivors go on without a majority that is lost.</summary>
+internal static class RecoverCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var lost = new Option<string?>("--lost")
+        {
+            Description = "All absent members: you confirm that they are off. Without it nothing is changed",
+            HelpName = "NODE,...",
+        };
+        var timeout = SecondsOption.Create("--timeout", "Seconds to wait for the cluster");
+        return ClientCommand.CreateVerdict(
+            "recover", "Go on with the survivors after a majority is permanently lost", [], [lost, timeout],
+            async (parsed, cluster, stop) =>
+            {
+                using var limit = ClientCommand.Limited(TimeSpan.FromSeconds(parsed.GetValue(timeout)), stop);
+                await RecoverAsync(cluster, parsed.GetValue(lost), terminal.Output, limit.Token);
+                return ExitCode.Success;
+            });
+    }
+
+    private static async Task RecoverAsync(Cluster node, string? confirmed, TextWriter output, CancellationToken stop)
+    {
+        var plan = (await node.CallAsync<RecoveryPlan>(new RecoverCluster(default, default, ""), stop)).Parts[0];
+        if (plan.Refusal != "") throw new RequestRefusedException(plan.Refusal);
+        var running = await node.Configuration.GetAsync(stop);
+        var cluster = ConfigurationApplier.Read(running.File, "the running configuration").Cluster;
+        var lost = plan.Lost.Select(cluster.NameOf);
+        Describe(plan, cluster, running.Revision, output);
+        if (confirmed?.Split(',', StringSplitOptions.TrimEntries).ToHashSet().SetEquals(lost) != true)
+            throw new RequestRefusedException(
+                "nothing was changed: make sure that all lost nodes are off, then run: "
+                + $"ocf cluster recover --lost {string.Join(',', lost)}");
+
+        var file = EditCommand.Change(new Scenarios.SetVotes(plan.Voteless.Select(cluster.NameOf), "0"), running.File);
+        var request = new RecoverCluster(plan.Lost, new(file), $"{Environment.UserName}@{Environment.MachineName}");
+        if ((await node.TryCallAsync<RecoveryPlan>(request, stop))?.Parts is [{ Refusal: not "" and var why }])
+            throw new RequestRefusedException(why);
+        await node.Configuration.WaitForAsync(plan.Revision, Groups.ChangeState.MaxPatience, stop);
+
+        // A linearizable read is answered once the survivors have quorum, and their log has a leader.
+        await node.State.GetAsync(Groups.ClusterEntry.Prefix, stop);
+        output.WriteLine($"recovered: change {plan.Revision} is in force, and the survivors have quorum");
+        output.WriteLine(
+            "To grow again, start each lost node with this cluster file and an empty data directory"
+            + (plan.Voteless.IsEmpty ? "." : ", then run: ocf node votes NODE 1"));
+    }
+
+    private static void Describe(RecoveryPlan plan, ClusterConfiguration cluster, ulong revision, TextWriter output)
+    {
+        output.WriteLine($"survivors: {Names(plan.Survivors)}");
+        output.WriteLine($"lost, and taken for off: {Names(plan.Lost)}");
+        if (!plan.Voteless.IsEmpty) output.WriteLine($"lose their votes: {Names(plan.Voteless)}");
+        output.WriteLine(
+            $"The survivors may lack what was committed without them: the configuration after change {revision}, "
+            + "operators' commands, attributes, tickets and applications' state. A replica that they promote may lack "
+            + "writes. A lost node that still runs causes a split brain.");
+
+        string Names(NodeSet nodes) => string.Join(", ", nodes.Select(cluster.NameOf));
+    }
+}

@@ -1,0 +1,42 @@
+using System.CommandLine;
+using Ocf.Client;
+
+namespace Ocf.Cli;
+
+/// <summary><c>ocf fence confirm</c>: an operator declares a lost node off.</summary>
+internal static class ConfirmCommand
+{
+    public static Command Create(Terminal terminal)
+    {
+        var node = new Argument<string>("NODE") { Description = "A lost node that you have made sure is off" };
+        node.CompleteNodes();
+        var dryRun = ChangeCommand.DryRunOption();
+        return ClientCommand.Create(
+            "confirm", "Tell the cluster that a lost node is off, where no device can", [node],
+            async (parsed, cluster, stop) =>
+            {
+                var target = parsed.GetRequiredValue(node);
+                var incarnation = await cluster.Fencing.IncarnationOfAsync(target, isOff: true, stop);
+                if (await cluster.GetMembershipAsync(stop) is { IsQuorate: false } here)
+                    terminal.Error.WriteLine($"warning: {await RiskAsync(cluster, here.Node, target, stop)}");
+                if (parsed.GetValue(dryRun))
+                {
+                    terminal.Output.WriteLine($"{target}: would count as off, unless it is a member");
+                    return;
+                }
+
+                await cluster.Fencing.ConfirmOffAsync(target, incarnation, LocalNode.Operator(), stop);
+                terminal.Output.WriteLine($"{target}: counts as off, by your word");
+            }).With(dryRun);
+    }
+
+    private static async Task<string> RiskAsync(Cluster cluster, string self, string target, CancellationToken stop)
+    {
+        var running = await cluster.Configuration.GetAsync(stop);
+        return Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Quorum.TwoNode == true
+            ? $"if {target} has run without {self}, then {self} lacks the commands, attributes, tickets and "
+                + "applications' state of that time, and a replica that it promotes lacks the writes. In that case "
+                + $"move the data directory of {target} away before it starts again."
+            : "this ends wait-for-all, but gives no votes; if a majority is permanently lost, run: ocf cluster recover";
+    }
+}

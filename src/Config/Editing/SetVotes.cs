@@ -1,0 +1,17 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Gives each of these nodes so many votes.</summary>
+internal sealed record SetVotes(IReadOnlyList<string> Nodes, string Votes) : FileEdit
+{
+    internal override EditFault? Change(ref YamlMapping file)
+    {
+        foreach (var name in Nodes)
+        {
+            if (file.Find("nodes") is not YamlMapping nodes || nodes.Find(name) is null)
+                return new EditFault(EditFaultKind.Unknown, $"there is no node '{name}'; see 'ocf status'");
+            file = file.Put("nodes", nodes.Put(name, "votes", Votes == "1" ? "" : Votes));
+        }
+
+        return null;
+    }
+}

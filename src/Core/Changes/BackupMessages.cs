@@ -1,0 +1,42 @@
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>An administrator reads this node's copy of the replicated state, one part after the other.</summary>
+/// <param name="Next">Zero begins a backup, and ends an unfinished one; then as the last part says.</param>
+[Wire(40, 15), Since(3)]
+internal sealed partial record GetBackup(ulong Next) : HostedRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>The answer to a <see cref="GetBackup"/>.</summary>
+/// <param name="Part">Absent if it is refused.</param>
+/// <param name="Next">What to ask for next; zero after the last part.</param>
+[Wire(40, 16), Since(3)]
+internal sealed partial record BackupTold([Max(2000)] string Refusal, BackupPart? Part = null, ulong Next = 0)
+    : ClientAnswer;
+
+/// <summary>Some pieces of a snapshot, or some entries of the log behind it.</summary>
+[Wire, Since(3)]
+internal sealed partial record BackupPart(
+    BackupHead Head,
+    [Max(BackupPart.MaxItems)] IReadOnlyList<StatePiece> Pieces,
+    [Max(BackupPart.MaxItems)] IReadOnlyList<LogEntry> Entries)
+{
+    public const int MaxItems = 4096;
+}
+
+/// <summary>When and of what a backup was made.</summary>
+/// <param name="Date">In seconds since 1970.</param>
+/// <param name="Revision">That of the cluster file.</param>
+/// <param name="Incarnations">The last one of each node, by its index.</param>
+[Wire, Since(3)]
+internal sealed partial record BackupHead(
+    long Date,
+    ulong Epoch,
+    ulong Revision,
+    [Max(NodeSet.Capacity)] IReadOnlyList<ulong> Incarnations,
+    SnapshotHead Snapshot);

@@ -1,0 +1,54 @@
+using Ocf.Groups;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Serves one backup at a time: the log of this node as it is in one instant. That includes entries which are not known
+/// to be committed, because a node without quorum cannot tell, and no client was told that they have failed.
+/// </summary>
+internal sealed class BackupSource(ChangeContext context)
+{
+    private const int PartBytes = 128 << 10;
+
+    private Queue<BackupPart>? _parts;
+    private ulong _next;
+
+    public BackupTold Answer(GetBackup request)
+    {
+        if (context.IsRemote) return new("a remote node has no copy of the state: ask on a member");
+        if (context.View is not { Level: > 1 } view)
+            return new("this node has no replicated state yet: it has just started, or is at protocol level 1");
+        if (request.Next == 0)
+        {
+            var (snapshot, entries) = request.Host.Stack.Of<ReplicatedState>().Log;
+            var head = new BackupHead(request.Host.Date, view.Id.Epoch, context.Revision, view.LastSeen, snapshot.Head);
+            _parts = new(Split(snapshot.Pieces, SizeOf).Select(some => new BackupPart(head, some, []))
+                .Concat(Split(entries, SizeOf).Select(some => new BackupPart(head, [], some))));
+        }
+
+        if (_parts is null || (request.Next != 0 && request.Next != _next))
+            return new("another backup or a restart of the node has interrupted this backup; try again");
+        _next = _parts.Count > 1 ? (ulong)context.NextId() : 0;
+        return new BackupTold("", _parts.Dequeue(), _next);
+    }
+
+    private static int SizeOf(StatePiece piece) => StatePiece.Length + piece.Entries.Sum(each => each.CountBytes());
+
+    private static int SizeOf(LogEntry entry) => StateLimits.Overhead + entry.Command.CountBytes();
+
+    private static IEnumerable<List<T>> Split<T>(IReadOnlyList<T> items, Func<T, int> sizeOf)
+    {
+        var (some, bytes) = (new List<T>(), 0);
+        foreach (var item in items)
+        {
+            some.Add(item);
+            Invariant.That(some.Count <= BackupPart.MaxItems);
+            if ((bytes += sizeOf(item)) < PartBytes) continue;
+            yield return some;
+            (some, bytes) = ([], 0);
+        }
+
+        yield return some;
+    }
+}

@@ -1,0 +1,148 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// Moves this node to another <see cref="ClusterGeneration"/>: on an operator's command, or when a peer shows a newer
+/// one. Lost nodes keep their place in the configuration without a vote, so they still get the survivors' heartbeats.
+/// </summary>
+/// <remarks>
+/// The generation is durable before the new votes are. A crash in between leaves a node without quorum, and the
+/// operator repeats the command.
+/// </remarks>
+internal sealed class Recovery(ChangeContext context, RevisionFollower follower)
+{
+    private ClusterGeneration? _generation;
+    private ClusterGeneration? _next;
+    private bool _hasHistory;
+    private bool _isSpoken;
+    private ViewId _currentIn;
+    private RecoverCluster? _request;
+    private long _parsing;
+    private FileParsed? _parsed;
+
+    public bool IsAsked => _request is not null;
+
+    /// <summary>The next generation is written, and this incarnation only waits for its end.</summary>
+    public bool IsRestarting => _next is not null;
+
+    public static ClusterConfiguration WithoutVotes(ClusterConfiguration cluster, NodeSet nodes) => cluster with
+    {
+        Nodes =
+        [
+            .. cluster.Nodes.Select((each, i) => nodes.Contains(new NodeId((byte)i)) ? each with { Votes = 0 } : each),
+        ],
+    };
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                (_generation, _hasHistory) = (started.Generation, started.History is { IsNew: false });
+                _isSpoken = started.Speaks.Contains(ClusterGeneration.Level);
+                break;
+            case QuorumDecided { Quorate: true }:
+                _hasHistory = !context.IsRemote;
+                break;
+            case StateCurrent current:
+                _currentIn = current.View;
+                break;
+            case NewerGenerationSeen seen when _isSpoken && !IsRestarting:
+                if (RoleIn(seen.Generation) is not { } role) break;
+                effects.Write(new GenerationRecord(_next = seen.Generation with { Role = role }));
+                effects.Send(context.Self, new GenerationStored());
+                break;
+            case GenerationStored when input.From == context.Self && _next is { } next:
+                effects.Raise(new GenerationEnded(next.Role == GenerationRole.StoodDown
+                    ? "stands down, because the cluster was recovered without it"
+                    : "joins a cluster that was recovered or restored"));
+                break;
+            case RecoverCluster request when IsAsked || IsRestarting:
+                effects.Answer(request.Call, new RecoveryPlan("another recovery is under way on this node"));
+                break;
+            case RecoverCluster request:
+                (_request, _parsed, _parsing) = (request, null, context.NextId());
+                if (!request.Lost.IsEmpty) effects.Ask(new ParseFile(_parsing, request.File, request.By));
+                break;
+            case FileParsed parsed when parsed.Id == _parsing:
+                _parsed = parsed;
+                break;
+        }
+    }
+
+    public void Advance(Effects effects)
+    {
+        if (_request is not { } request || follower is not { IsAtRest: true, Running.Cluster: var running }) return;
+        if (!request.Lost.IsEmpty && _parsed is null) return;
+        _request = null;
+        var plan = Plan();
+        if (plan.Refusal == "" && _parsed is not null)
+        {
+            if (request.Lost != plan.Lost)
+                plan = new RecoveryPlan($"the absent members are {NamesOf(plan.Lost)}; name exactly these");
+            else if (_parsed.File is { } file
+                && SettingList.AreSame(file.Cluster, WithoutVotes(running, plan.Voteless))) Begin(plan, file, effects);
+            else plan = new RecoveryPlan("the configuration or the members have changed meanwhile; try again");
+        }
+
+        effects.Answer(request.Call, plan);
+    }
+
+    /// <summary>A restore on one node by mistake must not stop a cluster that runs, so it changes no role.</summary>
+    private GenerationRole? RoleIn(ClusterGeneration next) =>
+        _generation?.Role == GenerationRole.StoodDown || (next.Lost.IsEmpty && (_hasHistory || context.IsQuorate))
+            ? null
+        : !_hasHistory ? GenerationRole.Joiner
+        : next.Founders.Contains(context.Self) && next.Parent == (_generation?.Number ?? 0) ? GenerationRole.Founder
+        : GenerationRole.StoodDown;
+
+    private RecoveryPlan Plan()
+    {
+        var cluster = context.Configuration;
+        if (context.IsRemote) return new("a remote node only runs resources: ask on a member");
+        if (context.View is not { } view) return new("this node has just started; try again in a moment");
+        if (view.Nodes.Contains(cluster.MemberNodes)) return new("no member is absent");
+        if (context.IsQuorate && (_currentIn == view.Id || view.Level == 1))
+            return new("this partition has quorum and needs no recovery; for a lost node see 'ocf fence confirm'");
+        if (!_isSpoken || (view.Level < ClusterGeneration.Level && view.Members.Count > 1))
+            return new("a recovery needs protocol level 3: stop the other survivors, and run this node without "
+                + "--max-protocol-level");
+        if (view.Id.Epoch > EpochGaps.MaxEpoch) return new("this cluster has no epochs left for a recovery");
+
+        var survivors = view.Nodes - view.Newcomers;
+        if (survivors.IsEmpty && _generation?.Role == GenerationRole.Founder) survivors += context.Self;
+        if (!survivors.Contains(context.Self))
+            return new("this node has never had quorum with its data directory: recover on a node that has, or use "
+                + "'ocf cluster restore'");
+        if (new Votes(cluster.Nodes).Of(survivors) == 0)
+            return new("no survivor has a vote: give this node 'votes: 1' in its cluster file, and restart it");
+
+        // Either node of a pair is a quorum already.
+        var voteless = cluster.Quorum.TwoNode ? NodeSet.Empty : cluster.MemberNodes - survivors;
+        var revision = follower.Newest + EpochGaps.Recovery / EpochGaps.EpochsPerChange;
+        return new RecoveryPlan("", survivors, cluster.MemberNodes - view.Nodes, voteless, revision);
+    }
+
+    private void Begin(RecoveryPlan plan, ParsedFile file, Effects effects)
+    {
+        Invariant.That(context.View is not null);
+
+        // Two survivors that get the command in one view found the same generation.
+        var number = new ViewId(context.View.Id.Epoch + EpochGaps.Recovery, plan.Survivors.Lowest).Packed;
+        var parent = _generation?.Number ?? 0;
+        Invariant.That(number > parent);
+        effects.Raise(new RevisionProgress(
+            $"{file.By} recovers the cluster without {NamesOf(plan.Lost)}, as change {plan.Revision}"));
+        _next = new ClusterGeneration(number, parent, plan.Survivors, plan.Lost, GenerationRole.Founder);
+        effects.Write(new GenerationRecord(_next));
+        var next = file.Cluster with { Agreed = new AgreedText(plan.Revision, file.Text) { IsNew = true } };
+        effects.Ask(new InstallRevision(context.NextId(), file, next, IsLive: false));
+    }
+
+    private string NamesOf(NodeSet nodes) => string.Join(", ", nodes.Select(context.Configuration.NameOf));
+}

@@ -1,0 +1,34 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Changes;
+
+/// <summary>An administrator has the members of this node's view go on without the absent ones.</summary>
+/// <param name="Lost">All absent members: the administrator confirms that they are off. Empty for a dry run.</param>
+/// <param name="File">The running cluster file, with <c>votes: 0</c> for the nodes that the dry run names.</param>
+/// <param name="By">For the history of the configuration.</param>
+[Wire(40, 12), Since(3)]
+internal sealed partial record RecoverCluster(
+    NodeSet Lost, [Max(ChangeConfiguration.MaxFile)] Payload File, [Max(255)] string By) : ClientRequest
+{
+    public override ClientAccess Needs => ClientAccess.Administer;
+}
+
+/// <summary>The answer to a <see cref="RecoverCluster"/>. The restart of the node may overtake it.</summary>
+/// <param name="Refusal">Why nothing is done; else empty.</param>
+/// <param name="Voteless">The members that lose their votes.</param>
+/// <param name="Revision">That of the configuration afterwards.</param>
+[Wire(40, 13), Since(3)]
+internal sealed partial record RecoveryPlan(
+    [Max(2000)] string Refusal,
+    NodeSet Survivors = default,
+    NodeSet Lost = default,
+    NodeSet Voteless = default,
+    ulong Revision = 0) : ClientAnswer;
+
+/// <summary>A node sends it to itself behind a <see cref="GenerationRecord"/>, to learn that it is durable.</summary>
+[Wire(40, 14), Since(3)]
+internal sealed partial record GenerationStored : Message;
+
+/// <summary>The node restarts in the generation that it has stored.</summary>
+internal sealed record GenerationEnded(string Why) : LifeOver(Why);

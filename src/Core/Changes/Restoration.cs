@@ -1,0 +1,55 @@
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Changes;
+
+/// <summary>
+/// The store that a backup becomes. Its generation follows from the backup alone, so that nodes which are restored at
+/// different times agree on it.
+/// </summary>
+/// <param name="date">Now, in seconds since 1970.</param>
+/// <param name="afterEpoch">An epoch that the cluster is known to have reached since the backup; else zero.</param>
+internal sealed class Restoration(IReadOnlyList<BackupPart> backup, long date, ulong afterEpoch = 0)
+{
+    private const long Day = 24 * 60 * 60;
+
+    private readonly BackupHead _head = backup[0].Head;
+
+    /// <summary>That of the cluster file.</summary>
+    public ulong Revision => _head.Revision + (FirstEpoch - _head.Epoch) / EpochGaps.EpochsPerChange;
+
+    /// <summary>
+    /// The views begin above it. It grows with the age of the backup, faster than a cluster forms views, so a second
+    /// restore of one backup passes the tokens of the first: by one a second for a day, and then by one a minute.
+    /// </summary>
+    public ulong Epoch => FirstEpoch + (ulong)(Math.Min(Age, Day) + Math.Max(0, Age - Day) / 60);
+
+    /// <summary>Why the backup cannot be restored; null if it can.</summary>
+    public string? Objection =>
+        date < _head.Date - Day ? "the clock of this machine is before the date of the backup; set the clock"
+        : Epoch > EpochGaps.MaxEpoch ? $"epoch {Epoch} is above the limit of {EpochGaps.MaxEpoch}; check the clock"
+        : null;
+
+    private ulong FirstEpoch => Math.Max(_head.Epoch, afterEpoch) + EpochGaps.Restore;
+
+    private long Age => Math.Max(0, date - _head.Date);
+
+    public IEnumerable<Record> RecordsOf(NodeId node, ClusterConfiguration cluster)
+    {
+        var number = new ViewId(FirstEpoch, default).Packed;
+        var role = cluster.MemberNodes.Contains(node) ? GenerationRole.Founder : GenerationRole.Joiner;
+        var incarnation = _head.Incarnations.ElementAtOrDefault(node.Index) + 1;
+        yield return StoreOwner.Note(null, incarnation, ClusterGeneration.Level, node, cluster);
+        yield return new GenerationRecord(new ClusterGeneration(number, 0, cluster.MemberNodes, NodeSet.Empty, role));
+        if (role == GenerationRole.Joiner) yield break;
+
+        yield return new PromiseRecord(Epoch, node, [], IsNew: true);
+        yield return new SnapshotRecord(1, _head.Snapshot);
+        foreach (var (index, piece) in backup.SelectMany(part => part.Pieces).Index())
+            yield return new SnapshotPieceRecord(1, (ulong)index, piece);
+        foreach (var entry in backup.SelectMany(part => part.Entries)) yield return new LogRecord(entry);
+    }
+}

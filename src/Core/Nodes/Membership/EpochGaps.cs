@@ -1,0 +1,43 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Every fencing token grows with the epoch of its view or with its revision in the replicated state. Nodes that go on
+/// without a part of their history skip more of both than that part can have used, as etcd's revision bump does.
+/// </summary>
+internal static class EpochGaps
+{
+    /// <summary>The views that one node of a pair may have formed alone.</summary>
+    public const ulong Takeover = 1000;
+
+    /// <summary>The views that a lost majority may have formed without the survivors.</summary>
+    public const ulong Recovery = 10_000;
+
+    /// <summary>The views since a backup, with several recoveries among them.</summary>
+    public const ulong Restore = 100_000;
+
+    /// <summary>A lock's token has 24 bits for the epoch. The rest of them is left for ordinary views.</summary>
+    public const ulong MaxEpoch = 15_000_000;
+
+    /// <summary>All epochs together stay within the twelve digits that a revision has in a key.</summary>
+    public const ulong RevisionsPerEpoch = 50_000;
+
+    /// <summary>One revision of the configuration is skipped for so many epochs.</summary>
+    public const ulong EpochsPerChange = 10;
+
+    public static ulong FirstEpochOf(ClusterGeneration? generation) => ViewId.FromPacked(generation?.Number ?? 0).Epoch;
+
+    /// <summary>The generation, if this node is a survivor that has yet to promise a view in it.</summary>
+    public static ClusterGeneration? Recovering(this Started started) =>
+        started.Generation is { Role: GenerationRole.Founder, Lost.IsEmpty: false } generation
+        && started.History?.Epoch < FirstEpochOf(generation)
+            ? generation
+            : null;
+}
+
+/// <summary>
+/// This node of a pair goes on with the state that it has, in a view above that epoch. It has not met its peer since it
+/// started, so the peer may have worked alone.
+/// </summary>
+internal sealed record TakeoverBegun(ulong Epoch) : Event;

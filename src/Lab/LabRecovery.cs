@@ -1,0 +1,41 @@
+using Ocf.Kernel;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Lab;
+
+/// <summary>An operator who runs <c>ocf cluster recover</c>, <c>backup</c> and <c>restore</c>.</summary>
+internal sealed class LabRecovery(LabCluster lab, LabShell shell, string folder) : IRecoveryActs
+{
+    private readonly string _backup = Path.Combine(folder, "backup");
+    private Configuration.ClusterConfiguration? _saved;
+
+    public bool HasBackup => _saved is not null;
+
+    public void Recover(NodeId node, NodeSet lost, Action<string?> then)
+    {
+        foreach (var each in lost) lab.Truth.Fencing.Confirm(each);
+        var names = LabShell.Quote(string.Join(',', lost.Select(lab.Cluster.NameOf)));
+        Run($"recover --lost {names} --socket {lab[node].ControlSocket}", then, () =>
+        {
+            var cluster = lab.Cluster;
+            var votes = cluster.MemberNodes.Select(each => lost.Contains(each) ? 0 : cluster.Nodes[each.Index].Votes);
+            if (!cluster.Quorum.TwoNode) lab.Cluster = new ClusterChange { Votes = votes }.AppliedTo(cluster);
+        });
+    }
+
+    public void Backup(NodeId node, Action<string?> then) =>
+        Run($"backup {_backup} --socket {lab[node].ControlSocket}", then, () => _saved = lab.Cluster);
+
+    public void Restore(NodeId node, Action<string?> then) => Run(
+        $"restore {_backup} --config {lab.FileOf(lab[node])} --node {lab[node].Name} --data {lab[node].Disk}", then,
+        () => lab.Cluster = _saved ?? lab.Cluster);
+
+    private void Run(string arguments, Action<string?> then, Action succeeded) =>
+        shell.Start($"exec {LabProgram.Ours.ForShell} cluster {arguments}", result => lab.Loop.Post(() =>
+        {
+            var isDone = result is { End: ChildEnd.Exited, Code: 0 };
+            if (isDone) succeeded();
+            then(isDone ? null : result.Error.Trim());
+        }));
+}

@@ -1,0 +1,96 @@
+using System.Security.Cryptography;
+using Ocf.Changes;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// A backup on disk: a line with the format, the cluster file and each <see cref="BackupPart"/> behind its length, and
+/// the SHA-256 of all that.
+/// </summary>
+internal sealed record BackupFile(byte[] ClusterFile, IReadOnlyList<BackupPart> Parts)
+{
+    /// <summary>Twice what a store can hold.</summary>
+    private const int MaxLength = 2 * StoredRecords.MaxLength;
+
+    public DateTimeOffset Date => DateTimeOffset.FromUnixTimeSeconds(Parts[0].Head.Date);
+
+    private static ReadOnlySpan<byte> Format => "ocf backup 1\n"u8;
+
+    /// <exception cref="InvalidDataException">It is no backup, or is damaged.</exception>
+    public static BackupFile Read(string path)
+    {
+        ReadOnlySpan<byte> file = new FileInfo(path).Length is > 0 and <= MaxLength ? File.ReadAllBytes(path) : [];
+        if (!file.StartsWith(Format))
+            throw new InvalidDataException(file.StartsWith(Format[..^2])
+                ? $"{path}: a backup of a newer release; restore it with that release"
+                : $"{path}: this is no file of 'ocf cluster backup'");
+        var damaged = new InvalidDataException($"{path}: damaged or cut short; use another copy");
+        var end = file.Length - SHA256.HashSizeInBytes;
+        if (end < Format.Length || !file[end..].SequenceEqual(SHA256.HashData(file[..end]))) throw damaged;
+
+        const int header = ClientFrames.HeaderLength;
+        var (cluster, parts) = (default(byte[]), new List<BackupPart>());
+        for (var rest = file[Format.Length..end]; rest.Length >= header;)
+        {
+            var frame = rest.Slice(header, ClientFrames.LengthOf(rest, rest.Length - header) ?? throw damaged);
+            if (cluster is null) cluster = frame.ToArray();
+            else if (ClientFrames.TryDecode<BackupPart>(frame, Composition.Codec, out var part)) parts.Add(part);
+            else throw damaged;
+            rest = rest[(header + frame.Length)..];
+        }
+
+        return cluster is not null && parts.Count > 0 ? new BackupFile(cluster, parts) : throw damaged;
+    }
+
+    /// <summary>Replaces only a backup. A new file is for its owner alone: a cluster file has passwords.</summary>
+    public void Write(string path)
+    {
+        if (Path.Exists(path) && !IsBackup(path)) throw new IOException("it exists, and is no backup");
+        using var file = new MemoryStream();
+        var length = new byte[ClientFrames.HeaderLength];
+        System.Buffers.Binary.BinaryPrimitives.WriteInt32BigEndian(length, ClusterFile.Length);
+        file.Write([.. Format, .. length, .. ClusterFile]);
+        foreach (var part in Parts) file.Write(ClientFrames.Encode(part));
+        file.Write(SHA256.HashData(file.GetBuffer().AsSpan(0, (int)file.Length)));
+        DurableFile.Replace(path, file.GetBuffer().AsSpan(0, (int)file.Length));
+    }
+
+    /// <summary>The store comes last and in one batch, so an interrupted restore can be repeated.</summary>
+    /// <returns>False if the directory has a store, and nothing was changed.</returns>
+    public bool TryRestore(
+        Restoration restoration, ClusterConfiguration cluster, NodeId self, string configPath, string dataDirectory)
+    {
+        using var data = new DataDirectory(dataDirectory);
+        using var store = new RecordFiles(data.Location);
+        if (store.Records.Length > 0) return false;
+
+        DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(configPath)) ?? "/");
+        if (!File.Exists(configPath)) DurableFile.Create(configPath, ClusterFile);
+        if (File.ReadAllBytes(configPath) is var former && !former.SequenceEqual(ClusterFile))
+            DurableFile.Replace(configPath + ".before-restore", former);
+        var text = new ConfigurationChange(Date, "restore", ClusterFile).ToString();
+        new ConfigurationFiles(configPath, data.Location).Write(restoration.Revision, text, ClusterFile);
+
+        var writer = new WireWriter();
+        store.Append([.. restoration.RecordsOf(self, cluster).Select(record =>
+        {
+            writer.Clear();
+            Codec.Encode(record, writer);
+            return StoreChange.Write(record.Tag, record.Key, writer.Written.ToArray());
+        })]);
+        return true;
+    }
+
+    private static bool IsBackup(string path)
+    {
+        // A device or a pipe has no length, and must not be opened.
+        if (new FileInfo(path) is not { Exists: true, Length: > 0 }) return false;
+        using var file = File.OpenRead(path);
+        var start = new byte[Format.Length];
+        return start.AsSpan(0, file.Read(start)).SequenceEqual(Format);
+    }
+}

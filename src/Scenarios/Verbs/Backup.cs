@@ -1,0 +1,39 @@
+namespace Ocf.Scenarios;
+
+/// <summary><c>ocf cluster backup</c>.</summary>
+internal sealed record Backup(NodeSelector Nodes) : Verb
+{
+    private const string Command = "cluster backup";
+
+    internal static VerbKind Word { get; } = new(
+        "backup", VerbFamily.Operator,
+        """
+        description: An operator backs the cluster up on the first of these nodes that has quorum.
+        $ref: "#/definitions/nodes"
+        examples:
+          - n1
+        """,
+        (reading, value) => reading.Nodes(value) is { } nodes ? new Backup(nodes) : null);
+
+    public override VerbKind Kind => Word;
+
+    internal override IReadOnlyList<Act> Needs => [Act.Command];
+
+    internal override YamlNode Write(StepWriter steps) => steps.Nodes.Write(Nodes);
+
+    internal override IReadOnlyList<Verb> Decide(NodeChooser choose) => [new Backup(choose.Up(Nodes))];
+
+    internal override void Run(StepRun run, Action done)
+    {
+        var (stage, nodes) = (run.Stage, run.Decide(this).Deeds.OfType<Backup>().Single().Nodes.Named);
+        if (stage.FindQuorate(each => nodes.Contains(each)) is { } node) stage.Acts.Recovery.Backup(node, End);
+        else End("none of the nodes has quorum");
+
+        void End(string? why)
+        {
+            if (!stage.IsRefused(Command, why)) stage.Tell("command", null, $"'{Command}' is done");
+            stage.Changed();
+            done();
+        }
+    }
+}

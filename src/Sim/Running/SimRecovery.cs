@@ -1,0 +1,80 @@
+using Ocf.Changes;
+using Ocf.Configuration;
+using Ocf.Groups;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>Sends the requests of <c>ocf cluster recover</c> and <c>backup</c>, and writes a restored store.</summary>
+internal sealed class SimRecovery(World world, AppliedFiles applied, Script script) : IRecoveryActs
+{
+    private const string NoAnswer = "the node ended before it answered";
+
+    private (List<BackupPart> Parts, SimFile File)? _backup;
+
+    public bool HasBackup => _backup is not null;
+
+    public void Recover(NodeId node, NodeSet lost, Action<string?> then) =>
+        Ask<RecoveryPlan>(node, new RecoverCluster(NodeSet.Empty, default, ""), plan =>
+        {
+            if (plan is not { Refusal: "" })
+            {
+                then(plan?.Refusal ?? NoAnswer);
+                return;
+            }
+
+            foreach (var each in lost) world.Truth.Fencing.Confirm(each);
+            world.Truth.Changed |= Aspect.Fencing;
+            var running = world.Nodes[node.Index].Program.File;
+            var file = world.Drafts.Add(
+                Recovery.WithoutVotes(running, plan.Voteless), next => applied.AddRevived(next, running.Agreed.Number));
+            Ask<RecoveryPlan>(
+                node, new RecoverCluster(lost, file.Content, ""),
+                done => then(done is { Refusal: "" } ? null : done?.Refusal ?? NoAnswer));
+        });
+
+    public void Backup(NodeId node, Action<string?> then) => Ask<StateTold>(
+        node, new ReadState(ClusterEntry.Prefix, IsPrefix: false, IsWatch: false, IsNewest: true, After: 0),
+        _ => Fetch(node, 0, [], then));
+
+    public void Restore(NodeId node, Action<string?> then)
+    {
+        Invariant.That(_backup is not null);
+        var ((parts, file), machine) = (_backup.Value, world.Nodes[node.Index]);
+        var restoration = new Restoration(parts, machine.Date);
+        var why = file.Cluster.AllNodes.Contains(node) ? restoration.Objection : "the backup has no such node";
+        if (why is null)
+        {
+            machine.Disk.Fill(restoration.RecordsOf(node, file.Cluster));
+            machine.Program.Installed = LevelRange.Ours;
+            machine.Program.File = file.Cluster with { Agreed = new AgreedText(restoration.Revision, file.Text) };
+            applied.AddRevived(machine.Program.File, file.Cluster.Agreed.Number);
+        }
+
+        then(why);
+    }
+
+    private void Fetch(NodeId node, ulong next, List<BackupPart> parts, Action<string?> then) =>
+        Ask<BackupTold>(node, new GetBackup(next), told =>
+        {
+            if (told?.Part is not { } part)
+            {
+                then(told?.Refusal ?? NoAnswer);
+            }
+            else if (told.Next != 0)
+            {
+                Fetch(node, told.Next, [.. parts, part], then);
+            }
+            else
+            {
+                _backup = ([.. parts, part], world.Drafts.Add(world.Nodes[node.Index].Program.File));
+                then(null);
+            }
+        });
+
+    /// <summary>The answer comes within a step of the node, which a verb must not disturb.</summary>
+    private void Ask<T>(NodeId node, ClientRequest request, Action<T?> then)
+        where T : ClientAnswer =>
+        new SimCall(world.Nodes[node.Index], answer => script.After(0, () => then(answer as T))).Ask(request);
+}
