@@ -57,7 +57,7 @@ expect 'and keeps the service' "$nginx" "$(main_pid n1 nginx)"
 on n1 systemctl poweroff || : # The shutdown may end the command before it has its answer.
 eventually serves n2
 eventually is_off n1
-await 'members(n3) == 2 and stable'
+await 'members(n3) == [n2, n3] and stable'
 on n3 ocf query 'not fenced(n1) and failcount(nginx) == 0'
 echo 'ok: a shutdown hands the service over without fencing'
 power_on n1
