@@ -25,7 +25,7 @@ internal sealed class OptionsReader(ValueReader values)
                 $"'two-node' needs exactly two nodes with one vote each; there are {nodes.Count}");
         quorum.NotYet("last-man-standing", "auto-tie-breaker", "device", "expected-votes", "allow-downscale");
         quorum.Finish();
-        return new QuorumOptions(twoNode, waitForAll);
+        return QuorumOptions.Exactly(twoNode, waitForAll);
     }
 
     /// <param name="isSound">

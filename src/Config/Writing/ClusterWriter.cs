@@ -87,7 +87,7 @@ internal sealed class ClusterWriter(
 
     private MappingBuilder Quorum() => new MappingBuilder()
         .AddFlag("two-node", _cluster.Quorum.TwoNode)
-        .AddFlag("wait-for-all", _cluster.Quorum.WaitForAll, _cluster.Quorum.TwoNode);
+        .AddFlag("wait-for-all", _cluster.Quorum.Waits, _cluster.Quorum.TwoNode);
 
     private MappingBuilder Timing()
     {

@@ -234,7 +234,20 @@ public sealed record AccessOptions(string Read = "", string Use = "", string Adm
 public sealed record PluginOptions(string Folder, IReadOnlyList<string> Licenses);
 
 /// <summary>Which partition may act (paper 4.2.4); names as in votequorum(5).</summary>
-public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false);
+public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false)
+{
+    /// <summary>
+    /// Whether a starting node waits for all others. A pair does unless <see cref="Exactly"/> has turned that off,
+    /// because the constructor cannot tell an omitted <see cref="WaitForAll"/> from a refused one.
+    /// </summary>
+    public bool Waits => WaitForAll || (TwoNode && !StartsAlone);
+
+    private bool StartsAlone { get; init; }
+
+    /// <summary>The options of a cluster file, in which <c>wait-for-all: false</c> counts for a pair too.</summary>
+    public static QuorumOptions Exactly(bool twoNode, bool waitForAll) =>
+        new(twoNode, waitForAll) { StartsAlone = twoNode && !waitForAll };
+}
 
 /// <summary>How long the node services wait; names as in corosync.conf(5).</summary>
 /// <param name="Token">Silence after which a node is taken for dead.</param>

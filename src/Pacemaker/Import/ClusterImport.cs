@@ -52,7 +52,7 @@ internal sealed class ClusterImport(Cib cib, CorosyncFile? corosync, ImportRemar
         string[] formerNames = [.. _input.Nodes.Select(node => node.Name), .. Connections.Select(each => each.Id)];
         var devices = resources.Devices.Select(device => DeviceImport.WithPlugs(device, nodes, formerNames)).ToList();
         return new ClusterConfiguration(
-            PlainName.Of(name), nodes, new QuorumOptions(twoNode, WaitsForAll(twoNode)), Timing(), properties,
+            PlainName.Of(name), nodes, QuorumOptions.Exactly(twoNode, WaitsForAll(twoNode)), Timing(), properties,
             devices, constraints.Groups)
         {
             Networks = rings > 1 ? [.. Enumerable.Range(0, rings).Select(ring => $"ring{ring}")] : [],

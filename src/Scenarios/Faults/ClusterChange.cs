@@ -75,8 +75,8 @@ public sealed record ClusterChange
         var isPair = IsPair ?? (cluster.Quorum.TwoNode && !Absent.Overlaps(cluster.MemberNodes));
         return Without(Absent, cluster with
         {
-            Quorum = new QuorumOptions(
-                isPair, WaitsForAll ?? (isPair == cluster.Quorum.TwoNode ? cluster.Quorum.WaitForAll : isPair)),
+            Quorum = QuorumOptions.Exactly(
+                isPair, WaitsForAll ?? (isPair == cluster.Quorum.TwoNode ? cluster.Quorum.Waits : isPair)),
             Nodes = NodesOf(cluster),
             Timing = Token == default
                 ? cluster.Timing

@@ -92,7 +92,7 @@ public sealed class ChangeRulesTests
     [Fact]
     public void Two_nodes_remove_a_remote_node_only_together()
     {
-        var pair = WithVotes(1, 1) with { Quorum = new QuorumOptions(TwoNode: true, WaitForAll: true) };
+        var pair = WithVotes(1, 1) with { Quorum = new QuorumOptions(TwoNode: true) };
         var nodes = new ChangingCluster(WithVotes(1, 1, 0) with
         {
             Quorum = pair.Quorum, Nodes = [.. pair.Nodes, new("n2", 0) { IsRemote = true }],

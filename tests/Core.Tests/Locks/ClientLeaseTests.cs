@@ -58,7 +58,7 @@ public sealed class ClientLeaseTests
     [Fact]
     public void Both_holders_of_a_split_pair_lose_the_lock_when_the_nodes_meet()
     {
-        var cluster = new MiniCluster(TestConfiguration.Of(2, new QuorumOptions(true, true))).BootAll();
+        var cluster = new MiniCluster(TestConfiguration.Of(2, new QuorumOptions { TwoNode = true })).BootAll();
         cluster.RunSeconds(5);
         var (first, second) = (new Holder(cluster, 0), new Holder(cluster, 1));
         cluster.Isolate(0);

@@ -54,7 +54,7 @@ public sealed class Section4_1_ComponentModel
     [Fact]
     public void Without_a_name_the_first_implementation_that_can_run_is_taken()
     {
-        var twoNode = Two with { Quorum = new QuorumOptions(TwoNode: true, WaitForAll: true) };
+        var twoNode = Two with { Quorum = new QuorumOptions(TwoNode: true) };
         Assert.Contains(NodeQuorum.Majority, Composition.For(Two));
         Assert.Contains(NodeQuorum.TwoNode, Composition.For(twoNode));
     }

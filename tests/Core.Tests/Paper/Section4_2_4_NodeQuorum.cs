@@ -31,7 +31,7 @@ public sealed class Section4_2_4_NodeQuorum
         majority.RunSeconds(3);
         Assert.DoesNotContain(majority.Nodes, node => node.IsQuorate);
 
-        var raced = new MiniCluster(2, new QuorumOptions(TwoNode: true, WaitForAll: true)).BootAll();
+        var raced = new MiniCluster(2, new QuorumOptions(TwoNode: true)).BootAll();
         raced.RunSeconds(3);
         raced.Isolate(0);
         raced.RunSeconds(3);

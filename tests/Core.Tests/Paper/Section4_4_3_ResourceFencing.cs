@@ -11,7 +11,7 @@ public sealed class Section4_4_3_ResourceFencing
     [Fact]
     public void If_one_side_fully_fenced_the_other_only_itself_has_quorum()
     {
-        var cluster = new MiniCluster(2, new QuorumOptions(TwoNode: true, WaitForAll: true)).BootAll();
+        var cluster = new MiniCluster(2, new QuorumOptions(TwoNode: true)).BootAll();
         cluster.RunSeconds(3);
         cluster.Isolate(0);
         cluster.RunSeconds(2);

@@ -75,7 +75,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
     /// <summary>Whether one node of a pair need not wait. An earlier release relies on its peer to do so.</summary>
     internal static bool StartsAlone(QuorumOptions? options, int level) =>
-        options is { TwoNode: true, WaitForAll: false } && level >= PairTransition.Level;
+        options is { TwoNode: true, Waits: false } && level >= PairTransition.Level;
 
     public void Step(in Input input, Effects effects)
     {

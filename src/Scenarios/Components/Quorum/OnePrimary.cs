@@ -40,7 +40,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
 
     public string? Look()
     {
-        if (truth.Cluster.Quorum.WaitForAll)
+        if (truth.Cluster.Quorum.Waits)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
         return FindStartWithoutQuorum() ?? _partitions.Look();
@@ -90,7 +90,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
             if (!truth.Quorate(node) || _lives[node.Index] == truth.LifeOf(node)) continue;
             if (truth.ViewOf(node) is not { } view) continue;
             // A node that has not applied a change of the quorum options goes by its own.
-            if (truth.FileOn(node).Quorum is { TwoNode: false, WaitForAll: false }) continue;
+            if (!truth.FileOn(node).Quorum.Waits) continue;
             if (AreOff(MissingIn(view)))
             {
                 // What it may do now it may go on doing when they come back.

@@ -156,7 +156,7 @@ public sealed class ReplicatedStateTests
     [Fact]
     public void One_of_two_nodes_goes_on_alone()
     {
-        var cluster = Formed(2, new QuorumOptions(TwoNode: true, WaitForAll: true));
+        var cluster = Formed(2, new QuorumOptions(TwoNode: true));
         cluster.Nodes[0].Set("a", "1");
         cluster.RunSeconds(1);
         cluster.Isolate(0);

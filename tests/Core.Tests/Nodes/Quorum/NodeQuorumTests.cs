@@ -6,7 +6,7 @@ namespace Ocf.Tests.Nodes;
 
 public sealed class NodeQuorumTests
 {
-    private static readonly QuorumOptions TwoNode = new(TwoNode: true, WaitForAll: true);
+    private static readonly QuorumOptions TwoNode = new(TwoNode: true);
 
     [Fact]
     public void The_minority_loses_quorum_and_the_majority_keeps_it()

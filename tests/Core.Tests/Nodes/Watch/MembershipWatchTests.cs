@@ -51,7 +51,7 @@ public sealed class MembershipWatchTests
     [Fact]
     public void Of_two_nodes_cut_from_each_other_only_the_survivor_may_act()
     {
-        var cluster = new MiniCluster(2, new QuorumOptions(TwoNode: true, WaitForAll: true)).BootAll();
+        var cluster = new MiniCluster(2, new QuorumOptions(TwoNode: true)).BootAll();
         cluster.RunSeconds(5);
         Watch(cluster.Nodes[0]);
         Assert.Equal("n0 n1, quorum", Told(cluster.Nodes[0])[^1]);

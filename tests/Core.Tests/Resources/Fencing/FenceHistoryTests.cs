@@ -61,7 +61,7 @@ public sealed class FenceHistoryTests
     [Fact]
     public void Attempts_while_the_log_has_no_leader_are_shown_at_once_and_the_last_ones_are_entered_later()
     {
-        var cluster = Formed(new MiniCluster(2, new QuorumOptions(TwoNode: true, WaitForAll: true)));
+        var cluster = Formed(new MiniCluster(2, new QuorumOptions(TwoNode: true)));
         var survivor = cluster.Nodes[0];
         survivor.Switch = _ => PowerOutcome.Failed;
         cluster.Nodes[1].PowerOff();

@@ -85,7 +85,7 @@ public sealed class CrashEverywhereTests
         var cluster = new ClusterConfiguration(
             plain.Name,
             plain.Nodes,
-            new QuorumOptions(TwoNode: true, WaitForAll: true),
+            new QuorumOptions(TwoNode: true),
             plain.Timing,
             plain.Properties,
             [device],

@@ -60,7 +60,7 @@ public sealed class PlannerFencingTests
     [Fact]
     public void Of_two_nodes_the_one_that_can_stop_its_resources_fences_the_other()
     {
-        var two = TestResources.Cluster(2, 1) with { Quorum = new QuorumOptions(TwoNode: true, WaitForAll: true) };
+        var two = TestResources.Cluster(2, 1) with { Quorum = new QuorumOptions(TwoNode: true) };
         Assert.Equal(Set(0), new PlannerTable(two, "X", ".").Plan().Fence);
         Assert.Equal(NodeSet.Empty, new PlannerTable(two, "X", "X").Plan().Fence);
     }

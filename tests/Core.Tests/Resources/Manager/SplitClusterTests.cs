@@ -13,7 +13,7 @@ public sealed class SplitClusterTests
         var properties = ClusterProperties.Default with { PriorityFencingDelay = TimeSpan.FromSeconds(3) };
         var pair = TestResources.Cluster(
             2, properties, each => each, group => group with { Priority = 1, Scores = [1 - home, home] }, 1);
-        var cluster = ResourceCluster.Up(pair with { Quorum = new QuorumOptions(TwoNode: true, WaitForAll: true) });
+        var cluster = ResourceCluster.Up(pair with { Quorum = new QuorumOptions(TwoNode: true) });
         cluster.World.Isolate(0);
         cluster.Run(10).AssertAllRun();
         Assert.Equal(home, Assert.Single(cluster.World.Nodes, node => node.IsOn).Id.Index);
