@@ -10,6 +10,8 @@ namespace Ocf.Changes;
 internal sealed partial record GetBackup(ulong Next) : HostedRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string? Audited => Next == 0 ? "cluster backup" : null;
 }
 
 /// <summary>The answer to a <see cref="GetBackup"/>.</summary>

@@ -12,6 +12,8 @@ internal sealed partial record RecoverCluster(
     NodeSet Lost, [Max(ChangeConfiguration.MaxFile)] Payload File, [Max(255)] string By) : ClientRequest
 {
     public override ClientAccess Needs => ClientAccess.Administer;
+
+    internal override string? Audited => Lost.IsEmpty ? null : "cluster recover";
 }
 
 /// <summary>The answer to a <see cref="RecoverCluster"/>. The restart of the node may overtake it.</summary>
@@ -24,7 +26,10 @@ internal sealed partial record RecoveryPlan(
     NodeSet Survivors = default,
     NodeSet Lost = default,
     NodeSet Voteless = default,
-    ulong Revision = 0) : ClientAnswer;
+    ulong Revision = 0) : ClientAnswer
+{
+    internal override string Audited => Refusal == "" ? "done" : $"refused: {Refusal}";
+}
 
 /// <summary>A node sends it to itself behind a <see cref="GenerationRecord"/>, to learn that it is durable.</summary>
 [Wire(40, 14), Since(3)]

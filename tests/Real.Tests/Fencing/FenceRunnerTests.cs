@@ -101,6 +101,20 @@ public sealed class FenceRunnerTests : IDisposable
         Assert.Equal($"action={check}", File.ReadLines(_folder.At("seen")).First());
     }
 
+    [Theory]
+    [InlineData("sesame\n", "exit code 1: password=(a secret)")]
+    [InlineData("sesame\naction=on\n", "the file of 'password': the agent would read it as several options")]
+    [InlineData("", "must be a regular file")]
+    [InlineData(null, "secret is missing")]
+    public async Task A_password_comes_from_a_file_and_is_never_shown(string? content, string expected)
+    {
+        var file = _folder.At("secret");
+        if (content is not null) File.WriteAllText(file, content);
+        var (_, outcome, text) = await Ask(PowerAction.Off, "grep password >&2; exit 1", ("password@file", file));
+        Assert.Equal(PowerOutcome.Failed, outcome);
+        Assert.Contains(expected, text);
+    }
+
     private string Described(string content) =>
         $"cat > {_folder.At("seen")}; echo '<resource-agent>{content}</resource-agent>'";
 

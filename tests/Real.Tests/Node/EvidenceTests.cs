@@ -7,7 +7,7 @@ namespace Ocf.Tests;
 [Slow]
 public sealed class EvidenceTests : ChangingCluster
 {
-    private const int Network = 231;
+    private const int Network = 247;
 
     [Fact]
     public async Task A_failure_leaves_evidence_and_advice_but_no_secret()
@@ -61,6 +61,27 @@ public sealed class EvidenceTests : ChangingCluster
         await UntilStatusSaysAsync($"is world-readable and has the 'password' of pdu: chmod o-r {secret}");
         File.SetUnixFileMode(secret, UnixFileMode.UserRead);
         await Patience.UntilAsync(async () => !(await RunAsync("status")).Contains("chmod"), "the warning ends");
+    }
+
+    [Theory]
+    [InlineData("pin@file: pin", "'pin@file' must be an absolute path")]
+    [InlineData("pin@file: /pin, pin: 1", "'pin' and 'pin@file' are the same parameter")]
+    public async Task A_wrong_parameter_file_is_refused(string parameters, string expected)
+    {
+        File.WriteAllText(Folder.At("next"), Text("a", "web").Replace("state: web", parameters));
+        using var check = await OcfProgram.RunAsync(90, "config", "check", Folder.At("next"));
+        Assert.Contains(expected, check.Error);
+    }
+
+    [Fact, Needs(Need.Root)]
+    public async Task Agents_that_the_user_may_not_see_are_an_error_and_no_empty_list()
+    {
+        var closed = Directory.CreateDirectory(Folder.At("closed"), UnixFileMode.None).FullName;
+        using var list = new OcfProgram(
+            "setpriv", new DirectoryInfo(Folder.Path), "--bounding-set=-dac_override,-dac_read_search",
+            OcfProgram.Tested, "agent", "list", "--agents", closed);
+        Assert.Equal(69, await list.EndAsync(90));
+        Assert.Contains("is denied", list.Error);
     }
 
     private async Task<Dictionary<string, string>> ReportAsync()

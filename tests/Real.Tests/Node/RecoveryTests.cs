@@ -24,7 +24,9 @@ public sealed class RecoveryTests : ChangingCluster
         await UntilMembersAsync("a");
         await RefusedAsync(113, "--local", "backup", Folder.At("backup"));
         await RefusedAsync(113, "ocf cluster recover --lost b,c", "recover", "--lost", "b");
+        await UntilStatusSaysAsync("permanently lost: ocf cluster recover --lost b,c\n");
         Assert.Contains("may lack", await RunAsync("cluster", "recover", "--lost", "b,c"));
+        await Nodes["a"].UntilLoggedAsync(": cluster recover: requested");
         await AssertTokensGrowAsync();
 
         await StartNodeAsync("b", Three);

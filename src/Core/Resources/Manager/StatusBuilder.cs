@@ -122,9 +122,12 @@ public sealed class StatusBuilder
         var waits = new Waits(_cluster, _members);
         if (_reported == _members && _manager is ResourceManager { Picture: { Now: { } now } picture })
             return waits.In(now, picture);
-        return Stack.Context.IsRemote || Stack.Of<IQuorum>().IsQuorate || _members.Contains(_cluster.MemberNodes)
+        if (Stack.Context.IsRemote || _members.Contains(_cluster.MemberNodes)) return [];
+        var quorum = Stack.Of<IQuorum>();
+        // A second recovery would split the cluster. The warning of such a node has its remedy.
+        return quorum is { IsQuorate: true } or NodeQuorum { HasStoodDown: true }
             ? []
-            : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff)];
+            : [waits.ForQuorum(Stack.Of<IFencing>().KnownOff, quorum is NodeQuorum { IsWaiting: true })];
     }
 
     private DeviceSummary Summarize(DeviceHealth health, Instant now) => new(

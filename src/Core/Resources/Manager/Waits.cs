@@ -19,9 +19,9 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
         "only if the absent nodes are off and permanently lost",
         $"ocf cluster recover --lost {string.Join(',', Absent.Select(cluster.NameOf))}");
 
-    public WaitSummary ForQuorum(NodeSet knownOff)
+    public WaitSummary ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
-        Remedy[] without = NodeQuorum.WouldLast(cluster, members) && !(Absent - knownOff).IsEmpty
+        Remedy[] without = waitsForAll && NodeQuorum.WouldLast(cluster, members) && !(Absent - knownOff).IsEmpty
             ? (Absent - knownOff).Select(Confirm)
             : [Recover];
         var starts = Absent.Select(Start).Take(WaitSummary.MaxRemedies / 2);
@@ -79,7 +79,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
                 new("after changing the constraints, node health or capacity that forbid it", "ocf config apply FILE")),
             ObstacleKind.NoQuorum or ObstacleKind.NotCoordinator => [], // The plan of this view is yet to come.
             _ when obstacle.IsPassing => [],
-            _ => throw new InvariantViolation($"the obstacle {obstacle.Kind} has no remedy"),
+            _ => [new("for details", $"ocf why {group.Id}")], // A status must not end its node.
         };
     }
 
@@ -104,7 +104,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
     /// <summary>A group also waits for whatever keeps down the groups that it needs.</summary>
     private IEnumerable<Remedy> ForPlacement(ResourceGroup group, Situation now)
     {
-        List<ResourceGroup> chain = [group];
+        var chain = new List<ResourceGroup> { group };
         for (var i = 0; i < chain.Count && i < WaitSummary.MaxRemedies; i++)
         {
             var each = chain[i];

@@ -10,7 +10,7 @@ namespace Ocf.Tests.Resources;
 /// <summary>FE12: the history of fencing is a part of the replicated state, and fencing does not wait for it.</summary>
 public sealed class FenceHistoryTests
 {
-    private static readonly FenceLine Fenced = new("n2", "n0", "n0", "switch", 1, "confirmed", "off", "a 'test'", 0);
+    private static readonly FenceLine Fenced = new("n2", "n0", "n0", "switch", 1, "confirmed", "off");
 
     [Fact]
     public void A_node_that_was_away_and_a_node_on_an_empty_disk_have_the_same_history()
@@ -152,7 +152,8 @@ public sealed class FenceHistoryTests
     private static void AssertEntered(MiniCluster cluster, params FenceLine[] lines) =>
         Assert.All(cluster.Nodes, node =>
         {
-            Assert.Equal(lines, node.Stack?.Fencings);
+            // Level 1 does not send the reason.
+            Assert.Equal(lines, node.Stack?.Fencings ?? [], (one, other) => one with { Why = other.Why } == other);
             Assert.Empty(node.Stack?.Fencer.Backlog ?? []);
         });
 }

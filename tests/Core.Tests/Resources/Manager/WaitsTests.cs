@@ -113,6 +113,7 @@ public sealed class WaitsTests
 
     [Theory]
     [InlineData("on n1: systemctl start ocf")]
+    [InlineData("ocf fence confirm n1")]
     public void One_of_a_pair_returns_from_a_blackout(string advice)
     {
         Start(TestResources.Cluster(2, 1) with { Quorum = new(TwoNode: true, WaitForAll: true) });
