@@ -46,9 +46,15 @@ public sealed class VirtualMachineTests(ITestOutputHelper output) : IDisposable
     {
         Assert.True(File.Exists("/lib/systemd/systemd"), "install systemd");
         var console = await RunAsync("systemd.sh");
-        Assert.Contains("after the start the service is active", console);
+        Assert.Contains("after the start the service is active, with Restart=no", console);
+        Assert.Contains("tasks: infinity, lockable memory: unlimited", console);
+        Assert.Matches(@"VmLck:\s+[1-9]", console);
+        Assert.Contains("the monitor of a service in auto-restart ends with 1", console);
         Assert.Contains("after its crash the service is active", console);
         Assert.Contains("a crash of the node leaves both resources running", console);
+        Assert.Contains("a restart under maintenance leaves both resources running", console);
+        Assert.Contains("the node and its dependencies were: deactivating active active", console);
+        Assert.Contains("after the stop the service has Restart=always", console);
         Assert.Contains("the node has left with success, and these still run: [0 ]", console);
     }
 
