@@ -45,7 +45,7 @@ internal static class ConfiguredResource
         var known = new Argument<string>("RESOURCE") { Description = "Its id" };
         known.CompleteResources();
         yield return EditCommand.Create(
-            "update", "Change settings of a resource; an empty value takes one back", [known, settings], terminal,
+            "update", "Change settings of a resource; an empty value resets one", [known, settings], terminal,
             parsed => new((
                 new UpdateResource(parsed.GetRequiredValue(known), parsed.GetValue(settings) ?? []),
                 parsed.GetValue(known))));

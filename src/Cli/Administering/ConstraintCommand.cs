@@ -16,7 +16,7 @@ internal static class ConstraintCommand
         };
         words.CompleteResources();
         words.CompleteNodes();
-        return new Command("constraint", "See and change what resources have to do with nodes and with each other")
+        return new Command("constraint", "Manage location, colocation, order and ticket constraints")
         {
             ListCommand.Create("list", "List the constraints, each as 'add' and 'remove' take it", terminal, file =>
             {

@@ -101,7 +101,7 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         if (keys.Now != keys.Next) lines.Add($"~ key-file: {keys.Now} -> {keys.Next}");
         if (now.Access != next.Access) lines.Add($"~ access: {Describe(now.Access)} -> {Describe(next.Access)}");
         if (lines.Count == 0) lines.Add("no setting differs from what this node runs");
-        Add("takes it up while it runs", [.. sent.Active.Except(sent.Stopped)]);
+        Add("reloads while it runs", [.. sent.Active.Except(sent.Stopped)]);
         string[] deleted = [.. sent.Stopped.Where(id => next.Cluster.FindResource(id) < 0)];
         Add("stops while it changes", [.. sent.Stopped.Except(deleted)]);
         Add("stops and is deleted", deleted);

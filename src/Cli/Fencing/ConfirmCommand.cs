@@ -12,7 +12,7 @@ internal static class ConfirmCommand
         node.CompleteNodes();
         var dryRun = ChangeCommand.DryRunOption();
         return ClientCommand.Create(
-            "confirm", "Tell the cluster that a lost node is off, where no device can", [node],
+            "confirm", "Confirm that a lost node is off, when no device can", [node],
             async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetRequiredValue(node);

@@ -10,16 +10,16 @@ internal static class FenceCommand
     {
         var node = new Argument<string?>("NODE")
         {
-            Description = "The node to cut off",
+            Description = "The node to fence",
             Arity = ArgumentArity.ZeroOrOne,
         };
         node.CompleteNodes();
         var dryRun = ChangeCommand.DryRunOption();
         var command = ClientCommand.Create(
-            "fence", "Cut a node off, and look after the fence devices", [node], async (parsed, cluster, stop) =>
+            "fence", "Fence a node (STONITH), and manage fence devices", [node], async (parsed, cluster, stop) =>
             {
                 var target = parsed.GetValue(node)
-                    ?? throw new CommandFailure(ExitCode.Usage, "name the node that is to be cut off, or a command");
+                    ?? throw new CommandFailure(ExitCode.Usage, "name the node to fence, or a command");
                 if (parsed.GetValue(dryRun))
                 {
                     await FenceTrial.TellAsync(target, parsed.GetValue<string?>("--socket"), terminal, stop);
@@ -43,7 +43,7 @@ internal static class FenceCommand
     }
 
     private static Command History(Terminal terminal) => ClientCommand.Create(
-        "history", "Print who was cut off, when, by whom and why, as all nodes keep it", [],
+        "history", "Print which nodes were fenced, when, by whom and why", [],
         async (_, cluster, stop) =>
         {
             var (state, prefix) = (cluster.State, FenceHistoryLine.Prefix);
@@ -59,7 +59,7 @@ internal static class FenceCommand
         var socket = LocalNode.SocketOption();
         var node = new Argument<string?>("NODE")
         {
-            Description = "Print only devices that can cut off this node",
+            Description = "Print only devices that can fence this node",
             Arity = ArgumentArity.ZeroOrOne,
         };
         node.CompleteNodes();

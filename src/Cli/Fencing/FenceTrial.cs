@@ -15,7 +15,7 @@ internal static class FenceTrial
             ? cluster.LevelsOf(node)
             : throw new CommandFailure(ExitCode.Unsatisfied, $"there is no node '{target}'");
         if (target == status.Details.Node)
-            throw new CommandFailure(ExitCode.Unsatisfied, "this is the node itself: give the order on another one");
+            throw new CommandFailure(ExitCode.Unsatisfied, "this is the node itself: run the command on another one");
         if (levels.Count == 0) throw new CommandFailure(ExitCode.Unsatisfied, "no fence device reaches that node");
         var what = $"fence {target}";
         var preview = new Cluster(LocalNode.PathOf(socket)).Preview.LossAsync(target, stop);

@@ -84,7 +84,7 @@ internal sealed class PowerCycle
 
     private static string? Objection(ClusterConfiguration cluster, ClusterStatus status, string node)
     {
-        if (node == status.Details.Node) return "this is the node itself: give the order on another one";
+        if (node == status.Details.Node) return "this is the node itself: run the command on another one";
         if (!status.HasMember(node)) return $"{node} is no member, so nothing would show that it goes off";
         if (!status.Nodes.First(one => one.Name == node).IsStandby || status.Resources.Any(one => one.MayBeOn(node)))
             return $"{node} may run resources: run 'ocf node standby {node}' first";

@@ -20,7 +20,7 @@ internal static class StateCommand
             Arity = ArgumentArity.ZeroOrOne,
             DefaultValueFactory = _ => "",
         };
-        return new Command("state", "Read and write what all nodes keep in common")
+        return new Command("state", "Read and write the replicated state")
         {
             ClientCommand.Create("get", "Print the value of an entry", [key], async (parsed, cluster, stop) =>
             {
@@ -53,7 +53,7 @@ internal static class StateCommand
 
     private static Command Set(Argument<string> key)
     {
-        var value = new Argument<string>("VALUE") { Description = "What the entry is to say; bytes in base64" };
+        var value = new Argument<string>("VALUE") { Description = "The value; bytes in base64" };
         var type = new Option<string>("--type") { Description = "What the value is (default: text)" };
         type.AcceptOnlyFromAmong("text", "integer", "bytes");
         return ClientCommand.Create("set", "Set an entry", [key, value], (parsed, cluster, stop) =>
@@ -136,5 +136,5 @@ internal static class StateCommand
 
     private static string Text(Entry entry) =>
         entry.Key + (entry.Type == StateType.Text ? "" : $" ({entry.Type})".ToLowerInvariant())
-        + $" = {entry.Value}{(entry.Holder == "" ? "" : $" (held by a program on {entry.Holder})")}";
+        + $" = {entry.Value}{(entry.Holder == "" ? "" : $" (held by a client on {entry.Holder})")}";
 }

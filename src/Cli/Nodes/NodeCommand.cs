@@ -12,7 +12,7 @@ internal static class NodeCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var command = new Command("node", "Run and steer a node of a real cluster")
+        var command = new Command("node", "Run and manage cluster nodes")
         {
             Run(), KeyGen(terminal), AttributeCommand.Create(terminal), LivenessCommand.Create(terminal),
             VotesCommand.Create(terminal),
@@ -37,7 +37,7 @@ internal static class NodeCommand
         var level = NumberOption.Optional(
             "--max-protocol-level", "N", "Offer no newer level, so that an upgrade can be taken back",
             ProtocolLevel.Oldest, ProtocolLevel.Newest);
-        var command = new Command("run", "Run this machine's node until it is told to stop")
+        var command = new Command("run", "Run this machine's cluster daemon")
         {
             config, node, data, socket, format, root, fences, patience, ordinary, level,
         };

@@ -42,7 +42,7 @@ internal static class ChangeCommand
         foreach (var argument in arguments) command.Add(argument);
         var lifetime = LifetimeOption.Create();
         if (kind.HasLifetime) command.Add(lifetime);
-        var force = new Option<bool>("--force") { Description = "Let no program veto it" };
+        var force = new Option<bool>("--force") { Description = "Let no client veto it" };
         if (kind.Action == OperatorAction.Leave) command.Add(force);
         command.SetAction(async (parsed, stop) =>
         {
@@ -61,7 +61,7 @@ internal static class ChangeCommand
     }
 
     public static Option<bool> DryRunOption() =>
-        new("--dry-run") { Description = "Say what the cluster would do, and do nothing" };
+        new("--dry-run") { Description = "Print what the cluster would do, and change nothing" };
 
     /// <param name="what">The command, with which the message of a failure begins.</param>
     public static async Task<string[]> StepsOfAsync(string what, Task<IReadOnlyList<PreviewStep>> preview)

@@ -101,7 +101,7 @@ internal sealed class NodeEvents(ClusterConfiguration configuration, NodeLog log
                 ExpectDifferences();
                 break;
             case LifeOver over:
-                log.Error("fence", $"this node {over.Why}; it begins a new life");
+                log.Error("fence", $"this node {over.Why}; it restarts as a new incarnation");
                 Overruled?.Invoke();
                 break;
             default:

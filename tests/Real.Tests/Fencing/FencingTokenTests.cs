@@ -51,7 +51,7 @@ public sealed class FencingTokenTests : IDisposable
         Assert.Contains($"refused: token {old} is older", late.Error);
         var accepted = Accepted();
         Assert.Equal(accepted.Order(), accepted);
-        await _nodes[0].UntilLoggedAsync("it begins a new life");
+        await _nodes[0].UntilLoggedAsync("it restarts as a new incarnation");
     }
 
     /// <summary>Processes that work in the folder of this test.</summary>

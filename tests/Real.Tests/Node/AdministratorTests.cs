@@ -214,7 +214,7 @@ public sealed class AdministratorTests : ChangingCluster
         var text = Text("alice", "web", Network).Replace("prefer: {a: 100}, ", "");
         await StartAsync("alice", text.Replace(":still", ":live"));
         var said = await RunAsync("resource", "update", "web", "level=7");
-        Assert.Contains("takes it up while it runs: web\n", said);
+        Assert.Contains("reloads while it runs: web\n", said);
         Assert.Equal("7\n", await File.ReadAllTextAsync(Folder.At("level")));
         Assert.Equal((0, 1), (Count("stop", "web"), Count("reload-agent", "web")));
         said = await RunAsync("resource", "update", "web", "level=8", "state=other");

@@ -93,29 +93,29 @@ internal sealed class FenceOrders(OffKnowledge off, ClusterConfiguration configu
     {
         Invariant.That(_waiting.Count <= MaxWaiting);
         if (configuration.FindNode(request.Node) is not { } target) return $"there is no node '{request.Node}'";
-        if (target == off.Self) return "this is the node itself: give the order on another one";
+        if (target == off.Self) return "this is the node itself: run the command on another one";
         if (off.View is not { } view) return "this node has just started; try again in a moment";
 
         // That an incarnation is over is true in any partition. It gives no votes.
         if (!off.IsQuorate && !(request.IsOff && configuration.MemberNodes.Contains(off.Self)))
             return $"this node is in no partition with quorum; switch {request.Node} off, and run on a member: "
                 + $"ocf fence confirm {request.Node}";
-        if (view.Level < FenceOrdered.Level) return "a member runs an older release, which knows no such order";
+        if (view.Level < FenceOrdered.Level) return "a member runs an older release, which lacks this command";
         if (request.Life is null) return null;
-        if (request.Life > view.LastLifeOf(target)) return $"no life {request.Life} of {request.Node} is known here";
+        if (request.Life > view.LastLifeOf(target)) return $"unknown incarnation {request.Life} of {request.Node}";
         if (request.IsOff && view.Contains(target) && request.Life == view.LastLifeOf(target))
             return $"{request.Node} is a member, so it is not off";
         if (!request.IsOff && configuration.LevelsOf(target).Count == 0) return "no fence device reaches that node";
         if (request.Patience <= TimeSpan.Zero || request.Patience > FenceNode.MaxPatience)
             return "no answer can take so long";
-        return _waiting.Count == MaxWaiting ? $"{MaxWaiting} orders wait on this node already" : null;
+        return _waiting.Count == MaxWaiting ? $"{MaxWaiting} commands wait on this node already" : null;
     }
 
     /// <summary>An order acts on the life that it names, and only until that life is off (X12).</summary>
     private NodeFenced? AnswerWithoutAction(FenceNode request, NodeId target, ulong newest)
     {
         if (request.Life is not { } life)
-            return new NodeFenced(FenceOutcome.Failed, $"name the life of {request.Node}: it is {newest}", newest);
+            return new NodeFenced(FenceOutcome.Failed, $"name the incarnation of {request.Node}: {newest}", newest);
         // A confirmation would be taken for the node, which is on again.
         if (life < newest) return new NodeFenced(FenceOutcome.Failed, $"{request.Node} has started again");
         return off.IsOver(target) ? new NodeFenced(FenceOutcome.Confirmed, "") : null;

@@ -60,7 +60,7 @@ internal sealed class OperatorCommands(ManagerView view, OperatorDecisions decis
             : command is { Action: OperatorAction.Restart, IsRetry: false } && !IsManaged(subject)
             ? "it is unmanaged or in maintenance mode; manage it again first"
             : !decisions.State.HasRoomFor(command.Action, command.Node, subject, command.Until)
-            ? "too many orders are in force; take moves and bans back with 'ocf resource clear'"
+            ? "too many commands are in force; remove moves and bans with 'ocf resource clear'"
             : _waiting.Count == OperatorCommand.MaxWaiting
             ? $"{OperatorCommand.MaxWaiting} commands wait on this node already"
             : "";

@@ -122,7 +122,7 @@ internal sealed class OrderCalls(ManagerView view, Action<OperatorCommand, Effec
 
     private static string? ObjectionTo(OrderGiven order, OperatorActionKind kind) =>
         !kind.TakesKey && (order.Once != "" || order is { Life: 0, IsForAnyLife: false })
-            ? $"'{kind.Word}' takes no key, but the life of the node: its incarnation as a member"
+            ? $"'{kind.Word}' takes no key, but the incarnation of the node"
         : order.IsRetry && order.Once == "" ? "a retry needs the key of the first attempt"
         : !IsTimeout(order.Patience) ? BadTimeout
         : order.IsForced && order.Action != OperatorAction.Leave ? "only 'leave' can be forced"

@@ -97,7 +97,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             foreach (var node in _decisions.State.Locked & Configuration.AllNodes)
                 yield return $"knows that {Configuration.NameOf(node)} is locked; 'ocf node unlock' ends that";
             foreach (var node in _coordinator.Sick?.Nodes ?? NodeSet.Empty)
-                yield return $"takes {Configuration.NameOf(node)} for sick, so resources prefer other nodes";
+                yield return $"finds {Configuration.NameOf(node)} degraded, so resources prefer other nodes";
             foreach (var orphan in _picture.Reports.Orphans.All.OrderBy(each => !each.HasFailedToStop).Take(10))
                 yield return $"knows that {orphan.Describe(Configuration)}";
         }

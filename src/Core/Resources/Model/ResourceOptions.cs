@@ -64,11 +64,11 @@ internal static class ResourceOptions
         .Add(
             "migration-threshold", new LimitType(), it => it.MigrationThreshold,
             (it, value) => it with { MigrationThreshold = value },
-            "After this number of failures on a node the resource may not run there. 0 and INFINITY set no limit.",
+            "At this fail count on a node the resource may not run there. 0 and INFINITY set no limit.",
             OptionTraits.AlwaysListed | OptionTraits.Scheduled)
         .Add(
             "failure-timeout", Duration, it => it.FailureTimeout, (it, value) => it with { FailureTimeout = value },
-            "Failures are cleared after this time without another failure; 0s keeps them.", OptionTraits.AlwaysListed)
+            "The fail count is cleared after this time without a failure; 0s keeps it.", OptionTraits.AlwaysListed)
         .Add(
             "allow-migrate", Flag, it => it.AllowsMigration, (it, value) => it with { AllowsMigration = value },
             "Whether the resource moves to another node while it runs, as a virtual machine can. Its agent needs "
@@ -98,11 +98,11 @@ internal static class ResourceOptions
             "What follows when the resource is found running on several nodes.")
         .Add(
             "is-managed", Flag, it => it.IsManaged, (it, value) => it with { IsManaged = value },
-            "Whether the cluster starts and stops the resource. It watches the resource in any case.",
+            "Whether the cluster starts and stops the resource. It monitors the resource in any case.",
             OptionTraits.Vital)
         .Add(
             "maintenance", Flag, it => it.IsUnderMaintenance, (it, value) => it with { IsUnderMaintenance = value },
-            "Leaves the resource alone: it is neither started, stopped nor watched.", OptionTraits.Vital);
+            "Leaves the resource alone: it is neither started, stopped nor monitored.", OptionTraits.Vital);
 
     /// <summary>Those of <see cref="Group"/> that a member can have too. It does not inherit them.</summary>
     public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)
@@ -126,7 +126,7 @@ internal static class ResourceOptions
             OptionTraits.Vital | OptionTraits.AlwaysListed | OptionTraits.Scheduled)
         .Add(
             "notify", Flag, it => it.Notifies, (it, value) => it with { Notifies = value },
-            "Whether the agents are told before instances start, stop or change their role, and when they have.",
+            "Whether the agents are notified before and after instances start, stop or change their role.",
             OptionTraits.Vital);
 
     public static OptionTable<ProcessOptions> Process { get; } = new OptionTable<ProcessOptions>(
@@ -151,7 +151,7 @@ internal static class ResourceOptions
             "A monitor comes up to this much earlier than its interval says.")
         .Add(
             "reports", Flag, it => it.TakesReports, (it, value) => it with { TakesReports = value },
-            "Programs on the node may report the health of the resource. The default is true only with "
+            "Clients on the node may report the health of the resource. The default is true only with "
             + "heartbeat-timeout.",
             OptionTraits.DerivedDefault)
         .Add(

@@ -51,7 +51,7 @@ public sealed class FenceOrdersTests
 
     [Theory]
     [InlineData("n2", true, "n2 is a member, so it is not off")]
-    [InlineData("n1", false, "this is the node itself: give the order on another one")]
+    [InlineData("n1", false, "this is the node itself: run the command on another one")]
     [InlineData("n9", false, "there is no node 'n9'")]
     public void What_makes_no_sense_is_refused(string node, bool isOff, string why)
     {
@@ -101,8 +101,8 @@ public sealed class FenceOrdersTests
     }
 
     [Theory]
-    [InlineData(null, "name the life of n2: it is 1", 1UL)]
-    [InlineData(2UL, "no life 2 of n2 is known here", null)]
+    [InlineData(null, "name the incarnation of n2: 1", 1UL)]
+    [InlineData(2UL, "unknown incarnation 2 of n2", null)]
     public void An_order_that_names_no_known_life_does_nothing(ulong? life, string why, ulong? told)
     {
         var cluster = Cluster();

@@ -61,7 +61,7 @@ public sealed class ProgramOrderTests
     {
         var cluster = Formed();
         Give(cluster, 0, OperatorAction.Leave, "n1", "", once, life);
-        var why = "'leave' takes no key, but the life of the node: its incarnation as a member";
+        var why = "'leave' takes no key, but the incarnation of the node";
         Assert.Equal(new OrderAnswered(OperatorOutcome.Refused, why), Assert.Single(cluster.Nodes[0].Answers).Answer);
     }
 
