@@ -112,6 +112,10 @@ done
 for machine in n1 n2 n3; do on $machine systemctl enable --now --no-block ocf; done
 eventually serves n1
 keeps_state n2
+expect 'a stop returns when the daemon has exited' '' "$(on n1 sh -c 'ocf cluster stop --all >&2; pgrep -x ocf')"
+for machine in n1 n2 n3; do on $machine systemctl restart --no-block ocf; done
+await n1 'members == all and running(nginx)'
+eventually serves n1
 power_off n1
 eventually serves n3 # The score is for n2, which is still banned.
 echo 'ok: the restored cluster fails over'

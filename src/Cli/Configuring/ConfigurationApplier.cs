@@ -105,6 +105,8 @@ internal sealed class ConfigurationApplier(RunningCluster cluster, Terminal term
         string[] deleted = [.. sent.Stopped.Where(id => next.Cluster.FindResource(id) < 0)];
         Add("stops while it changes", [.. sent.Stopped.Except(deleted)]);
         Add("stops and is deleted", deleted);
+        if (sent.Stopped.Any() && (now.Cluster.Orders.Count > 0 || now.Cluster.Groups.Any(it => it.Members.Count > 1)))
+            lines.Add("later members of their groups, and resources ordered after them, may stop too");
         Add("unmanaged or in maintenance, so left running as before", sent.Unmanaged);
         Add("all nodes start again, and clients lose what they hold, for", sent.Decided.RestartsFor);
         Add(

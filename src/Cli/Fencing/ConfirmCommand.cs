@@ -34,9 +34,9 @@ internal static class ConfirmCommand
     {
         var running = await cluster.Configuration.GetAsync(stop);
         return Scenarios.ClusterFileReader.Read(running.File, "").Value?.Cluster.Quorum.TwoNode == true
-            ? $"if {target} has run without {self}, then {self} lacks the commands, attributes, tickets and "
-                + "applications' state of that time, and a replica that it promotes lacks the writes. In that case "
-                + $"move the data directory of {target} away before it starts again."
+            ? $"if {target} has run without {self}, then {self} lacks the configuration changes, commands, "
+                + "attributes, tickets and applications' state of that time, and a replica that it promotes lacks the "
+                + $"writes. In that case move the data directory of {target} away before it starts again."
             : "this ends wait-for-all, but gives no votes; if a majority is permanently lost, run: ocf cluster recover";
     }
 }

@@ -66,7 +66,8 @@ internal static class LocalNode
         return NodeSocket.FindAll().Min(StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.NotConnected,
             $"no node runs on this machine (there is no socket in {ClientFrames.SocketFolder}); " +
-            "start one with 'ocf node run', or name its socket with --socket");
+            "start one with 'systemctl start ocf' or 'ocf node run', make a cluster with 'ocf cluster init', " +
+            "or name its socket with --socket");
     }
 
     public static CommandFailure NoNode(string path) => new(ExitCode.NotConnected, $"no node listens on {path}");

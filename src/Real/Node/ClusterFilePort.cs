@@ -72,6 +72,8 @@ internal sealed class ClusterFilePort(
     public void Keep(NextConfiguration next)
     {
         var (number, text) = next.Agreed;
+        if (files.SaveIfForked(number, next.File) is { } saved)
+            log.Warning("config", $"change {number} replaces changes that only this node had; its file is in {saved}");
         if (files.Write(number, text, next.File) is { } why)
             log.Error("config", $"{options.ConfigPath} cannot be written, so this node keeps change {number} " +
                 $"with its data, and runs by that until the file is edited: {why}");

@@ -43,6 +43,20 @@ internal sealed class ConfigurationFiles(string clusterFile, string dataDirector
             : null;
     }
 
+    /// <summary>
+    /// Saves the last cluster file if that revision cannot descend from it: the cluster went on without this node's
+    /// changes, and no history has them.
+    /// </summary>
+    /// <returns>The path of the copy; null if none is needed.</returns>
+    public string? SaveIfForked(ulong number, byte[] content)
+    {
+        if (!File.Exists(_agreed) || TryRead(_agreed) is not { } last || last.Number < number) return null;
+        if (ConfigurationChange.Parse(last.Text) is not { } lost || lost.File.SequenceEqual(content)) return null;
+        var path = Path.Combine(dataDirectory, "replaced-cluster.yaml");
+        DurableFile.Replace(path, lost.File);
+        return path;
+    }
+
     /// <summary>Makes a revision the configuration of this node.</summary>
     /// <returns>
     /// Why the cluster file could not be written; null if it was. A container often has it as a mount that nobody can

@@ -41,11 +41,12 @@ internal static class Repetitions
                 typeof(ReadStore), typeof(ListBranches), typeof(ListSubordinates), typeof(TestDevices),
                 typeof(TraceResource), typeof(PreviewCommand), typeof(PreviewLoss), typeof(PreviewAttribute),
                 typeof(GetCib), typeof(AwaitSettled), typeof(GetConfiguration), typeof(PreviewChange),
+                typeof(GetBackup),
             ]),
         (Repetition.Idempotent,
             [
                 typeof(SetAttribute), typeof(EndBranch), typeof(RecoverBranches), typeof(DecideSubordinate),
-                typeof(PurgeLocks), typeof(ChangeConfiguration),
+                typeof(PurgeLocks), typeof(ChangeConfiguration), typeof(StopCluster), typeof(RecoverCluster),
             ]),
         (Repetition.BeginsAnew,
             [

@@ -22,7 +22,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
     public WaitSummary ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
         Remedy[] without = waitsForAll && NodeQuorum.WouldLast(cluster, members) && !(Absent - knownOff).IsEmpty
-            ? (Absent - knownOff).Select(Confirm)
+            ? (Absent - knownOff).Select(ConfirmWithLoss)
             : [Recover];
         var starts = Absent.Select(Start).Take(WaitSummary.MaxRemedies / 2);
         return Wait(OfCluster, $"no quorum without {Names(Absent)}", starts.Concat(without));
@@ -82,6 +82,9 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             _ => [new("for details", $"ocf why {group.Id}")], // A status must not end its node.
         };
     }
+
+    private Remedy ConfirmWithLoss(NodeId node) =>
+        Confirm(node) with { Condition = $"{Confirm(node).Condition} (--dry-run says what may be lost)" };
 
     private IEnumerable<Remedy> ForFencing(NodeSet nodes) =>
     [

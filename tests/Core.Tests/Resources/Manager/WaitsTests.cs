@@ -102,6 +102,27 @@ public sealed class WaitsTests
         Follow(advice);
     }
 
+    [Theory]
+    [InlineData("ocf fence confirm n2")]
+    [InlineData("on n2: systemctl start ocf")]
+    public void A_detached_node_is_confirmed_or_returns(string advice)
+    {
+        var cluster = Three(group: each => each with { Scores = [0, 0, 9] });
+        Start(cluster with { Properties = Usual with { FencingEnabled = false } });
+        Run("ocf node maintenance n2");
+        _cluster.Command(2, OperatorAction.Leave, 2);
+        _cluster.Run(5)[2].PowerOff();
+        Run("ocf node unmaintenance n2");
+        Follow(advice);
+    }
+
+    [Fact]
+    public void The_maintenance_of_a_resource_is_ended()
+    {
+        Start(Three(group: each => each with { IsUnderMaintenance = true }));
+        Follow("ocf resource update g0 meta maintenance=false");
+    }
+
     [Fact]
     public void A_minority_gets_another_node()
     {
@@ -236,7 +257,7 @@ public sealed class WaitsTests
         foreach (var words in commands.Select(each => each.Split(' ')))
         {
             if (words is ["on", var name, "systemctl", "start", "ocf"]) _cluster[name[1] - '0'].Boot();
-            else if (words is ["ocf", "property" or "config", ..])
+            else if (words is ["ocf", "property" or "config", ..] or ["ocf", "resource", "update", ..])
                 foreach (var node in _cluster.World.Nodes)
                     node.Raise(new Reconfigured(Three(), 0));
             else _cluster[0].Raise(RequestOf(words[1..]));

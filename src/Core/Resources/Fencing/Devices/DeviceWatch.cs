@@ -140,7 +140,7 @@ public sealed class DeviceWatch(NodeId self, ClusterConfiguration configuration)
         var why = configuration.Fencing.All(device => device.Id != test.Device) && test.Device != ""
             ? "there is no such fence device"
             : !configuration.Fencing.Any(device => device.IsShared) ? "the cluster has no fence device to ask"
-            : "no other member is up that a device could be asked about";
+            : "a node tests only devices that fence another member which is up; try it on another node";
         effects.Answer(test.Call, new DeviceTested(test.Device, "", why));
     }
 
