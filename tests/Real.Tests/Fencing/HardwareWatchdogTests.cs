@@ -36,17 +36,33 @@ public sealed class HardwareWatchdogTests(ITestOutputHelper output) : IDisposabl
         Assert.Contains("\"event\": \"WATCHDOG\"", await File.ReadAllTextAsync(_folder.At("events")));
     }
 
+    [Fact]
+    public async Task A_shutdown_of_all_nodes_does_not_reset_the_one_that_still_stops_its_service()
+    {
+        var console = await RunClusterAsync("shutdown.sh", """
+            nodes: {alice: {address: 127.0.0.1}, bob: {address: 127.0.0.2}, carol: {address: 127.0.0.3}}
+            timing: {token: 3s}
+            fencing: [{id: watchdog, agent: fence_watchdog, timeout: 60s, targets: [alice]}]
+            resources: [{id: app, agent: "ocf:test:slow", stop-timeout: 3m}]
+            constraints: [{location: app on alice, score: 1, resource-discovery: exclusive}]
+            """);
+        Assert.Contains("the service has stopped, and all nodes have left", console);
+        Assert.DoesNotContain("\"event\": \"WATCHDOG\"", await File.ReadAllTextAsync(_folder.At("events")));
+    }
+
+    private Task<string> RunAsync(string script, string device, params string[] more) =>
+        RunClusterAsync(script, "nodes: {alice: {address: 127.0.0.1}}\n" + $"fencing: [{device}]", more);
+
     /// <returns>What the machine has printed until it ended.</returns>
-    private async Task<string> RunAsync(string script, string device, params string[] more)
+    private async Task<string> RunClusterAsync(string script, string cluster, params string[] more)
     {
         using (var key = await OcfProgram.RunAsync(90, "node", "keygen", _folder.At("cluster.key")))
             Assert.Equal(0, await key.EndAsync(0));
-        await File.WriteAllTextAsync(_folder.At("cluster.yaml"), $$$"""
+        await File.WriteAllTextAsync(_folder.At("cluster.yaml"), $"""
             ocf: 1
             name: alone
             key-file: cluster.key
-            nodes: {alice: {address: 127.0.0.1}}
-            fencing: [{{{device}}}]
+            {cluster}
             """);
         var runtime = Environment.GetEnvironmentVariable("DOTNET_ROOT") ?? "/usr/share/dotnet";
         using var machine = new OcfProgram(

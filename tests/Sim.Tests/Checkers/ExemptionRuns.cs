@@ -71,7 +71,8 @@ internal static class ExemptionRuns
             "{at: 5s, link: {from: n3, loss: 35%}}, " + Later),
         ["numbering-before-level-3"] = Text(Pair,
             "{at: 4s, disk: {node: n1, how: replaced, takes: 2s}}, {at: 1m, upgrade: all}",
-            workload: "{id: w, kind: quorum-members, clients: 3, keys: 4, think: exp(500ms), until: 30s}"),
+            workload: "{id: w, kind: quorum-members, clients: 3, keys: 4, think: exp(500ms), until: 30s}")
+            + "\nprotocol-levels: {from: 2}",
         ["reboot-before-level-3"] = Text(
             $"{Pair}, constraints: [{{location: app if not_defined ready, score: -INFINITY}}]",
             "{at: 3s, attribute: {node: n2, name: ready, value: '1', until-boot: true}}, "

@@ -124,7 +124,7 @@ public sealed class GroupQuorum : IComponent
         if (view.Level >= Level) _forgotten.OnViewInstalled(view, effects);
         // Until the cluster has had quorum, no node can tell that its disk is a replacement
         // (a-group-survives-a-new-disk-before-the-first-quorum).
-        if (view.Level >= GuardLevel && view.Newcomers == view.Nodes)
+        if (_guardedSince is not null && view.Newcomers == view.Nodes)
             foreach (var vote in _votes.Values)
                 vote.Announce(view.Nodes - _self, effects);
         if (_early.Count == 0) return;
