@@ -12,7 +12,6 @@ public sealed class UnusedCodeTests
     private static readonly Dictionary<string, string> Kept = new()
     {
         ["Ocf.Client."] = "programs of users call it, and their hosts",
-        ["Ocf.Configuration.SettingList.AreSame("] = "it is released",
         ["Ocf.Generator.Words.Snake"] = "names the fields of ocf.proto",
         ["Ocf.Grpc."] = "ASP.NET calls it, which this test does not know",
         ["Ocf.Hosting.Codec.Forms"] = "the protocol's pages and the hostile inputs go over every form",

@@ -13,6 +13,7 @@ public sealed class ConfigurationFilesTests
     {
         using var folder = new TemporaryFolder();
         var data = Directory.CreateDirectory(folder.At("data")).FullName;
+        File.WriteAllText(folder.At("cluster.yaml"), "first");
         var files = new ConfigurationFiles(folder.At("cluster.yaml"), data);
         var ours = new ConfigurationChange(DateTimeOffset.UnixEpoch, "root", [.. "ours"u8]);
         files.Write(5, ours.ToString(), ours.File);

@@ -12,7 +12,7 @@ internal static class QuorumFeatures
         Feature.Trait("remote nodes", cluster => !cluster.RemoteNodes.IsEmpty),
         Feature.Trait("unequal votes", cluster => cluster.Nodes.Any(node => node.Votes > 1)) with
         {
-            Excludes = ["a pair"],
+            Excludes = ["a pair", "a blackout of a pair"],
         },
         Feature.Trait(
             "resources that outlast quorum",

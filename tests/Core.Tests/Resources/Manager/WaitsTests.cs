@@ -107,8 +107,8 @@ public sealed class WaitsTests
     [InlineData("on n2: systemctl start ocf")]
     public void A_detached_node_is_confirmed_or_returns(string advice)
     {
-        var cluster = Three(group: each => each with { Scores = [0, 0, 9] });
-        Start(cluster with { Properties = Usual with { FencingEnabled = false } });
+        Start(Three(group: each => each with { Scores = [0, 0, 9] }));
+        foreach (var node in _cluster.World.Nodes) node.Switch = _ => PowerOutcome.Failed;
         Run("ocf node maintenance n2");
         _cluster.Command(2, OperatorAction.Leave, 2);
         _cluster.Run(5)[2].PowerOff();
