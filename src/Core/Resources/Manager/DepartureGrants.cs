@@ -89,8 +89,10 @@ internal sealed class DepartureGrants(
         var rest = view.Members - _drained.Granted - _detached.Granted - node;
         // These need a majority, which the last node of a pair is not.
         var awaited = reports.Detaching & rest;
-        if (view.Decided is { Quorate: true }
-            && !NodeQuorum.WouldLast(view.Configuration, rest & view.Configuration.MemberNodes))
+        // Drained members go together. The first ones could else be back before the last have gone, and would have to
+        // leave again for their watchdogs (a-restart-of-most-watchdog-nodes-ends).
+        var staying = (rest - _drained.Found) & view.Configuration.MemberNodes;
+        if (view.Decided is { Quorate: true } && !NodeQuorum.WouldLast(view.Configuration, staying))
         {
             Warn(rest - reports.Leaving - _warned, effects);
             awaited = ((reports.Leaving | _warned) & rest) - Ready;
