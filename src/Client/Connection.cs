@@ -33,6 +33,15 @@ internal sealed class Connection : IDisposable
     /// <summary>Nothing waits to be read, not even the end of the connection.</summary>
     public bool IsQuiet => _begin == _end && !_stream.Socket.Poll(0, SelectMode.SelectRead);
 
+    /// <summary>The process id of the node; zero if it is in another process namespace.</summary>
+    public int ReadProcessId()
+    {
+        const int socketLevel = 1, peerCredentials = 17;
+        Span<byte> credentials = stackalloc byte[12];
+        _stream.Socket.GetRawSocketOption(socketLevel, peerCredentials, credentials);
+        return BitConverter.ToInt32(credentials);
+    }
+
     /// <exception cref="NodeUnavailableException">No node listens there, or not for this program.</exception>
     public static async Task<Connection> OpenAsync(string path, CancellationToken cancellation)
     {

@@ -1,7 +1,5 @@
 using System.CommandLine;
-using System.Net.Sockets;
 using Ocf.Client;
-using Ocf.Real;
 using Ocf.Resources;
 
 namespace Ocf.Cli;
@@ -10,8 +8,6 @@ namespace Ocf.Cli;
 internal static class StopCommand
 {
     private const string Name = "cluster stop";
-
-    private static readonly TimeSpan ExitPoll = TimeSpan.FromMilliseconds(50);
 
     public static Command Create(Terminal terminal)
     {
@@ -54,16 +50,7 @@ internal static class StopCommand
     {
         try
         {
-            var daemon = DaemonAt(socket);
             await new Cluster(socket).Orders.StopClusterAsync(timeout, stop);
-            // Until the daemon has exited, 'systemctl start' does nothing.
-            for (var waited = TimeSpan.Zero; waited < LocalNode.Patience; waited += ExitPoll)
-                if (Directory.Exists($"/proc/{daemon}")) await Task.Delay(ExitPoll, stop);
-                else break;
-        }
-        catch (SocketException)
-        {
-            throw LocalNode.NoNode(socket);
         }
         catch (OperationCanceledException)
         {
@@ -75,14 +62,6 @@ internal static class StopCommand
                 ? $"{Name}: not known to be done: {fault.Message}; see 'ocf status' on each node"
                 : $"{Name}: {fault.Message}");
         }
-    }
-
-    /// <summary>The process id; zero if the daemon is in another process namespace.</summary>
-    private static int DaemonAt(string path)
-    {
-        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
-        socket.Connect(new UnixDomainSocketEndPoint(path));
-        return PeerAccess.ProcessOf(socket).Id;
     }
 
     private static int Report(ClusterStatus before, Terminal terminal)

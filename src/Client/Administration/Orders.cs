@@ -18,6 +18,7 @@ namespace Ocf.Client;
 public sealed class Orders
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan ExitTimeout = TimeSpan.FromSeconds(10);
 
     private readonly Cluster _cluster;
 
@@ -141,8 +142,18 @@ public sealed class Orders
     /// <summary>Has all nodes of this partition leave, and ends when they have. No client can veto that.</summary>
     /// <param name="timeout">At most an hour. After it the outcome is unknown, and the nodes go on leaving.</param>
     /// <param name="cancellation">Ends the wait, not the command.</param>
-    public async Task StopClusterAsync(TimeSpan timeout, CancellationToken cancellation = default) => Judge(
-        await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false), mayBeDone: false);
+    public async Task StopClusterAsync(TimeSpan timeout, CancellationToken cancellation = default)
+    {
+        string daemon;
+        using (var connection = await _cluster.ConnectAsync(cancellation).ConfigureAwait(false))
+            daemon = $"/proc/{connection.ReadProcessId()}";
+        var answer = await SendOnceAsync(new StopCluster(timeout), timeout, cancellation).ConfigureAwait(false);
+        Judge(answer, mayBeDone: false);
+
+        // Until the local daemon has exited, 'systemctl start' does nothing.
+        for (var waited = TimeSpan.Zero; waited < ExitTimeout && Directory.Exists(daemon); waited += Pause)
+            await Task.Delay(Pause, cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>A node of an earlier release skips the fields of level 3: a ban would never end, for example.</summary>
     private async Task<OrderGiven> AdaptAsync(OrderGiven order, CancellationToken cancellation)

@@ -73,9 +73,9 @@ public sealed class RollingUpgradeTests : IDisposable
         _cluster.Program = client;
         await _cluster.RunAsync("a", "node standby c"); // Ends when the cluster has settled.
         string[] varying = ["version", "update", "answered", "warning:"];
-        const string added = "  * Last change:";
+        string[] added = ["* Last change:", "<last_change "];
         var output = (await _cluster.RunAsync("a", command)).Split("Cluster Summary")[^1].Split("\nComponent ")[0];
-        return [.. output.Split('\n').Where(line => !varying.Append(added).Any(line.Contains))];
+        return [.. output.Split('\n').Where(line => !varying.Concat(added).Any(line.Contains))];
     }
 
     private async Task CountAsync(string client)
