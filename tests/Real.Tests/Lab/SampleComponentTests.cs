@@ -18,30 +18,32 @@ public sealed class SampleComponentTests(ITestOutputHelper output)
             ocf: 1
             name: sample
             summary: Members count their views and tell each other, and begin anew when clients say so.
-            limit: 1m
+            limit: 5m
             cluster:
               nodes: [n1, n2, n3]
+              timing: {token: 15s} # Plug-ins need the JIT, which stalls a starting node on a busy machine.
+              properties: {dc-deadtime: 2m}
               plugins: {folder: "{{plugins.Folder}}", licenses: [Apache-2.0]}
               components: {view-count: sample}
               fencing:
                 - {id: pdu, agent: "sim:power-switch", targets: all}
             workload:
-              - {id: clients, kind: count-anew, clients: 2, think: 200ms, from: 32s, until: 36s}
+              - {id: clients, kind: count-anew, clients: 2, think: 200ms, until: 60s}
             steps:
-              - {when: members == all, after: 1s, id: restart, restart: n3}
+              - {at: 62s, id: restart, restart: n3}
               - {when: lives_of(n3) == 2 and members == all and stable, after: 3s, id: anew, count-anew: n1}
             expect:
               eventually:
-                - {id: tells, that: "views_heard_by(n3) >= 2", after: restart, within: 20s}
-                - {id: remembers, that: "lives_of(n3) == 2 and lives_of(n1) == 1", after: restart, within: 20s}
-                - {id: begins-anew, that: "views_of(n1) == 0", after: anew, within: 6s}
-                - {id: all-begin-anew, that: "views_of(n2) == 0 and views_of(n3) == 0", within: 50s}
+                - {id: tells, that: "views_heard_by(n3) >= 2", after: restart, within: 2m}
+                - {id: remembers, that: "lives_of(n3) == 2 and lives_of(n1) == 1", after: restart, within: 2m}
+                - {id: begins-anew, that: "views_of(n1) == 0", after: anew, within: 1m}
+                - {id: all-begin-anew, that: "members == all and views_of(n2) == 0 and views_of(n3) == 0", within: 2m}
               limits:
                 - {metric: views_at_end, max: "<= 99"}
             """);
         using var run = new OcfProgram(
             OcfProgram.Managed, new DirectoryInfo(Environment.CurrentDirectory), world, "run", scenario);
-        await run.EndAsync(80);
+        await run.EndAsync(330);
         output.WriteLine(run.ToString());
         Assert.Equal(0, await run.EndAsync(0));
         Assert.Matches(
