@@ -78,6 +78,7 @@ internal sealed class ClusterWriter(
         return new MappingBuilder()
             .AddFlag("remote", node.IsRemote)
             .AddUnless(node.Votes == 1 || node.IsRemote, "votes", $"{node.Votes}")
+            .AddUnless(node.Zone == "", "zone", node.Zone)
             .AddUnless(node.Addresses.Count != 1, "address", node.Address)
             .Add("address", node.Addresses.Count > 1 ? MappingBuilder.Words(node.Addresses) : null)
             .AddUnless(!hasPort, "port", $"{node.Port}")

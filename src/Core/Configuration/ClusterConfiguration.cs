@@ -215,6 +215,9 @@ public sealed record NodeConfiguration(string Name, int Votes = 1, string Addres
     /// <summary>See <see cref="ClusterConfiguration.RemoteNodes"/>. Such a node has no votes.</summary>
     public bool IsRemote { get; init; }
 
+    /// <summary>Its place in the <see cref="ZoneTree"/>, such as <c>east/rack1</c>; empty for none.</summary>
+    internal string Zone { get; init; } = "";
+
     /// <summary>Where a node listens unless its <c>port</c> says otherwise.</summary>
     public const int DefaultPort = 5415;
 

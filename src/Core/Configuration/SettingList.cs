@@ -164,6 +164,7 @@ public sealed class SettingList
         Vital($"{path}.number", Text(index));
         Vital($"{path}.votes", Text(node.Votes));
         if (node.IsRemote) Vital($"{path}.remote", Text(true));
+        if (node.Zone != "") Vital($"{path}.zone", node.Zone);
         foreach (var (name, amount) in node.Utilization) Vital($"{path}.utilization.{name}", Text(amount));
         if (node.Address == "") return;
         Lesser($"{path}.address", string.Join(' ', node.Addresses));

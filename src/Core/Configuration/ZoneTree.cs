@@ -1,0 +1,67 @@
+using Ocf.Kernel;
+
+namespace Ocf.Configuration;
+
+/// <summary>
+/// Hierarchical quorum (paper 4.2.4). A zone is won, lost or tied by the sum of its children: a node counts with its
+/// votes for or against, a zone with one vote for or against, and a tied zone abstains.
+/// </summary>
+/// <remarks>
+/// The result never falls when a node joins, and the absent nodes always get the opposite one. So a set that wins meets
+/// every set that wins or ties, as with a plain majority. It may have less than half of all votes, though.
+/// </remarks>
+internal static class ZoneTree
+{
+    /// <summary>Of all levels together.</summary>
+    public const int MaxZones = 32;
+
+    public const char Separator = '/';
+
+    /// <summary>The paths of all zones, each before those inside it.</summary>
+    public static IReadOnlyList<string> PathsOf(IReadOnlyList<NodeConfiguration> nodes)
+    {
+        var paths = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var node in nodes)
+            for (var path = node.Zone; path != ""; path = path[..Math.Max(0, path.LastIndexOf(Separator))])
+                paths.Add(path);
+        return [.. paths];
+    }
+
+    /// <summary>Whether a path is that zone or one inside it. The empty zone is the whole cluster.</summary>
+    public static bool IsWithin(string path, string zone) => zone == ""
+        || (path.StartsWith(zone, StringComparison.Ordinal)
+            && (path.Length == zone.Length || path[zone.Length] == Separator));
+
+    public static NodeSet NodesIn(string zone, IReadOnlyList<NodeConfiguration> nodes)
+    {
+        var inside = NodeSet.Empty;
+        foreach (var node in NodeSet.FirstNodes(nodes.Count))
+            if (IsWithin(nodes[node.Index].Zone, zone))
+                inside += node;
+        return inside;
+    }
+
+    /// <summary>The nodes of each zone, the largest first. Names play no part, so renaming changes no quorum.</summary>
+    public static IReadOnlyList<NodeSet> Of(IReadOnlyList<NodeConfiguration> nodes) =>
+    [
+        .. PathsOf(nodes).Select(path => NodesIn(path, nodes)).Distinct()
+            .OrderByDescending(zone => zone.Count).ThenBy(zone => zone.Bits),
+    ];
+
+    /// <summary>1 if the members win the scope, -1 if they lose it, and 0 for a tie.</summary>
+    /// <param name="zones">From <see cref="Of"/>. Without any, this is a plain majority.</param>
+    /// <param name="scope">The nodes of one zone, or all voters.</param>
+    public static int Weigh(IReadOnlyList<NodeSet> zones, NodeSet scope, NodeSet members, Func<NodeSet, int> votesOf)
+    {
+        var (sum, rest) = (0, scope);
+        for (var i = 0; i < zones.Count; i++)
+        {
+            var child = zones[i] & scope;
+            if (child == scope || child.IsEmpty || !rest.Contains(child)) continue;
+            sum += Weigh(zones, child, members, votesOf);
+            rest -= child;
+        }
+
+        return Math.Sign(sum + votesOf(rest & members) - votesOf(rest - members));
+    }
+}
