@@ -53,7 +53,9 @@ internal sealed class PairTransition
 
     /// <summary>Also without <c>two-node</c>: a view does not show whether the peer has that switched on.</summary>
     private static NodeSet PairOf(ClusterConfiguration cluster) =>
-        cluster.MemberNodes.Count == 2 && new Votes(cluster.Nodes).All == 2 ? cluster.MemberNodes : NodeSet.Empty;
+        cluster.MemberNodes.Count == 2 && cluster.Nodes.Count(node => node.Votes == 1) == 2
+            ? cluster.MemberNodes
+            : NodeSet.Empty;
 
     private void Store(Effects effects)
     {

@@ -124,6 +124,9 @@ internal sealed class OffKnowledge(NodeId self, ClusterConfiguration configurati
     {
         Invariant.That(from != self);
         _noticed[from.Index] = notice.View;
+        // A remote node can outlive both members of a pair, and would tell each that the other has left.
+        if (configuration is { Quorum.TwoNode: true, RemoteNodes: var remotes } && remotes.Contains(from))
+            notice = notice with { Facts = [.. notice.Facts.Where(fact => remotes.Contains(fact.Node))] };
         if (View is null || notice.View.CompareTo(View.Id) > 0)
         {
             _early[from.Index] = notice;
