@@ -21,9 +21,14 @@ public readonly partial record struct Setting(
 
     /// <summary>The value for a log or a screen, which never show a password.</summary>
     public string Shown => Path.Contains(".params.", StringComparison.Ordinal)
-        && ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..])
+        && (ParameterName.MayBeSecret(Path[(Path.LastIndexOf('.') + 1)..]) || HasCredentials)
             ? ParameterName.Redacted
             : Value;
+
+    /// <summary>As in <c>postgres://user:password@host</c>, or <c>host=db password=x</c>.</summary>
+    private bool HasCredentials =>
+        (Value.Split("://", 2) is [_, var rest] && rest.IndexOf(':') is >= 0 and var at && at < rest.LastIndexOf('@'))
+        || Value.Split('=')[..^1].Any(before => ParameterName.IsPassword(before.TrimEnd()));
 
     public int CompareTo(Setting other) =>
         IsVital != other.IsVital ? (IsVital ? -1 : 1) : string.CompareOrdinal(Path, other.Path);

@@ -27,6 +27,7 @@ internal sealed class RunningChild
     private int _written;
     private long _deadline;
     private int _signalled;
+    private bool _hasTimedOut;
 
     private RunningChild(
         ChildSpec spec, Func<int, int, int> signal, TimeProvider time, int process, int handle, int input, int output,
@@ -129,6 +130,7 @@ internal sealed class RunningChild
         if (_signalled == 2) return true;
         _ = _signal(-_process, _signalled == 0 ? Libc.Terminate : Libc.Kill);
         _signalled++;
+        _hasTimedOut = true;
         _deadline = _time.GetTimestamp() + Ticks(Grace);
         return false;
     }
@@ -165,7 +167,7 @@ internal sealed class RunningChild
         var status = Reap();
         ReadLast(buffer);
         var signal = status & 0x7f;
-        var end = _signalled > 0 ? ChildEnd.TimedOut : signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
+        var end = _hasTimedOut ? ChildEnd.TimedOut : signal != 0 ? ChildEnd.Signalled : ChildEnd.Exited;
         var code = signal != 0 ? signal : status >> 8 & 0xff;
         return new ChildResult(end, code, _output.ToString(), _error.ToString());
     }

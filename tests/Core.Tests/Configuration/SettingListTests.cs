@@ -8,6 +8,15 @@ public sealed class SettingListTests
 {
     private static readonly ClusterConfiguration Usual = TestConfiguration.Of(3, new QuorumOptions());
 
+    [Theory]
+    [InlineData("postgres://app:sesame@db/shop", true)]
+    [InlineData("host=db password = sesame", true)]
+    [InlineData("https://pdu/off?token=sesame", true)]
+    [InlineData("qemu+ssh://root@host:22/system", false)]
+    [InlineData("host=db passfile=/etc/pgpass", false)]
+    public void A_password_inside_a_value_is_not_shown(string value, bool isHidden) =>
+        Assert.Equal(isHidden ? "(a secret)" : value, new Setting(true, "resources.db.params.target", value).Shown);
+
     [Fact]
     public void Passwords_are_compared_and_not_shown()
     {

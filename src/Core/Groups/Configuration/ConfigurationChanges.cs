@@ -106,7 +106,8 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
                 if (_restoring.TryAdvance(done) && !_restoring.IsCommitted) effects.Raise(_restoring.Next(_restoring));
                 else _restoring = null;
                 break;
-            case PeerDiffers { Release: "" } differs when _level >= Level || differs.LowLevel > 0:
+            case PeerDiffers { Release: "" } differs
+                when Math.Max(_level, differs.OwnLevel) >= Level || differs.LowLevel > 0:
                 Ask(differs.Node, effects);
                 if (differs.LowLevel is > 0 and < Level) Offer(input.Now, differs.Node, effects);
                 break;

@@ -163,6 +163,9 @@ public sealed record PeerDiffers(NodeId Node, ulong Incarnation, bool IsKeptOut,
 
     /// <summary>The protocol level in force at a peer that speaks a newer one too; else zero.</summary>
     public int LowLevel { get; init; }
+
+    /// <summary>The level in this node's heartbeats. A failed proposal can leave it above that of the view.</summary>
+    internal int OwnLevel { get; init; }
 }
 
 /// <summary>A peer has taken up another configuration, so what was known of its differences is outdated.</summary>

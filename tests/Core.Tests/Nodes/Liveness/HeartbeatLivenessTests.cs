@@ -163,7 +163,17 @@ public sealed class HeartbeatLivenessTests
     {
         Step(0, new Heartbeat(1, Digest + difference, NodeSet.Of(Self), 0), Peer);
         Assert.Equal(isKeptOut, !_liveness.Hears.Contains(Peer));
-        Assert.Contains(new PeerDiffers(Peer, 1, isKeptOut), Raised());
+        Assert.Contains(new PeerDiffers(Peer, 1, isKeptOut) { OwnLevel = 1 }, Raised());
+    }
+
+    [Fact]
+    public void A_new_disk_that_has_only_promised_a_level_asks_for_the_newer_configuration()
+    {
+        _liveness.Step(new Input(At(0), Self, new BeaconSet(0, 3, NodeSet.Empty, false)), new Effects());
+        Step(0, new Heartbeat(1, Digest + (1 << 16), NodeSet.Of(Self), 0) { Level = 3, Newest = 3 }, Peer);
+        var (changes, sent) = (new Ocf.Groups.ConfigurationChanges(TestConfiguration.Of(2, new())), new Effects());
+        changes.Step(new Input(At(0), Self, Raised().OfType<PeerDiffers>().Single()), sent);
+        Assert.IsType<Ocf.Groups.ChangeWanted>(sent[0].Event);
     }
 
     [Theory]
