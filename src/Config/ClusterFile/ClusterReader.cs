@@ -77,6 +77,7 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
         };
         DeviceCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
         ScopeCheck.Check(configuration, cluster.Mapping, values.Diagnostics);
+        ZoneCheck.Check(configuration, nodes, cluster.Mapping, values.Diagnostics);
         var reader = new ComponentsReader(values, configuration, added, mayLoad);
         configuration = configuration with { Components = reader.Read(components) };
         return new ClusterParts(

@@ -15,11 +15,14 @@ internal sealed record NodeEntry(string Name, Place Place, int Votes, int Port, 
 
     public bool IsRemote { get; init; }
 
+    public string Zone { get; init; } = "";
+
     public NodeConfiguration Configuration => new(Name, Votes, Addresses.FirstOrDefault(""), Port)
     {
         FurtherAddresses = Addresses.Skip(1).ToArray(),
         Utilization = Utilization,
         IsRemote = IsRemote,
+        Zone = Zone,
     };
 }
 
@@ -122,7 +125,8 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
         var port = values.Number(node.Take("port"), "'port'", NodeConfiguration.DefaultPort, 1, 65535);
         var clock = ReadClock(node.Take("clock"));
         var utilization = UtilizationText.Read(values, node.Take("utilization"));
-        node.NotYet("zone", "disk", "attributes");
+        var zone = ZoneCheck.Read(values, node.Take("zone"));
+        node.NotYet("disk", "attributes");
         node.Finish();
         return new NodeEntry(name.Value, name.Place, votes, addresses.Count == 0 ? 0 : port, clock)
         {
@@ -130,6 +134,7 @@ internal sealed class NodesReader(ValueReader values, IReadOnlyList<string> netw
             Id = new NodeId((byte)number),
             Utilization = utilization,
             IsRemote = isRemote,
+            Zone = zone,
         };
     }
 

@@ -13,6 +13,7 @@ internal sealed record AddNode(NodeConfiguration Node, int Number) : FileEdit
         var addresses = MappingBuilder.Words(Node.Addresses);
         var entry = new MappingBuilder().Add("address", addresses.Items is [var one] ? one : addresses)
             .AddUnless(Node.Port == NodeConfiguration.DefaultPort, "port", $"{Node.Port}")
+            .AddUnless(Node.Zone == "", "zone", Node.Zone)
             .Add("number", $"{Number}");
         nodes = nodes.Put(Node.Name, entry.Mapping);
         file = file.Put("nodes", nodes);

@@ -25,6 +25,7 @@ public static class StandardTestbed
         RetriesTestbed.Slice,
         FencingTestbed.Slice,
         ResourcesTestbed.Slice,
+        ZonesTestbed.Slice,
         ServicesTestbed.Slice,
         OperatorsTestbed.Slice,
         WorkloadsTestbed.Slice,

@@ -26,6 +26,9 @@ public sealed record ClusterChange
     /// <summary>Of each member; empty leaves them.</summary>
     public IReadOnlyList<int> Votes { get; init; } = [];
 
+    /// <summary>Of each member; empty for no zones, and null leaves them.</summary>
+    internal IReadOnlyList<string>? Zones { get; init; }
+
     /// <summary>Null leaves <c>two-node</c> as it is, while there are two members.</summary>
     internal bool? IsPair { get; init; }
 
@@ -96,6 +99,9 @@ public sealed record ClusterChange
         var (nodes, place) = (cluster.Nodes.ToArray(), 0);
         foreach (var node in Votes.Count > 0 ? cluster.MemberNodes : NodeSet.Empty)
             nodes[node.Index] = nodes[node.Index] with { Votes = Votes[place++] };
+        foreach (var (i, node) in cluster.MemberNodes.Select(each => each.Index).Index())
+            if (Zones is not null || IsPair == true)
+                nodes[node] = nodes[node] with { Zone = Zones?.ElementAtOrDefault(i) ?? "" };
         return nodes;
     }
 

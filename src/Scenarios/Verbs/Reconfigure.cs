@@ -36,6 +36,10 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             type: array
             description: The votes of each member, in the order of the nodes.
             items: {type: integer, minimum: 0, maximum: 100}
+          zones:
+            type: array
+            description: The zone of each member, in the order of the nodes. An empty list removes all zones.
+            items: {type: string}
           without:
             type: array
             description: >-
@@ -77,6 +81,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
         text.AddFlag("reversed", Change.IsReversed).AddTime("monitor", Change.Monitor).AddTime("token", Change.Token);
         text.AddFlag("long", Change.IsLong);
         if (Change.Votes.Count > 0) text.Add("votes", MappingBuilder.Words(Change.Votes.Select(each => $"{each}")));
+        if (Change.Zones is { } zones) text.Add("zones", MappingBuilder.Words(zones));
         var absent = cluster.Names.Where(name => cluster.FindNode(name) is { } each && Change.Absent.Contains(each));
         if (!Change.Absent.IsEmpty) text.Add("without", MappingBuilder.Words(absent));
         if (Change.IsPair is { } isPair) text.AddFlag("two-node", isPair, !isPair);
@@ -128,6 +133,7 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
             Monitor = values.Time(given.Take("monitor"), "'monitor'", TimeSpan.Zero),
             Token = values.Time(given.Take("token"), "'token'", TimeSpan.Zero),
             Votes = [.. values.List(votes, "'votes'").Select(each => values.Number(each, "a vote", 1, 0, MaxVotes))],
+            Zones = ReadZones(reading, given.Take("zones")),
             Absent = ReadAbsent(reading, given.Take("without")),
             WaitsForAll = given.Take("wait-for-all") is { } waits ? values.Flag(waits, "'wait-for-all'", false) : null,
         };
@@ -157,6 +163,18 @@ public sealed record Reconfigure(ClusterChange Change) : DirectVerb
                 value.Place, Codes.Contradiction,
                 "'two-node' needs two members with one vote each, and no watchdog without a poison pill");
         return isPair;
+    }
+
+    private static string[]? ReadZones(VerbReading reading, YamlNode? value)
+    {
+        if (value is null) return null;
+        var (values, members) = (reading.Values, reading.Cluster.MemberNodes.Count);
+        string[] zones = [.. values.List(value, "'zones'").Select(each => ZoneCheck.Read(values, each))];
+        if (zones.Length > 0 && (zones.Length != members || reading.Cluster.Quorum.TwoNode))
+            reading.Error(
+                value.Place, Codes.Contradiction,
+                $"'zones' needs a zone for each of the {members} members, and a cluster without 'two-node'");
+        return zones;
     }
 
     private static (int, NodeId)? ReadPreferred(VerbReading reading, YamlNode? value)

@@ -17,17 +17,21 @@ internal static class InviteCommand
         var timeout = Installation.TimeoutOption("Seconds for which the nodes can join");
         var number = NumberOption.Optional(
             "--number", "N", "Of a new node (default: above all in 'ocf config history')", 0, NodeSet.Capacity - 1);
+        var zone = new Option<string>("--zone")
+        {
+            Description = "Of a new node, in a cluster with zones", HelpName = "ZONE",
+        };
         var force = new Option<bool>("--force") { Description = "Add a node although no device can fence it yet" };
         var command = new Command("invite", "Add a node to the running cluster, or let configured nodes join")
         {
-            words, timeout, number, force, Installation.NodeOption(),
+            words, timeout, number, zone, force, Installation.NodeOption(),
         };
         return Installation.Complete(command, terminal, async (parsed, here) =>
         {
             var (nodes, text) = (NodeWords.Read(parsed.GetRequiredValue(words)), here.Read());
             var now = ConfigurationApplier.Read(text, here.Config).Cluster;
             var (self, admit) = (here.SelfIn(now), default(Func<Task>));
-            if (NewAmong(nodes, now) is { } added)
+            if (NewAmong(nodes, parsed.GetValue(zone) ?? "", now) is { } added)
             {
                 var (socket, isForced) = (here.SocketOf(now.NameOf(self)), parsed.GetValue(force));
                 await RunAsync(socket, async cluster =>
@@ -46,13 +50,16 @@ internal static class InviteCommand
         });
     }
 
-    private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, ClusterConfiguration cluster)
+    private static NodeConfiguration? NewAmong(NodeConfiguration[] nodes, string zone, ClusterConfiguration cluster)
     {
         foreach (var node in nodes)
         {
             if (cluster.Nodes.FirstOrDefault(each => each.Name == node.Name) is not { } known)
-                return nodes.Length == 1 ? node : throw new CommandFailure(
+                return nodes.Length == 1 ? node with { Zone = zone } : throw new CommandFailure(
                     ExitCode.Usage, $"'{node.Name}' is new, and nodes are added one at a time; invite it alone");
+            if (zone != "" && zone != known.Zone)
+                throw new CommandFailure(
+                    ExitCode.Exists, $"'{node.Name}' is configured already; change its zone with 'ocf config apply'");
             if (node.Address != node.Name
                 && (node.Port != known.Port || !node.Addresses.SequenceEqual(known.Addresses)))
                 throw new CommandFailure(

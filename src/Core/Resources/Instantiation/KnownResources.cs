@@ -46,7 +46,7 @@ internal abstract class KnownResources
     /// <summary>The orphans, and then the others by their index. A later change leaves the array as it is.</summary>
     public LocalResource[] All => _orphans.Count == 0 ? _all : [.. _orphans.Values, .. _all];
 
-    protected NodeId Self { get; }
+    public NodeId Self { get; }
 
     public LocalResource this[int resource] => _all[resource];
 

@@ -6,7 +6,8 @@ namespace Ocf.Resources;
 /// <summary>
 /// Stops on the node's own authority: without quorum (<c>no-quorum-policy=stop</c>) and when it leaves while no
 /// coordinator can move things away (paper 4.4.1). Groups are independent; within one, a member is stopped only when
-/// all after it are. Orphans stop before their prerequisites.
+/// all after it are. Orphans stop before their prerequisites. For a group with a <c>quorum-scope</c> the quorum of its
+/// zone takes the place of the policy.
 /// </summary>
 internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 {
@@ -31,6 +32,9 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The node leaves, and there is no coordinator to move things away.</summary>
     public bool StopsEverything { get; private set; }
 
+    /// <summary>The cluster was recovered without this node, and takes it for off.</summary>
+    public bool HasStoodDown { get; set; }
+
     /// <summary>The node has just started, and may be about to join a view with quorum.</summary>
     public bool MayRejoin => _mayRejoin;
 
@@ -40,14 +44,15 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// to start again with another configuration: the others may be quicker, and keep it out until it has.
     /// </summary>
     private bool StopsAlone =>
-        StopsEverything
-        || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain
-            && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
+        StopsEverything || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain);
+
+    private bool StopsUnscoped => StopsEverything
+        || (StopsAlone && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
 
     private bool IsCutOff => resources.Storage == StorageAccess.Cut;
 
     /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
-    private bool StopsOrphans => StopsAlone || IsCutOff || resources.View is { Level: < DefinitionRecord.Level };
+    private bool StopsOrphans => StopsUnscoped || IsCutOff || resources.View is { Level: < DefinitionRecord.Level };
 
     public void OnQuorumDecided(Effects effects)
     {
@@ -158,7 +163,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     private void StopNextOf(ResourceGroup group, bool again, Effects effects)
     {
         Invariant.That(MustStop(group));
-        var mayStay = !StopsEverything && !IsCutOff && group.IsPromotable
+        var mayStay = !StopsEverything && !IsCutOff && group is { IsPromotable: true, IsScoped: false }
             && resources.Configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Demote;
         for (var i = group.Members.Count - 1; i >= 0; i--)
         {
@@ -189,7 +194,11 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
         each => each.OrphanDependencies?.Prerequisites.Contains(resource.Definition.Id) == true && IsToBeStopped(each));
 
     private bool MustStop(ResourceGroup group) =>
-        StopsAlone || (IsCutOff && group.Members.Any(member => member.RequiresUnfencing));
+        (group.IsScoped ? StopsAlone && !IsKeptByZone(group) : StopsUnscoped)
+        || (IsCutOff && group.Members.Any(member => member.RequiresUnfencing));
+
+    private bool IsKeptByZone(ResourceGroup group) => !StopsEverything && !HasStoodDown && resources.View is { } view
+        && ZoneQuorum.Of(resources.Configuration).Admits(group, resources.Self, view.Nodes, hasClusterQuorum: false);
 
     private void TellUnused(Effects effects)
     {

@@ -99,6 +99,7 @@ internal sealed class ConfigurationForesight(
             Pending = new PendingAction?[next.Resources.Count * next.Nodes.Count],
             LastTargets = [.. next.Groups.Select(LastTargetOf)],
             MayRun = [.. next.Resources.Select(MayRun)],
+            Confined = Confinement.Outlasts(_present, next) ? now.Confined : NodeSet.Empty,
             PromotionScores = known.Scores.All,
             Facts = known.Facts.All,
             FailedBefore = known.Failures.Bans,

@@ -30,6 +30,7 @@ internal sealed class Coordinator
         Actions = new OrderedActions(view);
         Missing = new MissingNodes(view);
         State = new StateWait(view);
+        Confined = new Confinement(view);
         _lost = new LostNodes(view);
         _said = new WhatIsSaid(Configuration);
         Dates = new DateRules(Configuration);
@@ -49,6 +50,8 @@ internal sealed class Coordinator
     public MissingNodes Missing { get; }
 
     public StateWait State { get; }
+
+    public Confinement Confined { get; }
 
     public SickNodes? Sick => field ??= Configuration.Properties.SickNodeHandover.Ticks > 0 ? new(_view) : null;
 
@@ -87,6 +90,7 @@ internal sealed class Coordinator
     {
         Regather(former, effects);
         Requests.ForgetDeleted();
+        Confined.OnReconfigured(former, effects);
         Dates.OnReconfigured(changed, effects);
         _lastTargets.OnReconfigured(former, Configuration);
         (_said, Plan) = (new(Configuration, _said), new(Configuration.Groups.Count));
@@ -122,6 +126,8 @@ internal sealed class Coordinator
         Peers.Begin(view);
         Grants.Forget();
         Requests.Forget();
+        Confined.Begin();
+        Confined.Report(effects);
         SendReport(effects);
         if (!_view.IsHead) return;
         Reports.AskMissing(view, effects);
@@ -283,6 +289,7 @@ internal sealed class Coordinator
 
         if (Actions.Count > 0) _askAgain.Arm(effects);
 
+        Confined.Update(Reports, effects);
         Grants.GoOn(effects);
         if (IsStable) Requests.TellSettled(effects);
     }
@@ -327,7 +334,7 @@ internal sealed class Coordinator
         Pending = Actions.Pending,
         Condemned = _condemned,
         LastTargets = _lastTargets.All,
-        MayRun = _lost.MayRun,
+        MayRun = _lost.MayRun, Confined = Confined.Nodes,
         MayMigrate = _view.Current is { Level: >= ExpectedRecord.Level },
         PromotionScores = _said.Scores.All,
         Facts = _said.Facts.All, FailedBefore = _said.Failures.Bans,

@@ -152,11 +152,11 @@ internal sealed class Forecast(Situation initial)
         var properties = _configuration.Properties;
         foreach (var node in properties.MaintenanceMode ? NodeSet.Empty : _now.Members - _now.Maintenance)
         {
-            var policy = _now.Leaving.Contains(node) ? NoQuorumPolicy.Stop : properties.NoQuorumPolicy;
-            if (policy == NoQuorumPolicy.Freeze) continue;
             foreach (var group in _configuration.Groups.Where(each => _now.IsManaged[each.Index]))
             foreach (var member in group.Members.Reverse())
             {
+                var policy = PolicyFor(group, node);
+                if (policy == NoQuorumPolicy.Freeze) continue;
                 var status = _now.Table[node, member.Index];
                 if (status.State == ResourceState.Promoted) Do(new(member.Index, node, AgentAction.Demote), reason);
                 var stays = policy == NoQuorumPolicy.Demote && group.IsPromotable && status.State.IsRunning();
@@ -168,6 +168,14 @@ internal sealed class Forecast(Situation initial)
         if (properties.NoQuorumPolicy != NoQuorumPolicy.Fence) return;
         _steps.Fence(WithDevices(_now.Members), _ => reason);
         Lose(WithDevices(_now.Members));
+    }
+
+    private NoQuorumPolicy PolicyFor(ResourceGroup group, NodeId node)
+    {
+        if (_now.Leaving.Contains(node)) return NoQuorumPolicy.Stop;
+        if (!group.IsScoped) return _configuration.Properties.NoQuorumPolicy;
+        var isKept = ZoneQuorum.Of(_configuration).Admits(group, node, _now.Members, hasClusterQuorum: false);
+        return isKept ? NoQuorumPolicy.Freeze : NoQuorumPolicy.Stop;
     }
 
     private void Do(PlannedAction action, string reason)

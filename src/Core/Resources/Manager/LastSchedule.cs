@@ -77,6 +77,7 @@ internal sealed class LastSchedule(SchedulerModel model)
             facts.Add(situation.IsManaged[group.Index] ? 1UL : 0);
             facts.Add(Of(situation.Preferred[group.Index]));
             facts.Add(situation.Banned[group.Index].Bits);
+            if (group.IsScoped) facts.Add(ScopeRules.IsLost(group, situation) ? 1UL : 0);
             if (group.CloneOptions is null) facts.Add(Of(SchedulerStatus.PlaceOf(situation, group)));
             if (group.Instance is not null) facts.Add(InstanceLimits.FullFor(group, situation).Bits);
             for (var i = 0; i < group.Members.Count; i++) AddFacts(situation, group.Members[i].Index, facts);

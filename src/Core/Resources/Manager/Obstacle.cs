@@ -30,6 +30,7 @@ public enum ObstacleKind
     ShutdownLock,
     WaitsForState,
     Detached,
+    NoZoneQuorum,
 }
 
 /// <summary>Why a group does not run in full: kept as values, made a sentence only on request.</summary>
@@ -57,6 +58,7 @@ public readonly record struct Obstacle(ObstacleKind Kind, int Resource, NodeSet 
             ObstacleKind.None => "",
             ObstacleKind.NotCoordinator => "another node decides: ask the coordinator",
             ObstacleKind.NoQuorum => "this partition has no quorum",
+            ObstacleKind.NoZoneQuorum => $"this partition lacks the quorum of the zone {Detail} without {where}",
             ObstacleKind.WaitsForFencingState => "waiting to learn which nodes are known to be off",
             ObstacleKind.WaitsForReports => $"waiting for {where} to report what runs there",
             ObstacleKind.WaitsForProbe => $"finding out whether {what} runs on {where}",

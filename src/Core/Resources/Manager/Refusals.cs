@@ -44,6 +44,7 @@ public static class Refusals
         if (situation.StandbyByFailure.Contains(node)) return "is in standby after a failure";
         if (group.Scores[node.Index] < 0) return "is forbidden by its score";
         if (WhatIsWritten(situation.Configuration, group, node) is { } written) return written;
+        if (ScopeRules.IsLost(group, situation)) return $"lacks the quorum of the zone {group.QuorumScope}";
         if (situation.Banned[group.Index].Contains(node)) return "is banned by an operator, until 'unmove'";
         if (situation.Configuration.Properties.StopAllResources) return "is ruled out by stop-all-resources";
         if (situation.LockOn(group) is { } held && held.Forbids(situation))
@@ -85,6 +86,7 @@ public static class Refusals
     internal static string? WhatIsWritten(ClusterConfiguration configuration, ResourceGroup group, NodeId node)
     {
         Invariant.That(group.Scores[node.Index] >= 0);
+        if (ScopeRules.Outside(group, configuration).Contains(node)) return $"is outside the zone {group.QuorumScope}";
         if (configuration.UnprobedBy(group).Contains(node)) return "is ruled out by resource-discovery";
         var fitting = configuration.Locations.Where(each => each.Role != Role.Promoted
             && (each.Node ?? configuration.NameOf(node)) == configuration.NameOf(node)

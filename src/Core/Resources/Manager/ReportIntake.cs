@@ -32,6 +32,7 @@ internal sealed class ReportIntake(
                 coordinator.OnMemberReport(input.From, report, effects);
                 break;
             case MemberReportWanted wanted when view.IsFromMember(input.From, wanted.View):
+                if (input.From == view.Coordinator) coordinator.Confined.Report(effects);
                 effects.Send(input.From, coordinator.Report(wanted.View));
                 break;
             case ActionsRevoked revoked:
@@ -40,6 +41,7 @@ internal sealed class ReportIntake(
             case AskAgainDue due:
                 coordinator.OnAskAgainDue(due, effects);
                 break;
+            case ConfinedNodes confined when coordinator.Confined.Take(input.From, confined):
             case HeldTooLong { Held: RunAction order } when coordinator.Peers.TakeBack(order):
                 coordinator.Replan(effects);
                 break;

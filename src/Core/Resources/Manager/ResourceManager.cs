@@ -30,7 +30,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             OperatorRequestDone.Wire, ClusterSettledWanted.Wire, ClusterSettled.Wire, OperatorStateChosen.Wire,
             OperatorStateKept.Wire, DepartGranted.Wire, OrderGiven.Wire, OrderAnswered.Wire, GetStatus.Wire,
             StatusTold.Wire, LockedOut.Wire, RollCall.Wire, MemberStays.Wire, ActionsRevoked.Wire, DetachGranted.Wire,
-            QuorumEnding.Wire, StopCluster.Wire,
+            QuorumEnding.Wire, StopCluster.Wire, ConfinedNodes.Wire,
         ],
         Records = [OperatorRecord.Wire],
         Hears =
@@ -89,6 +89,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         get
         {
             foreach (var warning in _coordinator.Departure.Warnings) yield return warning;
+            foreach (var warning in ScopeRules.Warnings(_view)) yield return warning;
             foreach (var node in _coordinator.Grants.Awaited)
                 yield return $"holds back leaving nodes until {Configuration.NameOf(node)} is ready to leave too";
             foreach (var node in _coordinator.Detached)
@@ -207,7 +208,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
                 if (_coordinator.Missing.Count()) _coordinator.Replan(effects);
                 break;
             case NodeReport or ResourceReport or MemberReport or MemberReportWanted or AskAgainDue or HeldTooLong:
-            case ActionsRevoked or OrphanReport:
+            case ActionsRevoked or OrphanReport or ConfinedNodes:
                 _reports.Step(input, effects);
                 break;
             case OperatorCommand or OperatorRequest or OperatorRequestDone or OperatorStateChosen or OperatorStateKept:

@@ -200,6 +200,7 @@ internal sealed class ScheduledPlan
         for (var i = 0; i < enabled; i++)
             if (_situation.Table.InvalidSays(members[i].Index) is { IsEmpty: false } says)
                 return After(ObstacleKind.Invalid, says, members[i].Index);
+        if (ScopeRules.IsLost(group, _situation)) return ScopeRules.ObstacleOf(group, _situation);
         if (LacksState(group)) return Obstacle.Of(ObstacleKind.WaitsForState, _situation.Members);
         if (!_schedule.ActiveOn(members[enabled - 1].Index).IsEmpty) return Obstacle.Of(ObstacleKind.None);
         return Refusals.MissingTicket(_situation, group) is { } ticket

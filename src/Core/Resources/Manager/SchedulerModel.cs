@@ -143,7 +143,9 @@ internal sealed class SchedulerModel
         var locations = new List<LocationConstraint>();
         foreach (var group in configuration.Groups)
         foreach (var node in configuration.AllNodes)
-            if (group.Scores[node.Index] is not 0 and var score)
+            if (ScopeRules.Outside(group, configuration).Contains(node))
+                locations.Add(Wish(group, node, Score.MinusInfinity));
+            else if (group.Scores[node.Index] is not 0 and var score)
                 locations.Add(Wish(group, node, score) with { Discovery = LocationConstraint.Always });
         locations.AddRange(configuration.Locations.Select(
             each => each with { Resources = [.. each.Resources.Select(id => NameOf(configuration, id))] }));

@@ -116,6 +116,7 @@ internal static class SchedulerStatus
     {
         Invariant.That(group.Members.Count > 0);
         if (situation.LockOn(group) is { } held && held.Forbids(situation)) return situation.Members;
+        if (ScopeRules.IsLost(group, situation)) return situation.Members;
         var nodes = situation.Banned[group.Index] | InstanceLimits.FullFor(group, situation)
             | LiveMigration.ThirdNodes(group, situation);
         if (!model.Stale.Allows(AgentAction.Start, group))

@@ -87,6 +87,9 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     /// </summary>
     public IReadOnlyList<NodeSet>? MayRun { get; init; }
 
+    /// <summary>See <see cref="Confinement"/>.</summary>
+    internal NodeSet Confined { get; init; }
+
     /// <summary>By resource and node: how gladly it is promoted there, where its agents have said so.</summary>
     public int?[,]? PromotionScores { get; init; }
 

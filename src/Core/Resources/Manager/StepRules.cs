@@ -38,6 +38,7 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
         // A node that is to be fenced no longer does what it is told.
         if (plan.Fence.Contains(node) || situation.IsPending(resource, node)) return false;
         if (situation.IsStale && !model.Stale.Allows(action, model.GroupOf(resource))) return false;
+        if (!ScopeRules.Allow(step, model.GroupOf(resource), situation)) return false;
         var definition = situation.Configuration.Resources[resource];
         return (action, situation.Table[node, resource].State) switch
         {
@@ -199,7 +200,8 @@ internal sealed class StepRules(SchedulerModel model, Situation situation, Plan 
     private NodeSet MayRun(int resource)
     {
         var group = model.GroupOf(resource);
-        var idle = situation.Detached.Without(group.Members);
+        var idle = situation.Detached.Without(group.Members)
+            | (situation.Confined & ScopeRules.Outside(group, situation.Configuration));
         if (situation.MayRun is not { } mayRun) return situation.Configuration.AllNodes - idle;
         if (group.CloneOptions is not null) return mayRun[resource] - idle;
         var nodes = NodeSet.Empty;

@@ -40,7 +40,8 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
         {
             var obstacle = picture.ObstacleOf(group);
             // The wait of the cluster stands for all resources that a lost node holds back.
-            if (!obstacle.Nodes.IsEmpty && unclean.Contains(obstacle.Nodes)) continue;
+            if (obstacle is { Nodes.IsEmpty: false, Kind: not ObstacleKind.NoZoneQuorum }
+                && unclean.Contains(obstacle.Nodes)) continue;
             if (picture.WhyNotAsWanted(group) is not "" and var why)
                 yield return Wait(group.Id, why, RemediesFor(obstacle, group, now));
             else if (obstacle.Kind == ObstacleKind.None && group.CloneOptions is { IsPromotable: true }
@@ -73,6 +74,7 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
             ObstacleKind.ShutdownLock => [.. obstacle.Nodes.Select(Start), new("to run it elsewhere", refresh)],
             ObstacleKind.Detached => [.. obstacle.Nodes.Select(Start), .. obstacle.Nodes.Select(Confirm)],
             ObstacleKind.NoTicket => [Grant(obstacle.Detail)],
+            ObstacleKind.NoZoneQuorum => obstacle.Nodes.Select(Start),
             ObstacleKind.AllStopped => [new("", "ocf property set stop-all-resources=false")],
             ObstacleKind.Unmanaged => [Manage(group)],
             ObstacleKind.NoNodeMayRunIt => ForPlacement(group, now).DefaultIfEmpty(

@@ -75,7 +75,7 @@ internal enum OptionTraits
     /// <summary>Its default depends on another setting, as its description explains.</summary>
     DerivedDefault = 16,
 
-    /// <summary>Pacemaker has the name with another meaning, so an import leaves it out with a warning.</summary>
+    /// <summary>The name means something else or nothing to Pacemaker, so an import drops it with a warning.</summary>
     NotImported = 32,
 }
 

@@ -29,6 +29,11 @@ public sealed record ResourceGroup(
 
     public MultipleActivePolicy MultipleActive { get; init; }
 
+    /// <summary>The zone in which the group runs, and whose quorum it needs; empty for the cluster.</summary>
+    internal string QuorumScope { get; init; } = "";
+
+    internal bool IsScoped => QuorumScope != "";
+
     /// <summary>Null if the group runs on one node only.</summary>
     public CloneOptions? CloneOptions => Members is [var first, ..] ? first.CloneOptions : null;
 

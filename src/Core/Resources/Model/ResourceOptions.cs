@@ -102,7 +102,12 @@ internal static class ResourceOptions
             OptionTraits.Vital)
         .Add(
             "maintenance", Flag, it => it.IsUnderMaintenance, (it, value) => it with { IsUnderMaintenance = value },
-            "Leaves the resource alone: it is neither started, stopped nor monitored.", OptionTraits.Vital);
+            "Leaves the resource alone: it is neither started, stopped nor monitored.", OptionTraits.Vital)
+        .Add(
+            "quorum-scope", Text, it => it.QuorumScope, (it, value) => it with { QuorumScope = value },
+            "A zone. The resource runs only there, and only in a partition with that zone's quorum. It keeps running "
+            + "without the cluster's quorum, but needs that to start.",
+            OptionTraits.Vital | OptionTraits.NotImported);
 
     /// <summary>Those of <see cref="Group"/> that a member can have too. It does not inherit them.</summary>
     public static OptionTable<Resource> Member { get; } = new OptionTable<Resource>("meta", Defaults)

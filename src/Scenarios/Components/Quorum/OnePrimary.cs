@@ -43,6 +43,7 @@ internal sealed class OnePrimary(IExactTruth truth) : IChecker
         if (truth.Cluster.Quorum.Waits)
             if (FindOneThatDidNotWait() is { } offence)
                 return offence;
+        if (truth is IServiceTruth services && ScopedStarts.FindOffence(services) is { } start) return start;
         return FindStartWithoutQuorum() ?? _partitions.Look();
     }
 

@@ -104,6 +104,10 @@ internal sealed class Converges(ITruth truth) : IChecker
                 ? $"{member.Id} runs with former parameters on {truth.Cluster.NamesOf(outdated)}"
             : truth.IsWanted(group.Index) && !member.Started && truth.ActiveOn(member.Index).Overlaps(left)
                 ? $"{member.Id} runs, although its target-role is Stopped"
+            : truth.IsWanted(group.Index) && group.IsScoped && truth.ViewOf(core.Lowest) is { } view
+                && truth.ActiveOn(member.Index)
+                    .Overlaps(left - ZoneVotes.Admitted(group, view.Nodes, isQuorate: true, truth.Cluster))
+                ? $"{member.Id} runs outside the zone {group.QuorumScope}, or without its quorum"
             : null;
     }
 

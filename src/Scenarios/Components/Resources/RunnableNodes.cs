@@ -17,7 +17,8 @@ internal sealed class RunnableNodes(ITruth truth, NodeSet core, AttributeRules r
     {
         var isWanted = truth.IsWanted(group.Index) || _exact?.IsWantedInDoubt(group.Index) == true;
         if (!isWanted || group.StartedMembers == 0 || truth.Cluster.Properties.StopAllResources) return NodeSet.Empty;
-        var nodes = Colocated(group, Role.Started, core.Those(node => Admits(node, group)));
+        var inScope = ZoneVotes.Admitted(group, core, isQuorate: true, truth.Cluster);
+        var nodes = Colocated(group, Role.Started, inScope.Those(node => Admits(node, group)));
         foreach (var order in Placers.OrdersBefore(group, truth.Cluster))
         {
             if (order.Kind != OrderKind.Mandatory) continue;

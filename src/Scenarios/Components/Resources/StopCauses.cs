@@ -14,6 +14,7 @@ internal sealed class StopCauses(IExactTruth truth)
 {
     private readonly SortedSet<string> _attributesSet = new(StringComparer.Ordinal);
     private readonly HashSet<AttributeName> _revoked = [];
+    private readonly LostScopes _scopes = new(truth);
 
     /// <summary>Whether the failure of another action than a stop has the node fenced.</summary>
     public static bool FencesOnFailure(Resource resource) =>
@@ -21,6 +22,7 @@ internal sealed class StopCauses(IExactTruth truth)
 
     public void Look()
     {
+        _scopes.Look();
         for (var i = 0; i < truth.NewlyRaised.Count; i++)
             if (truth.NewlyRaised[i].Raised is AttributesChanged changed)
                 Take(changed);
@@ -39,7 +41,7 @@ internal sealed class StopCauses(IExactTruth truth)
         || CallsForFencing(node)
         || truth.Cluster.Resources.Any(each => each.OnFail.Has(OnFail.Standby) && HasFailed(each, node))
         || truth.Cluster.Tickets.Any(each => group.Has(each.Resource) && IsRevoked(each))
-        || HasChangedRule(group);
+        || HasChangedRule(group) || _scopes.WasLost(group, node);
 
     /// <summary>The nodes on which a start of the group has begun, or on which it has failed.</summary>
     public NodeSet PlacesOf(ResourceGroup group) => group.Members.Select(each => truth.Resource(each.Index))

@@ -13,6 +13,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     private readonly bool _hasPrimaries = truth.Cluster.Groups.Any(group => group.IsPromotable);
     private readonly long?[] _rejoinBy = new long?[truth.Cluster.Nodes.Count];
     private readonly int[] _quorateLife = new int[truth.Cluster.Nodes.Count];
+    private readonly LostScopes _scopes = new(truth);
 
     // By node: the last life that began while a fence device could not say whether the node has its storage.
     private readonly int[] _uncheckedLife = new int[truth.Cluster.Nodes.Count];
@@ -26,6 +27,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
 
     public string? Look()
     {
+        _scopes.Look();
         var isolated = FindIsolated();
         foreach (var raised in truth.NewlyRaised)
             if (raised.Raised is LeavingWithQuorum) // NeedlessStops judges whether its quorum had to end.
@@ -87,6 +89,7 @@ internal sealed class NeedlessDemotions(IServiceTruth truth) : IChecker
     /// <summary>What follows a primary takes it along.</summary>
     private bool IsDrawnAway(ResourceGroup group, NodeId node) =>
         truth.OrderedOff(group.Index).Contains(node) || group.Scores.Max() > group.Scores[node.Index]
+        || _scopes.WasLost(group, node)
         || group.Members.Any(each => truth.Resource(each.Index) is var known
             && (known.IsHopeless || known.MostCopies > each.MaxActive
                 || (each.OnFail.Has(OnFail.Stop) && !known.FailedOn.IsEmpty)));

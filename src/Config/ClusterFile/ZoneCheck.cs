@@ -1,0 +1,102 @@
+using Ocf.Configuration;
+using Ocf.Resources;
+using Ocf.Resources.Scheduling;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Refuses zones that form no tree, and each <c>quorum-scope</c> that could not be obeyed.</summary>
+internal static class ZoneCheck
+{
+    private const int MaxLength = 100;
+
+    public static string Read(ValueReader values, YamlNode? node)
+    {
+        if (values.Scalar(node, "'zone'") is not { } zone) return "";
+        var wrong = zone.Value.Length > MaxLength
+            ? $"'zone' has at most {MaxLength} characters"
+            : zone.Value.Split(ZoneTree.Separator).Select(part => Names.Check(part, "zone's name"))
+                .FirstOrDefault(each => each is not null);
+        if (wrong is not null)
+            values.Diagnostics.Error(zone.Place, Codes.BadName, $"{wrong}; write a path such as east or east/rack1");
+        return zone.Value;
+    }
+
+    public static void Check(
+        ClusterConfiguration cluster, IReadOnlyList<NodeEntry> nodes, YamlMapping file, Diagnostics diagnostics)
+    {
+        if (diagnostics.HasErrors) return;
+        var zones = ZoneTree.PathsOf(cluster.Nodes);
+        foreach (var node in zones.Count > 0 ? nodes : [])
+            if (FaultOf(node, zones) is { } fault)
+                diagnostics.Error(node.Place, Codes.BadCluster, fault);
+        if (zones.Count > ZoneTree.MaxZones)
+            diagnostics.Error(
+                nodes[0].Place, Codes.BadCluster,
+                $"{zones.Count} zones of all levels are more than the {ZoneTree.MaxZones} that a cluster can have");
+        if (zones.Count > 0 && CountsNodes(cluster.Quorum) is { } option)
+            diagnostics.Error(
+                (file.Find("quorum") ?? file).Place, Codes.Contradiction,
+                $"{option} counts nodes and ignores zones; remove it, or each 'zone'");
+        foreach (var group in cluster.Groups.Where(each => each is { IsScoped: true, Instance: null or { Number: 0 } }))
+        {
+            var id = group.Instance?.Owner.Id ?? group.Id;
+            if (FaultsOf(group, cluster, zones).FirstOrDefault() is { } fault)
+                diagnostics.Error(PlaceOfScope(id, file), Codes.Contradiction, $"'quorum-scope' of '{id}' {fault}");
+        }
+    }
+
+    private static string? CountsNodes(QuorumOptions quorum) => quorum.TwoNode ? "'two-node'" : null;
+
+    /// <summary>A node beside zones would weigh as much as each of them, which a forgotten key must not cause.</summary>
+    private static string? FaultOf(NodeEntry node, IReadOnlyList<string> zones)
+    {
+        if (node.IsRemote)
+            return node.Zone == ""
+                ? null
+                : $"the remote node '{node.Name}' works only with the cluster's quorum; remove its 'zone'";
+        if (zones.FirstOrDefault(zone => zone != node.Zone && ZoneTree.IsWithin(zone, node.Zone)) is not { } inner)
+            return null;
+        return node.Zone == ""
+            ? $"node '{node.Name}' lacks a 'zone', which the other members have; give it one, such as {zones[^1]}"
+            : $"the zone {node.Zone} has both nodes and zones; put '{node.Name}' into one of those, such as {inner}";
+    }
+
+    private static IEnumerable<string> FaultsOf(
+        ResourceGroup group, ClusterConfiguration cluster, IReadOnlyList<string> zones)
+    {
+        var zone = group.QuorumScope;
+        if (zones.Count == 0) yield return "needs zones; give each node a 'zone'";
+        if (!zones.Contains(zone)) yield return $"is the unknown zone '{zone}'.{Suggestion.Hint(zone, zones, "zones")}";
+        if (cluster.Properties.NoQuorumPolicy is NoQuorumPolicy.Fence or NoQuorumPolicy.Ignore)
+            yield return "cannot be obeyed by nodes that ignore quorum or switch themselves off; set "
+                + "'no-quorum-policy' to stop, freeze or demote";
+        foreach (var node in ZoneTree.NodesIn(zone, cluster.Nodes))
+            if (cluster.WatchdogOf(node) is { } watchdog)
+                yield return $"cannot be obeyed, because '{watchdog.Id}' resets {cluster.NameOf(node)} when it is cut "
+                    + "off from the cluster; fence that zone by power or storage, or use a location constraint";
+        var instances = group.SiblingsIn(cluster.Groups).DefaultIfEmpty(group).ToList();
+        foreach (var each in cluster.Tickets.Where(each => instances.Exists(one => one.Has(each.Resource))))
+            yield return $"would keep it running after the ticket {each.Ticket} is revoked; remove one of the two";
+        foreach (var (dependent, needed) in Needs(cluster))
+            if (instances.Exists(one => one.Has(dependent))
+                && cluster.Groups[cluster.FindGroupWith(needed)].QuorumScope != zone)
+                yield return $"would keep it running without '{needed}', which it needs; give both the same scope";
+    }
+
+    private static IEnumerable<(string Dependent, string Needed)> Needs(ClusterConfiguration cluster) =>
+    [
+        .. from each in cluster.Colocations where each.Score >= Score.Infinity select (each.Dependent, each.Primary),
+        .. from order in cluster.Orders
+           where order.Kind == OrderKind.Mandatory && Stops(order.FirstAction) == Stops(order.ThenAction)
+           from first in order.Firsts
+           select Stops(order.FirstAction) ? (first, order.Then) : (order.Then, first),
+    ];
+
+    private static bool Stops(string action) => action is "stop" or "demote";
+
+    private static Place PlaceOfScope(string id, YamlMapping file)
+    {
+        var resource = file.ItemsOf("resources").OfType<YamlMapping>().FirstOrDefault(each => each.TextOf("id") == id);
+        return ((resource?.Find("meta") as YamlMapping)?.Find("quorum-scope") ?? resource ?? file).Place;
+    }
+}

@@ -1,0 +1,40 @@
+using System.Runtime.CompilerServices;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Configuration;
+
+/// <summary>The quorum of each zone, which a resource names as its <c>quorum-scope</c> (paper 4.2.4).</summary>
+internal sealed class ZoneQuorum
+{
+    private static readonly ConditionalWeakTable<ClusterConfiguration, ZoneQuorum> Made = [];
+
+    private readonly SortedDictionary<string, NodeSet> _nodes = new(StringComparer.Ordinal);
+    private readonly IReadOnlyList<NodeSet> _tree;
+    private readonly Func<NodeSet, int> _votesOf;
+
+    private ZoneQuorum(ClusterConfiguration cluster)
+    {
+        (_tree, _votesOf) = (ZoneTree.Of(cluster.Nodes), new Votes(cluster.Nodes).Of);
+        _nodes[""] = cluster.AllNodes;
+        foreach (var path in ZoneTree.PathsOf(cluster.Nodes)) _nodes[path] = ZoneTree.NodesIn(path, cluster.Nodes);
+        ScopedGroups = [.. cluster.Groups.Where(group => group.IsScoped)];
+    }
+
+    public ResourceGroup[] ScopedGroups { get; }
+
+    public static ZoneQuorum Of(ClusterConfiguration cluster) =>
+        Made.GetValue(cluster, static each => new ZoneQuorum(each));
+
+    /// <summary>The empty zone is the whole cluster.</summary>
+    public NodeSet NodesIn(string zone) => _nodes.GetValueOrDefault(zone);
+
+    /// <summary>The cluster's quorum breaks a tie, so that a zone of two nodes survives the loss of one.</summary>
+    public bool IsQuorate(string zone, NodeSet members, bool hasClusterQuorum) => zone == ""
+        ? hasClusterQuorum
+        : ZoneTree.Weigh(_tree, NodesIn(zone), members, _votesOf) >= (hasClusterQuorum ? 0 : 1);
+
+    /// <summary>Whether its scope lets the group run on that member of the partition.</summary>
+    public bool Admits(ResourceGroup group, NodeId node, NodeSet members, bool hasClusterQuorum) =>
+        NodesIn(group.QuorumScope).Contains(node) && IsQuorate(group.QuorumScope, members, hasClusterQuorum);
+}

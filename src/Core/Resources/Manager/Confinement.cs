@@ -1,0 +1,102 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Nodes;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// The nodes that run no resource outside its <c>quorum-scope</c>, by that revision of the configuration. A member
+/// sends what it knows, and the coordinator what it has found.
+/// </summary>
+[Wire(7, 60), Since(Confinement.Level)]
+internal sealed partial record ConfinedNodes(ViewId View, ulong Revision, NodeSet Nodes) : Message
+{
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>
+/// Which nodes are known to run no resource of another zone (paper 4.4.5). A zone recovers its own resources without
+/// waiting for these, whose fence devices may be lost with their site.
+/// </summary>
+/// <remarks>
+/// The configuration alone does not prove it: a resource may have got its scope while it ran elsewhere. Once a node has
+/// reported all such resources stopped, only another revision can start one there. Members keep a copy, because the
+/// coordinator may be lost with that site.
+/// </remarks>
+internal sealed class Confinement(ManagerView view)
+{
+    public const int Level = 3;
+
+    private NodeSet _nodes;
+
+    // In this view: the members that have sent their revision, the newest of those, and who needs a copy.
+    private NodeSet _reported;
+    private ulong _newest;
+    private NodeSet _behind;
+
+    public NodeSet Nodes => !view.IsHead || IsCurrent ? _nodes : NodeSet.Empty;
+
+    /// <summary>Quorums intersect, so some member has each revision by which a resource was started.</summary>
+    private bool IsCurrent => _reported.Contains(view.Members) && _newest <= Revision;
+
+    private ulong Revision => view.Configuration.Agreed.Number;
+
+    private bool IsInUse =>
+        view.Current is { Level: >= Level } && ZoneQuorum.Of(view.Configuration).ScopedGroups.Length > 0;
+
+    /// <summary>Whether each resource with a scope had the same nodes before the change.</summary>
+    public static bool Outlasts(ClusterConfiguration former, ClusterConfiguration next) =>
+        !ScopesOf(next).Except(ScopesOf(former)).Any();
+
+    public void Begin() => (_reported, _newest, _behind) = (NodeSet.Empty, 0, NodeSet.Empty);
+
+    public void OnReconfigured(ClusterConfiguration former, Effects effects)
+    {
+        // A skipped revision may have had any scopes.
+        var keepsScopes = Revision == former.Agreed.Number + 1 && Outlasts(former, view.Configuration);
+        _nodes = keepsScopes ? _nodes & view.Configuration.AllNodes : NodeSet.Empty;
+        _behind = view.Members;
+        Report(effects);
+    }
+
+    public void Report(Effects effects)
+    {
+        if (IsInUse) effects.Send(view.Coordinator, new ConfinedNodes(view.Id, Revision, _nodes));
+    }
+
+    /// <summary>True if the coordinator needs a new plan.</summary>
+    public bool Take(NodeId from, ConfinedNodes confined)
+    {
+        if (!view.IsHead && view.IsFromCoordinator(from, confined.View) && confined.Revision == Revision)
+            _nodes = confined.Nodes;
+        if (!view.IsReportFor(from, confined.View)) return false;
+        (_reported, _newest) = (_reported + from, Math.Max(_newest, confined.Revision));
+        if (confined.Nodes != _nodes) _behind += from;
+        return IsCurrent;
+    }
+
+    /// <summary>On the coordinator: follows the reports, and keeps the members' copies up to date.</summary>
+    public void Update(MemberReports reports, Effects effects)
+    {
+        if (!IsCurrent || !IsInUse || !reports.AreComplete) return;
+        var (zones, table) = (ZoneQuorum.Of(view.Configuration), reports.Table);
+        var (unproved, active) = (NodeSet.Empty, NodeSet.Empty);
+        foreach (var group in zones.ScopedGroups)
+        foreach (var member in group.Members)
+        {
+            var outside = view.Members - zones.NodesIn(group.QuorumScope);
+            var doubtful = outside - table.In(member.Index, ResourceState.Stopped);
+            (unproved, active) =
+                (unproved | doubtful, active | (doubtful - table.In(member.Index, ResourceState.Unknown)));
+        }
+
+        var nodes = (_nodes - active) | (view.Members - unproved);
+        var receivers = (nodes == _nodes ? _behind : view.Members) - view.Self;
+        (_nodes, _behind) = (nodes, NodeSet.Empty);
+        if (!receivers.IsEmpty) effects.Send(receivers, new ConfinedNodes(view.Id, Revision, nodes));
+    }
+
+    private static IEnumerable<(string Resource, NodeSet Nodes)> ScopesOf(ClusterConfiguration cluster) =>
+        ZoneQuorum.Of(cluster).ScopedGroups.SelectMany(group => group.Members.Select(
+            member => (member.Id, ZoneQuorum.Of(cluster).NodesIn(group.QuorumScope))));
+}

@@ -1,0 +1,44 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Resources;
+
+/// <summary>
+/// What <c>quorum-scope</c> means to a coordinator (paper 4.2.4). A partition with only a zone's quorum has none: it
+/// cannot know which bans the cluster has committed since, so it keeps what runs (<see cref="StandAlone"/>).
+/// </summary>
+internal static class ScopeRules
+{
+    public static bool Allow(in PlannedAction step, ResourceGroup group, in Situation situation) => !group.IsScoped
+        || step.Action is not (AgentAction.Start or AgentAction.Promote or AgentAction.Expect or AgentAction.MigrateTo)
+        || ZoneQuorum.Of(situation.Configuration).Admits(
+            group, step is { Action: AgentAction.MigrateTo, Peer: { } target } ? target : step.Node,
+            situation.Members, hasClusterQuorum: true);
+
+    /// <summary>Whether the group must stop. Nodes that a transitional view lacks get their time to join.</summary>
+    public static bool IsLost(ResourceGroup group, in Situation situation)
+    {
+        if (!group.IsScoped) return false;
+        var gone = situation.IsRegrouping ? situation.KnownOff : situation.KnownOff | situation.Missed;
+        var expected = situation.Members | (situation.Configuration.AllNodes - gone);
+        return !ZoneQuorum.Of(situation.Configuration).IsQuorate(group.QuorumScope, expected, hasClusterQuorum: true);
+    }
+
+    /// <summary>The nodes on which the group may never run.</summary>
+    public static NodeSet Outside(ResourceGroup group, ClusterConfiguration cluster) =>
+        group.IsScoped ? cluster.AllNodes - ZoneQuorum.Of(cluster).NodesIn(group.QuorumScope) : NodeSet.Empty;
+
+    public static Obstacle ObstacleOf(ResourceGroup group, in Situation situation) => Obstacle.Of(
+        ObstacleKind.NoZoneQuorum,
+        ZoneQuorum.Of(situation.Configuration).NodesIn(group.QuorumScope) - situation.Members,
+        detail: group.QuorumScope);
+
+    /// <summary>For the status of a partition without the cluster's quorum.</summary>
+    public static IEnumerable<string> Warnings(ManagerView view) =>
+        from zone in ZoneQuorum.Of(view.Configuration).ScopedGroups.Select(each => each.QuorumScope).Distinct()
+        where !view.IsQuorate && view.Configuration.MemberNodes.Contains(view.Self)
+            && ZoneQuorum.Of(view.Configuration).IsQuorate(zone, view.Members, hasClusterQuorum: false)
+        select $"has the quorum of the zone {zone}, but not the cluster's: resources with that quorum-scope keep "
+            + "running, and none is started or recovered";
+}

@@ -1,0 +1,39 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+using Ocf.Resources;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Counts votes by zones. It does not use Core's rule, which must not be judged by itself.</summary>
+internal static class ZoneVotes
+{
+    /// <summary>1 if the nodes win the zone, 0 for a tie, else -1. The empty zone is the cluster.</summary>
+    public static int Weigh(NodeSet nodes, ClusterConfiguration cluster, string zone = "")
+    {
+        var (lead, counted) = (0, NodeSet.Empty);
+        foreach (var node in NodesIn(zone, cluster))
+        {
+            var (path, votes) = (cluster.Nodes[node.Index].Zone, cluster.Nodes[node.Index].Votes);
+            if (path == zone) lead += nodes.Contains(node) ? votes : -votes;
+            if (path == zone || counted.Contains(node)) continue;
+            var child = path.IndexOf('/', zone.Length + 1) is > 0 and var end ? path[..end] : path;
+            lead += Weigh(nodes, cluster, child);
+            counted |= NodesIn(child, cluster);
+        }
+
+        return Math.Sign(lead);
+    }
+
+    /// <summary>The members of a partition on which the scope of the group, if it has one, lets it run.</summary>
+    public static NodeSet Admitted(ResourceGroup group, NodeSet members, bool isQuorate, ClusterConfiguration cluster)
+    {
+        if (!group.IsScoped) return members;
+        var lead = Weigh(members, cluster, group.QuorumScope);
+        return lead > 0 || (lead == 0 && isQuorate) ? members & NodesIn(group.QuorumScope, cluster) : NodeSet.Empty;
+    }
+
+    private static NodeSet NodesIn(string zone, ClusterConfiguration cluster) => zone == ""
+        ? cluster.AllNodes
+        : cluster.AllNodes.Those(
+            node => $"{cluster.Nodes[node.Index].Zone}/".StartsWith($"{zone}/", StringComparison.Ordinal));
+}

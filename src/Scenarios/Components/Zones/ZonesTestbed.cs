@@ -1,0 +1,79 @@
+namespace Ocf.Scenarios;
+
+/// <summary>Zones and the scopes of resources, in the one swarm.</summary>
+internal static class ZonesTestbed
+{
+    private const string Dummy = "agent: 'ocf:heartbeat:Dummy', monitor: 3s";
+
+    private static readonly string[] WithoutZones =
+        ["a pair", "a blackout of a pair", "an upgrade", "an upgrade by clean restarts"];
+
+    private static readonly string[] WithoutScopes = [.. WithoutZones, "watchdogs", "a poison pill", "no fencing"];
+
+    private static readonly Feature Zones = new("zones", 4, AddZones)
+    {
+        Fits = draft => draft.Members.Length > 2, Excludes = WithoutZones,
+    };
+
+    private static readonly Feature Scopes = new("quorum scopes", 1, AddScopes)
+    {
+        Fits = draft => draft.Has(Zones) && draft.Get("properties", "no-quorum-policy") is not ("fence" or "ignore"),
+        Excludes = WithoutScopes,
+    };
+
+    public static TestbedSlice Slice { get; } = new("zones")
+    {
+        Features =
+        [
+            Zones,
+            Scopes,
+            new("a site is cut off", 2, CutOffSite)
+            {
+                Fits = draft => draft.Has(Zones), Excludes = [.. WithoutZones, "failover without fencing"],
+            },
+            new("a change of zones", 3, draft => draft.AddStep(
+                "at: 5s..25s, for: 3s..15s, reconfigure: {zones: "
+                + $"[{(draft.Has(Scopes) ? Paths(draft) : draft.OneOf(Paths(draft), ""))}]}}"))
+            {
+                Fits = draft => draft.Has(Zones), Excludes = WithoutZones,
+            },
+            new("a change of scope", 3, draft => draft.AddStep(
+                "at: 5s..25s, for: 3s..15s, edit: resource update roaming meta quorum-scope="
+                + draft.OneOf("east", "west")))
+            {
+                Fits = draft => draft.Has(Scopes), Excludes = WithoutScopes,
+            },
+        ],
+    };
+
+    private static void AddZones(Draft draft)
+    {
+        foreach (var (node, zone) in draft.Members.Zip(Paths(draft).Split(", "))) draft.SetOnNode(node, "zone", zone);
+    }
+
+    /// <summary>The first member is in the east and the last in the west, so that scopes can name both.</summary>
+    private static string Paths(Draft draft)
+    {
+        var (third, hasRacks) = (draft.OneOf("east", "north"), draft.OneOf("flat", "flat", "racks") == "racks");
+        string[] sites = ["east", .. draft.Members[2..].Select(_ => draft.OneOf("east", "west", third)), "west"];
+        return string.Join(", ", sites.Select(site => hasRacks ? $"{site}/{draft.OneOf("a", "b", "c")}" : site));
+    }
+
+    private static void AddScopes(Draft draft)
+    {
+        draft.Add("resources", $"id: roaming, {Dummy}" + draft.OneOf("", ", meta: {quorum-scope: west}"));
+        draft.Add("resources", "id: local, " + draft.OneOf(
+            $"{Dummy}, meta: {{quorum-scope: east}}",
+            $"{Dummy}, meta: {{quorum-scope: east, allow-migrate: true}}",
+            $"group: [{{id: local-a, {Dummy}}}, {{id: local-b, {Dummy}}}], meta: {{quorum-scope: east}}",
+            "agent: 'ocf:heartbeat:Stateful', monitor: 3s, clone: {promotable: true}, meta: {quorum-scope: east}"));
+    }
+
+    private static void CutOffSite(Draft draft)
+    {
+        var site = draft.OneOf("east", "west");
+        var sides = draft.Nodes.GroupBy(node => draft.GetOfNode(node, "zone").Split('/')[0] == site)
+            .Select(side => $"[{string.Join(", ", side)}]");
+        draft.AddStep($"at: 5s..25s, for: 2s..15s, partition: [{string.Join(", ", sides)}]");
+    }
+}
