@@ -62,6 +62,7 @@ public static class LabLimits
         Act.FillDisk => "the nodes share the machine's disk, and no one of them can fill it alone",
         Act.BreakDisk => "it needs a block device of its own for each node, and the kernel's device mapper to break it",
         Act.DamageStore => "nothing here damages the file of a node; the tests of the store do, byte for byte",
+        Act.BreakWitness => "a lab has no arbiter and no shared disk",
         Act.BlockAgent => "no process here is deaf to the signal that ends it; 'how: hang' can be done",
         Act.RemoveNode => "the lab judges by a fixed set of nodes; the tests of 'ocf config' add and remove real ones",
         _ => null,

@@ -245,6 +245,13 @@ public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false
     /// </summary>
     public bool Waits => WaitForAll || (TwoNode && !StartsAlone);
 
+    internal QuorumDeviceOptions? Device { get; init; }
+
+    internal QuorumDiskOptions? Disk { get; init; }
+
+    /// <summary>A cluster has an arbiter or a quorum disk, never both.</summary>
+    internal WitnessOptions? Witness => (WitnessOptions?)Device ?? Disk;
+
     private bool StartsAlone { get; init; }
 
     /// <summary>The options of a cluster file, in which <c>wait-for-all: false</c> counts for a pair too.</summary>

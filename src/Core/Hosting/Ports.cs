@@ -4,7 +4,7 @@ namespace Ocf.Hosting;
 
 /// <summary>
 /// The whole boundary between a node and the world, on one page. The simulator and the real world implement these
-/// eight and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
+/// nine and nothing else; every call returns at once, and answers come back as inputs of <see cref="NodeHost"/>.
 /// </summary>
 public sealed record Ports(
     IClock Clock, INetwork Network, IDisk Disk, IPowerSwitch Power, IAgentRunner Agents, IClients Clients,
@@ -12,6 +12,9 @@ public sealed record Ports(
 {
     /// <summary>Without it the node applies no revision by itself, and answers no request about them.</summary>
     internal IClusterFile? ClusterFile { get; init; }
+
+    /// <summary>Without it no arbiter or quorum disk ever answers.</summary>
+    internal IWitnesses? Witnesses { get; init; }
 
     internal Alarm Dated(Alarm alarm) => alarm is DatedAlarm dated ? dated with { Date = Clock.Date } : alarm;
 
@@ -31,6 +34,9 @@ public sealed record Ports(
                 break;
             case ConfigurationCall call:
                 ClusterFile?.Ask(component, call);
+                break;
+            case WitnessCall call:
+                Witnesses?.Ask(component, call);
                 break;
             case Answered answered:
                 Clients.Tell(answered, standing);
@@ -101,6 +107,12 @@ public interface IPinger
 internal interface IClusterFile
 {
     void Ask(int component, ConfigurationCall call);
+}
+
+/// <summary>Arbiters, heuristics and quorum disks; answered through <see cref="NodeHost.OnReply"/>.</summary>
+internal interface IWitnesses
+{
+    void Ask(int component, WitnessCall call);
 }
 
 /// <summary>Programs on this node. What they ask comes through <see cref="NodeHost.OnCommand"/>.</summary>

@@ -27,6 +27,7 @@ public static class Composition
         Membership.Kind,
         NodeQuorum.Majority,
         NodeQuorum.TwoNode,
+        WitnessClient.Kind,
         RemoteAttachment.Kind,
         ClientLease.Kind,
         MembershipWatch.Kind,

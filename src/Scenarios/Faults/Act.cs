@@ -38,6 +38,7 @@ internal enum Act
     /// <summary>Put an empty disk in the place of a node's own.</summary>
     ReplaceDisk,
     BreakSwitch,
+    BreakWitness,
 
     /// <summary>Have an agent's action fail, hang, lie or take long.</summary>
     BreakAgent,

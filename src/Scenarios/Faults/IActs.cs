@@ -67,6 +67,9 @@ internal interface IActs
     /// <param name="device">Index in <c>ClusterConfiguration.Fencing</c>.</param>
     Action BreakSwitch(int device, DeviceFault fault);
 
+    /// <summary>Gives an arbiter, a quorum disk or the heuristics a fault; returns how to end it.</summary>
+    Action BreakWitness(WitnessFault fault);
+
     /// <summary>Has the agent of a resource go wrong; gives back how to end that.</summary>
     Action BreakAgent(NodeSet nodes, AgentFault fault);
 

@@ -44,6 +44,7 @@ public sealed record ChaosKind(
         ChaosNeeds.ManagedGroups => cluster.Groups.Any(group => group.Started && group.IsLookedAfter),
         ChaosNeeds.Tickets => cluster.Tickets.Count > 0,
         ChaosNeeds.HealthReports => cluster.Resources.Any(resource => resource.Watch.TakesReports),
+        ChaosNeeds.Witness => cluster.Quorum.Witness is not null,
         _ => true,
     };
 }
@@ -64,6 +65,9 @@ public enum ChaosNeeds
     ManagedGroups,
     Tickets,
     HealthReports,
+
+    /// <summary>An arbiter or a quorum disk.</summary>
+    Witness,
 }
 
 /// <summary>A drawn fault: an ordinary verb, and how long until it is undone; null if it undoes itself.</summary>

@@ -68,6 +68,7 @@ internal sealed class MixReader(VerbReading reading)
         ChaosNeeds.ManagedGroups => "no resource that is enabled and managed",
         ChaosNeeds.Tickets => "no constraint with a ticket",
         ChaosNeeds.HealthReports => "no resource that takes health reports",
+        ChaosNeeds.Witness => "no arbiter and no quorum disk",
         _ => "one node only",
     };
 }

@@ -61,5 +61,6 @@ public static class StandardVerbs
         KillClient.Word,
         Recover.Word,
         Backup.Word,
-        Restore.Word);
+        Restore.Word,
+        FailWitness.Word);
 }

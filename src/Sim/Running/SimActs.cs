@@ -88,6 +88,8 @@ internal sealed class SimActs(World world, WorldFacts facts, Script script) : IA
         return () => world.Power[device].Remove(fault);
     }
 
+    public Action BreakWitness(WitnessFault fault) => world.Witnesses.Break(fault);
+
     public Action BreakAgent(NodeSet nodes, AgentFault fault)
     {
         foreach (var node in nodes) Machine(node).Agents.Faults.Add(fault);

@@ -180,6 +180,7 @@ internal sealed class SimNode : IWorldPart, IClock
         Ports ports = new(this, Program, Disk, _world.Power.PortOf(Id), Agents, Programs, new SimPinger(_world, this))
         {
             ClusterFile = _file ??= new SimClusterFile(_world, this),
+            Witnesses = new SimWitnessPort(_world, this),
         };
         _host = new NodeHost(Id, _world.BuildStack(Id), ports, _world) { Speaks = Program.Start() };
         _world.Truth.DaemonChanged(Id, true, "starts its daemon");

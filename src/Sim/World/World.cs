@@ -88,6 +88,8 @@ internal sealed class World : IHostObserver
 
     public SimPower Power { get; }
 
+    public SimWitnesses Witnesses => field ??= new SimWitnesses(this);
+
     public OperatorClients Operators { get; }
 
     public SimNodes Nodes { get; }

@@ -29,6 +29,7 @@ public sealed class ScenarioWriterTests
         - {after: 1s, partition: bridge}
         - {after: 1s, unplug: bob, for: 2s}
         - {after: 1s, lose-route: bob, for: 2s}
+        - {after: 1s, fail-witness: {how: slow, name: arbiter, from: bob, takes: 1s}, for: 2s}
         - {after: 1s, lock-node: bob, for: 2s}
         - {after: 1s, fail-network: {network: lan, node: bob, loss: 40%}, for: 2s}
         - {after: 1s, flap: {from: alice, up: 1s..2s, down: 500ms, both-ways: false}, for: 5s}

@@ -52,6 +52,7 @@ public sealed class ScenarioExpanderTests
           - {at: 212s, lock-node: any, for: 1s..2s}
           - {at: 212s, unmanage: vip, for: 1s..2s}
           - {at: 213s, grant: {ticket: site-a, node: any}, for: 1s..2s}
+          - {at: 214s, fail-witness: {how: cut, from: any}, for: 1s..2s}
           - {at: 215s, upgrade: any}
           - {at: 216s, reconfigure: {prefer: {resource: vip, node: n2}, token: 2s}, for: 1s..2s}
           - {at: 220s, rolling: {nodes: [n2, n1], each: [{restart: {node: $node, down-for: 1s..2s}}]}}

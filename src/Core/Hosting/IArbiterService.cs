@@ -1,0 +1,22 @@
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>Who has sent a request to an arbiter, as the transport has authenticated it.</summary>
+internal readonly record struct ArbiterCaller(string Cluster, NodeId Node);
+
+/// <summary>
+/// One job of an arbiter, as a deterministic state machine. It only answers, so it has no timers. Its effects are
+/// writes and deletions, and no answer leaves before all earlier ones are durable.
+/// </summary>
+internal interface IArbiterService
+{
+    /// <param name="records">The whole store, with the records of other services.</param>
+    void Start(Instant now, IReadOnlyList<Record> records);
+
+    /// <summary>Null if the request is for another service.</summary>
+    Message? Answer(Instant now, ArbiterCaller caller, Message request, Effects effects);
+
+    /// <summary>The operator has removed that cluster from the arbiter.</summary>
+    void Forget(string cluster, Effects effects);
+}

@@ -1,0 +1,45 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Hosting;
+
+/// <summary>A request to something outside the cluster that helps to decide quorum (paper 4.2.4).</summary>
+/// <param name="Timeout">When the port replies at the latest.</param>
+internal abstract record WitnessCall(long Id, TimeSpan Timeout) : Request;
+
+/// <summary>
+/// Sends one request to an arbiter. Calls may overlap. A request may take effect although its call has failed.
+/// </summary>
+internal sealed record ArbiterCall(long Id, ArbiterAddress Arbiter, Message Request, TimeSpan Timeout)
+    : WitnessCall(Id, Timeout);
+
+/// <param name="Answer">Null if the call has failed.</param>
+/// <param name="Fault">Why it has failed, for people.</param>
+internal sealed record ArbiterReply(long Id, Message? Answer, string Fault = "") : Reply(Id);
+
+/// <summary>Runs all commands at once, by name. One that still runs at the timeout is killed, and fails.</summary>
+internal sealed record HeuristicsCall(long Id, IReadOnlyList<KeyValuePair<string, string>> Commands, TimeSpan Timeout)
+    : WitnessCall(Id, Timeout);
+
+/// <param name="Fault">Which command has failed, and how; empty if all have exited with 0.</param>
+internal sealed record HeuristicsReply(long Id, string Fault = "") : Reply(Id);
+
+/// <summary>
+/// Writes the sector of this node on a quorum disk durably, and then reads all sectors, past any cache. The port starts
+/// no write while an earlier one to that device may still land, even if its call has timed out.
+/// </summary>
+/// <param name="Identity">Nothing is written unless the disk has this identity, so zero only reads.</param>
+internal sealed record QuorumDiskCall(long Id, string Device, ulong Identity, Payload Sector, TimeSpan Timeout)
+    : WitnessCall(Id, Timeout)
+{
+    /// <summary>With its length and checksum a sector fits the 512 bytes that a disk writes atomically.</summary>
+    public const int MaxSectorBytes = 496;
+}
+
+/// <param name="Identity">The random number that the disk got when it was initialised; zero if the call failed.</param>
+/// <param name="Sectors">
+/// By node index, also of former nodes; empty or missing if never written. A damaged sector fails the call.
+/// </param>
+/// <param name="Fault">Why the call has failed, for people.</param>
+internal sealed record QuorumDiskReply(long Id, ulong Identity, IReadOnlyList<Payload> Sectors, string Fault = "")
+    : Reply(Id);

@@ -1,0 +1,20 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// The view needs the vote of a witness. Raised on every member, right after the first <see cref="QuorumDecided"/>.
+/// </summary>
+/// <param name="Identities">The enrolled stores that must vote, oldest first.</param>
+/// <param name="Known">
+/// The newest view in which one of the members has caught up with the log; not older than the enrolment of the stores.
+/// </param>
+/// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
+internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, ViewId Known, NodeSet Keepers) : Event;
+
+/// <summary>That store has given its vote to the present view. Raised once on every member.</summary>
+internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
+
+/// <summary>The store that the cluster could enrol has changed.</summary>
+/// <param name="Identity">Zero once the configuration names another witness, or none.</param>
+internal sealed record WitnessSeen(ulong Identity) : Event;

@@ -1,0 +1,74 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>A vote that a witness has given. It is never revoked.</summary>
+[Wire, Since(3)]
+internal readonly partial record struct WitnessGrant(ViewId View, NodeSet Members);
+
+/// <summary>
+/// The votes that a witness has given to one cluster, and the rule on which its safety rests (paper 4.2.4). A view that
+/// has the vote commits on all of its members. So a later view lacks nothing if, for each grant, it contains one of
+/// those members or a node that has caught up since. That member has also left the earlier view, which therefore
+/// commits no more.
+/// </summary>
+/// <param name="Grants">Oldest first.</param>
+[Wire, Since(3)]
+internal sealed partial record GrantLedger(
+    ulong Generation, [Max(GrantLedger.MaxGrants)] IReadOnlyList<WitnessGrant> Grants)
+{
+    /// <summary>So many fit a sector of a quorum disk.</summary>
+    public const int MaxGrants = 12;
+
+    public static GrantLedger Empty { get; } = new(0, []);
+
+    public WitnessGrant Newest => Grants.Count == 0 ? default : Grants[^1];
+
+    /// <summary>A recovery has declared the history before it void.</summary>
+    public GrantLedger In(ulong generation) => generation > Generation ? new GrantLedger(generation, []) : this;
+
+    public bool HasGranted(PartitionReport report) =>
+        report.Generation == Generation && Newest == new WitnessGrant(report.View, report.Members);
+
+    /// <summary><see cref="VoteOutcome.Granted"/> if the claim is eligible.</summary>
+    public VoteVerdict Check(PartitionReport report, ulong identity)
+    {
+        var ledger = In(report.Generation);
+        var verdict = new VoteVerdict(report.View, identity, VoteOutcome.Granted, Newest: ledger.Newest.View);
+        if (report.Generation < Generation) return verdict with { Outcome = VoteOutcome.OlderGeneration };
+        if (report.Claim is not { } claim) return verdict with { Outcome = VoteOutcome.Noted };
+        if (claim.Identity != identity) return verdict with { Outcome = VoteOutcome.NotEnrolled };
+        if (HasGranted(report)) return verdict;
+
+        var keepers = claim.Keepers & report.Members;
+        foreach (var grant in ledger.Grants.Reverse())
+        {
+            var isCovered = grant.View.Packed <= claim.Known.Packed || grant.Members.Overlaps(keepers);
+            if (!isCovered || grant.View.Packed >= report.View.Packed)
+                return verdict with { Outcome = VoteOutcome.Behind, Needed = grant.Members - report.Members };
+        }
+
+        return keepers.IsEmpty ? verdict with { Outcome = VoteOutcome.Behind } : verdict;
+    }
+
+    /// <summary>Adds an eligible claim, and drops the grants that can no longer refuse any.</summary>
+    public GrantLedger With(PartitionReport report)
+    {
+        Invariant.That(report.Claim is not null && report.Generation >= Generation);
+        if (HasGranted(report)) return this;
+        var (grants, known) = (In(report.Generation).Grants.ToList(), report.Claim.Known);
+
+        // The last grant up to Known stays, because the members of this view may never catch up with it.
+        grants.RemoveRange(0, Math.Max(0, grants.FindLastIndex(grant => grant.View.Packed <= known.Packed)));
+        grants.RemoveAll(grant => grant.Members.Contains(report.Members));
+        grants.Add(new WitnessGrant(report.View, report.Members));
+        if (grants.Count > MaxGrants)
+        {
+            // The merged grant refuses every claim that one of the two did.
+            grants[1] = grants[1] with { Members = grants[0].Members & grants[1].Members };
+            grants.RemoveAt(0);
+        }
+
+        return new GrantLedger(report.Generation, grants);
+    }
+}

@@ -1,0 +1,59 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>Runs the heuristics of this node, one run at a time, and keeps the last result.</summary>
+internal sealed class HeuristicsRuns(Func<long> nextCall)
+{
+    private HeuristicsOptions _options = new();
+    private long _call;
+    private bool _isRunning;
+    private bool _isOutdated;
+
+    public HeuristicsResult Result { get; private set; }
+
+    public string Fault { get; private set; } = "";
+
+    public void Configure(HeuristicsOptions options, Effects effects)
+    {
+        if (options == _options) return;
+        _options = options;
+        Renew(effects);
+    }
+
+    /// <summary>The fault that has changed the view may change the result, so no earlier run counts.</summary>
+    public void Renew(Effects effects)
+    {
+        Result = _options.Mode == HeuristicsMode.Off ? HeuristicsResult.Off : HeuristicsResult.Pending;
+        _isOutdated = true;
+        Run(effects);
+    }
+
+    public void OnDue(HeuristicsDue due, Effects effects)
+    {
+        if (due.After == _call) Run(effects);
+    }
+
+    public void OnReply(HeuristicsReply reply, Effects effects)
+    {
+        Invariant.That(_isRunning && reply.Id == _call);
+        _isRunning = false;
+        if (_isOutdated)
+        {
+            Run(effects);
+            return;
+        }
+
+        (Result, Fault) = (reply.Fault == "" ? HeuristicsResult.Passed : HeuristicsResult.Failed, reply.Fault);
+        if (_options.Mode == HeuristicsMode.On) effects.After(_options.Interval, new HeuristicsDue(_call));
+    }
+
+    private void Run(Effects effects)
+    {
+        if (_isRunning || _options.Mode == HeuristicsMode.Off) return;
+        (_call, _isRunning, _isOutdated) = (nextCall(), true, false);
+        effects.Ask(new HeuristicsCall(_call, _options.Commands, _options.Timeout));
+    }
+}

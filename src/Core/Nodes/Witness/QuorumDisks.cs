@@ -1,0 +1,174 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// A witness on up to three shared disks (paper 4.2.4). The claimant judges its own claim as an arbiter would, and
+/// replaces the ledger by the two phases of Disk Paxos. In each it writes its own sector and then reads all others, on
+/// a majority of the devices, so of two claimants at least one sees the other.
+/// </summary>
+internal sealed class QuorumDisks(NodeId self, ulong incarnation, IReadOnlyList<string> paths, Func<long> nextCall)
+    : IWitnessLink
+{
+    private readonly QuorumDisk[] _devices = [.. paths.Select(path => new QuorumDisk(self, path, nextCall))];
+    private readonly VoteContest _contest = new();
+    private readonly (ulong Beat, Instant IgnoredUntil)[] _peers = new (ulong, Instant)[NodeSet.Capacity];
+
+    // Above the beats of earlier incarnations, even on a disk that has lost them.
+    private ulong _beat = incarnation << 24;
+    private ulong _generation;
+    private VotePoll? _poll;
+    private Attempt? _attempt;
+    private Instant _notBefore;
+
+    public string Name => "the quorum disk";
+
+    /// <summary>The tags of all devices, so a claim can tell which of them were enrolled.</summary>
+    public ulong Identity => _devices.All(device => device.IsReached) && !HasTwins
+        ? _devices.Select(device => device.Tag).Order().Aggregate((all, tag) => all << QuorumDisk.TagBits | tag)
+        : 0;
+
+    public bool IsReached => 2 * _devices.Count(device => device.IsReached) > _devices.Length;
+
+    public IEnumerable<string> Warnings => _devices.Where(device => device.Fault != "")
+        .Select(device => $"cannot use the quorum disk {device.Path}: {device.Fault}")
+        .Concat(HasTwins ? ["finds the same quorum disk under two paths; name each disk once"] : []);
+
+    private bool HasTwins => _devices.Any(one => one.Tag != 0 && _devices.Count(other => other.Tag == one.Tag) > 1);
+
+    public void Poll(Instant now, VotePoll poll, Effects effects)
+    {
+        if (poll.Report.View != _poll?.Report.View || poll.Report.Claim != _poll.Report.Claim)
+        {
+            // Members of one view would outbid each other, so they take turns.
+            var before = poll.Report.Members & _contest.LiveAt(now) & NodeSet.FirstNodes(self.Index);
+            (_attempt, _notBefore) = (null, now + TimeSpan.FromMilliseconds((long)before.Count * poll.Terms.LeaseMs));
+        }
+
+        _poll = poll;
+        foreach (var device in _devices) device.IsDue = true;
+        AskDue(now, poll, effects);
+    }
+
+    public VoteVerdict? OnReply(Instant now, Reply reply, Effects effects)
+    {
+        if (reply is not QuorumDiskReply read || _poll is not { } poll) return null;
+        VoteVerdict? verdict = null;
+        foreach (var device in _devices)
+        {
+            if (!device.OnReply(now, read) || !device.IsReached) continue;
+            NoteReports(now, device, poll);
+            verdict = Advance(now, poll);
+        }
+
+        AskDue(now, poll, effects);
+        return verdict;
+    }
+
+    /// <summary>The daemon of that node has ended. Its last beat may be read only later, and proves nothing.</summary>
+    public void OnDaemonEnded(NodeId node, Instant until)
+    {
+        _contest.OnDisconnected(node);
+        _peers[node.Index].IgnoredUntil = until;
+    }
+
+    private static IEnumerable<ulong> TagsOf(ulong identity)
+    {
+        for (; identity != 0; identity >>= QuorumDisk.TagBits) yield return identity & QuorumDisk.TagMask;
+    }
+
+    private static bool AreMajority(IEnumerable<QuorumDisk> devices, ulong identity) =>
+        2 * devices.Count() > TagsOf(identity).Count();
+
+    private static IEnumerable<VoteRegister> RegistersOn(QuorumDisk[] devices) =>
+        devices.SelectMany(device => device.Sectors).OfType<QuorumSector>().Select(sector => sector.Register);
+
+    private void AskDue(Instant now, VotePoll poll, Effects effects)
+    {
+        _beat++;
+        foreach (var device in _devices) device.AskIfDue(now, _beat, poll, effects);
+    }
+
+    private void NoteReports(Instant now, QuorumDisk device, VotePoll poll)
+    {
+        var slackMs = (int)(2 * device.RoundTrip.Ticks / TimeSpan.TicksPerMillisecond);
+        var terms = poll.Terms with { LeaseMs = poll.Terms.LeaseMs + slackMs };
+        foreach (var (index, sector) in device.Sectors.Index())
+        {
+            if (sector is null || sector.Beat <= _peers[index].Beat) continue;
+            _peers[index].Beat = sector.Beat;
+            var report = sector.Report;
+            if (report.State == PartitionState.Quorate) _generation = Math.Max(_generation, report.Generation);
+            if (index == self.Index) _beat = Math.Max(_beat, sector.Beat);
+            else if (now >= _peers[index].IgnoredUntil) _contest.OnReport(now, new NodeId((byte)index), report, terms);
+        }
+
+        _contest.OnReport(now, self, poll.Report, terms);
+    }
+
+    private GrantLedger LedgerOn(QuorumDisk[] devices, ulong identity) =>
+        (RegistersOn(devices).Where(each => each.Identity == identity).MaxBy(each => each.Accepted)?.Ledger
+            ?? GrantLedger.Empty).In(_generation);
+
+    private VoteVerdict? Advance(Instant now, VotePoll poll)
+    {
+        var report = poll.Report;
+        var identity = report.Claim?.Identity ?? Identity;
+        if (report.Claim is not { } claim) return LedgerOn(_devices, identity).Check(report, identity);
+
+        var tags = TagsOf(identity);
+        var devices = _devices.Where(each => tags.Contains(each.Tag)).DistinctBy(each => each.Tag).ToArray();
+        if (!AreMajority(devices, identity))
+            return Identity == 0 ? null : new VoteVerdict(report.View, Identity, VoteOutcome.NotEnrolled);
+
+        var highest = RegistersOn(devices).Select(each => each.Promised).DefaultIfEmpty().Max();
+        if (highest > _attempt?.Ballot)
+        {
+            // Time for the two phases of the higher ballot, and different for each node that was outbid.
+            var roundTrip = devices.Max(device => device.RoundTrip.Ticks);
+            (_attempt, _notBefore) = (null, now + new TimeSpan(roundTrip * (3 + self.Index % 8)));
+        }
+
+        if (_attempt is { Proposal: not null } proposed)
+        {
+            proposed.WriteTo(devices, identity);
+            return AreMajority(devices.Where(device => device.Stored == device.Wanted), identity)
+                ? new VoteVerdict(report.View, identity, VoteOutcome.Granted, Newest: report.View)
+                : null;
+        }
+
+        if (RegistersOn(devices).Any(each => each.Floor.Packed > claim.Known.Packed && each.Floor != report.View))
+            return new VoteVerdict(report.View, identity, VoteOutcome.Behind);
+        var ledger = LedgerOn(devices, identity);
+        var verdict = _contest.Judge(now, self, ledger, identity, poll.Terms);
+        if (verdict.Outcome != VoteOutcome.Granted)
+        {
+            _attempt = null;
+            return verdict;
+        }
+
+        if (now < _notBefore) return verdict with { Outcome = VoteOutcome.Deferred };
+        _attempt ??= new Attempt(BallotAbove(Math.Max(highest, devices.Max(each => each.Wanted.Promised))));
+        var isPromised = AreMajority(devices.Where(device => device.Stored.Promised == _attempt.Ballot), identity);
+        if (isPromised) _attempt = _attempt with { Proposal = ledger.With(report) };
+        _attempt.WriteTo(devices, identity);
+        return null;
+    }
+
+    private ulong BallotAbove(ulong ballot) => (ballot / NodeSet.Capacity + 1) * NodeSet.Capacity + self.Index;
+
+    /// <param name="Proposal">Null in the first phase.</param>
+    private sealed record Attempt(ulong Ballot, GrantLedger? Proposal = null)
+    {
+        public void WriteTo(QuorumDisk[] devices, ulong identity)
+        {
+            foreach (var device in devices)
+            {
+                var next = device.Wanted with { Promised = Ballot };
+                if (Proposal is not null) next = next.Accept(identity, Proposal);
+                if (next != device.Wanted) (device.Wanted, device.IsDue) = (next, true);
+            }
+        }
+    }
+}

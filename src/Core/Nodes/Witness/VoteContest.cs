@@ -1,0 +1,104 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Chooses among the eligible claims of one cluster, as corosync-qdevice(8) describes it: by the score of the
+/// heuristics, size, connected nodes and tie-breaker. A claim waits only while a live rival may still beat it. This
+/// state is volatile and timed, so it only ever defers what the <see cref="GrantLedger"/> allows.
+/// </summary>
+internal sealed class VoteContest
+{
+    private Reporter[] _reporters = [];
+    private NodeSet _connected;
+
+    public NodeSet LiveAt(Instant now) => Those(_connected, each => now < each.ExpiresAt);
+
+    public void OnReport(Instant now, NodeId node, PartitionReport report, VoteTerms terms)
+    {
+        NodeSet.Of(node).MakeRoomIn(ref _reporters);
+        var (last, expiresAt) = (_reporters[node.Index], now + TimeSpan.FromMilliseconds(terms.LeaseMs));
+        var isKnown = _connected.Contains(node);
+        var isSameClaim = isKnown && last.Report.Claim is not null && last.Report.View == report.View;
+
+        // What has silenced this node may have silenced its rivals, and a report that has waited in a queue may be
+        // that of a dead node. One more lease shows who is alive.
+        var trustedAt = isKnown && now < last.ExpiresAt ? last.TrustedAt : expiresAt;
+        _reporters[node.Index] = new Reporter(report, expiresAt, trustedAt, isSameClaim ? last.ClaimedAt : now);
+        _connected += node;
+    }
+
+    public void OnDisconnected(NodeId node) => _connected -= node;
+
+    /// <summary>Judges the last report of that node.</summary>
+    public VoteVerdict Judge(Instant now, NodeId node, GrantLedger ledger, ulong identity, VoteTerms terms)
+    {
+        Invariant.That(_connected.Contains(node));
+        var (report, _, trustedAt, claimedAt) = _reporters[node.Index];
+        var verdict = ledger.Check(report, identity);
+        if (verdict.Outcome != VoteOutcome.Granted || ledger.HasGranted(report)) return verdict;
+
+        var live = Those(LiveAt(now), each => each.Report.Generation == report.Generation);
+        var isObsolete = !Those(live & report.Members, each => each.Report.View.Packed > report.View.Packed).IsEmpty;
+        var isOverdue = now - claimedAt >= TimeSpan.FromMilliseconds(terms.TimeoutMs);
+        var own = SideOf(report.Members, Those(live, each => each.Report.View == report.View), pending: 0);
+        var isBest = now >= trustedAt && RivalsOf(report, live, ledger, identity).All(rival => own.Beats(rival, terms));
+        return !isObsolete && (isBest || isOverdue) ? verdict : verdict with { Outcome = VoteOutcome.Deferred };
+    }
+
+    /// <summary>The best that each other side may turn out to be.</summary>
+    private IEnumerable<Side> RivalsOf(PartitionReport own, NodeSet live, GrantLedger ledger, ulong identity)
+    {
+        var others = Those(live - own.Members, each => !each.Report.Members.IsEmpty);
+        foreach (var node in others)
+        {
+            var report = _reporters[node.Index].Report;
+            if (report.State == PartitionState.Changing || report.Members.Overlaps(own.Members))
+            {
+                // Its next view may contain all the others, and runs the heuristics again.
+                var each = report.Heuristics == HeuristicsResult.Off ? 1 : 2;
+                yield return new Side((others | report.Members) - own.Members, others.Count, each * others.Count);
+            }
+            else if (ledger.Check(report, identity).Outcome == VoteOutcome.Granted)
+            {
+                yield return SideOf(report.Members, others, pending: 2);
+            }
+        }
+    }
+
+    /// <summary>The score is the connected members, plus those that pass, less those that fail.</summary>
+    /// <param name="pending">What a member scores whose heuristics still run.</param>
+    private Side SideOf(NodeSet members, NodeSet connected, int pending)
+    {
+        var score = 0;
+        foreach (var node in members & connected)
+            score += _reporters[node.Index].Report.Heuristics switch
+            {
+                HeuristicsResult.Passed => 2,
+                HeuristicsResult.Failed => 0,
+                HeuristicsResult.Pending => pending,
+                _ => 1,
+            };
+        return new Side(members, (members & connected).Count, score);
+    }
+
+    private NodeSet Those(NodeSet nodes, Func<Reporter, bool> fits)
+    {
+        foreach (var node in nodes)
+            if (!fits(_reporters[node.Index]))
+                nodes -= node;
+        return nodes;
+    }
+
+    private readonly record struct Reporter(
+        PartitionReport Report, Instant ExpiresAt, Instant TrustedAt, Instant ClaimedAt);
+
+    private readonly record struct Side(NodeSet Members, int Connected, int Score)
+    {
+        public bool Beats(Side rival, VoteTerms terms) => RankBy(terms).CompareTo(rival.RankBy(terms)) > 0;
+
+        private (int, int, int, bool, int) RankBy(VoteTerms terms) => (
+            Score, terms.PrefersLarger ? Members.Count : 0, Connected, Members.Overlaps(terms.TieBreaker),
+            terms.PrefersHighest ? Members.IndexLimit : -Members.Lowest.Index);
+    }
+}

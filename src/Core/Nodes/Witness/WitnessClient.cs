@@ -1,0 +1,233 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Reports this node to the arbiter or quorum disk, and claims the vote for a view that needs it (paper 4.2.4). A vote
+/// lasts as long as its view, so the loss of the witness alone is only a warning.
+/// </summary>
+internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescribed, IReported
+{
+    public static ComponentKind Kind { get; } = new("witness", "polling", 41)
+    {
+        Create = node => new WitnessClient(node),
+        Messages = [VotePoll.Wire, VoteVerdict.Wire, VoteRelayed.Wire],
+        Records = [ArbiterVotesRecord.Wire, QuorumSector.Wire],
+        Hears =
+        [
+            typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
+            typeof(Reconfigured),
+        ],
+        Commands = [typeof(PortClosed)],
+        Tells = [typeof(VoteGranted), typeof(WitnessSeen)],
+    };
+
+    // For this view, and for later ones whose Install they have overtaken.
+    private readonly List<VoteRelayed> _votes = [];
+    private WitnessOptions? _options;
+    private IWitnessLink? _link;
+    private QuorumDecided? _decided;
+    private VoteWanted? _wanted;
+    private VoteVerdict? _verdict;
+    private NodeSet _reachable;
+    private ulong _incarnation;
+    private ulong _generation;
+    private ulong _seen;
+    private long _lastCall;
+    private bool _isPollArmed;
+    private bool _isRetryArmed;
+
+    public IEnumerable<StatusValue> Status => _link is null ? [] : [new("reached", Flag: _link.IsReached)];
+
+    public IEnumerable<string> Warnings => _link is null
+        ? []
+        : _link.Warnings.Append(WarningOf(_link.Name))
+            .Append(Heuristics.Result == HeuristicsResult.Failed ? $"fails its heuristics: {Heuristics.Fault}" : "")
+            .Where(warning => warning != "");
+
+    private HeuristicsRuns Heuristics => field ??= new HeuristicsRuns(NextCall);
+
+    private TimingOptions Timing => node.Configuration.Timing;
+
+    /// <summary>With a heartbeat of slack, the lease of a dead node ends before its peers miss it.</summary>
+    private TimeSpan Interval => new(Timing.Token.Ticks / 2);
+
+    private ViewId ViewId => _decided?.View.Id ?? ViewId.None;
+
+    private NodeSet Members => _decided?.View.Nodes ?? NodeSet.Empty;
+
+    private bool IsChanging => !(_reachable + node.Self).Contains(Members);
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case Started started:
+                (_incarnation, _generation) = (started.Incarnation, started.Generation?.Number ?? 0);
+                Configure(input.Now, effects);
+                break;
+            case Reconfigured:
+                Configure(input.Now, effects);
+                break;
+            case QuorumDecided decided:
+                OnDecided(decided, effects);
+                break;
+            case VoteWanted wanted:
+                _wanted = wanted;
+                PollAfter(TimeSpan.Zero, effects);
+                break;
+            case ConnectivityChanged changed:
+                var wasChanging = IsChanging;
+                _reachable = changed.Reachable;
+                if (IsChanging != wasChanging) Poll(input.Now, effects);
+                break;
+            case PortClosed closed:
+                (_link as QuorumDisks)?.OnDaemonEnded(closed.Node, input.Now + Interval);
+                break;
+            case WitnessPollDue:
+                OnPollDue(input.Now, effects);
+                break;
+            case ClaimRetryDue:
+                _isRetryArmed = false;
+                Poll(input.Now, effects);
+                break;
+            case HeuristicsDue due:
+                Heuristics.OnDue(due, effects);
+                break;
+            case HeuristicsReply reply:
+                Heuristics.OnReply(reply, effects);
+                Poll(input.Now, effects);
+                break;
+            case Reply reply:
+                OnReply(input.Now, reply, effects);
+                break;
+            case VoteRelayed vote:
+                OnVote(vote, effects);
+                break;
+        }
+    }
+
+    public void Describe(StateText state)
+    {
+        if (_link is null) return;
+        state.Add("reached", _link.IsReached);
+        state.Add("verdict", _verdict?.Outcome.ToString() ?? "none");
+        state.Add("heuristics", Heuristics.Result.ToString());
+    }
+
+    private static int MsOf(TimeSpan span) =>
+        (int)Math.Min(span.Ticks / TimeSpan.TicksPerMillisecond, int.MaxValue / 4);
+
+    private long NextCall() => ++_lastCall;
+
+    private void Configure(Instant now, Effects effects)
+    {
+        var next = node.Configuration.Quorum.Witness;
+        if (next == _options) return;
+        var link = (_options, next) switch
+        {
+            (QuorumDeviceOptions old, QuorumDeviceOptions device) when old.Arbiter == device.Arbiter => _link,
+            (QuorumDiskOptions old, QuorumDiskOptions disk) when old.Devices.SequenceEqual(disk.Devices) => _link,
+            (_, QuorumDeviceOptions device) => new ArbiterLink(device.Arbiter, NextCall),
+            (_, QuorumDiskOptions disk) => new QuorumDisks(node.Self, _incarnation, disk.Devices, NextCall),
+            _ => null,
+        };
+        if (link != _link && _seen != 0) effects.Raise(new WitnessSeen(_seen = 0));
+        (_options, _link, _verdict) = (next, link, null);
+        Heuristics.Configure(next?.Heuristics ?? new HeuristicsOptions(), effects);
+        if (!_isPollArmed) OnPollDue(now, effects);
+    }
+
+    private void OnDecided(QuorumDecided decided, Effects effects)
+    {
+        var isNewView = decided.View.Id != ViewId;
+        _decided = decided;
+        if (!isNewView) return;
+        _verdict = null;
+        _votes.RemoveAll(vote => vote.View.Packed < ViewId.Packed);
+        foreach (var vote in _votes)
+            if (vote.View == ViewId)
+                effects.Raise(new VoteGranted(vote.View, vote.Identity));
+        if (_link is not null) Heuristics.Renew(effects);
+
+        // Not in this step: a report without the claim that may follow would let a worse rival win.
+        PollAfter(TimeSpan.Zero, effects);
+    }
+
+    private void OnPollDue(Instant now, Effects effects)
+    {
+        _isPollArmed = _link is not null;
+        if (_isPollArmed) effects.After(Interval, new WitnessPollDue());
+        Poll(now, effects);
+    }
+
+    private void OnReply(Instant now, Reply reply, Effects effects)
+    {
+        if (_link is null) return;
+        var verdict = _link.OnReply(now, reply, effects);
+        if (_link.Identity is not 0 and var seen && seen != _seen) effects.Raise(new WitnessSeen(_seen = seen));
+        if (verdict is null || verdict.View != ViewId) return;
+        _verdict = verdict;
+        if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);
+        if (verdict.Outcome != VoteOutcome.Granted || HasVoteOf(verdict.Identity)) return;
+        var vote = new VoteRelayed(ViewId, verdict.Identity);
+        effects.Send(Members - node.Self, vote);
+        OnVote(vote, effects);
+    }
+
+    private void OnVote(VoteRelayed vote, Effects effects)
+    {
+        if (vote.View.Packed < ViewId.Packed || _votes.Contains(vote)) return;
+        _votes.Add(vote);
+        if (vote.View == ViewId) effects.Raise(new VoteGranted(vote.View, vote.Identity));
+        PollAfter(TimeSpan.Zero, effects);
+    }
+
+    private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
+
+    private void PollAfter(TimeSpan delay, Effects effects)
+    {
+        if (_isRetryArmed || _link is null) return;
+        _isRetryArmed = true;
+        effects.After(delay, new ClaimRetryDue());
+    }
+
+    private void Poll(Instant now, Effects effects)
+    {
+        if (_link is null || _options is null) return;
+        var state = IsChanging ? PartitionState.Changing
+            : _decided?.Quorate == true ? PartitionState.Quorate
+            : PartitionState.Inquorate;
+        var claim = state == PartitionState.Inquorate && _wanted?.View == ViewId
+            && _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each)) is not 0 and var identity
+                ? new VoteClaim(identity, _wanted.Known, _wanted.Keepers)
+                : null;
+        var terms = new VoteTerms(
+            MsOf(Interval + Timing.Heartbeat), MsOf(_options.Timeout),
+            _options is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms },
+            node.Configuration.FindNode(_options.TieBreaker) is { } named ? NodeSet.Of(named) : NodeSet.Empty,
+            _options.TieBreaker == WitnessOptions.Highest);
+        var report = new PartitionReport(_generation, ViewId, Members, state, Heuristics.Result, claim);
+        _link.Poll(now, new VotePoll(report, terms), effects);
+    }
+
+    private string WarningOf(string witness) => _verdict?.Outcome switch
+    {
+        VoteOutcome.Deferred => $"waits for the vote of {witness}, which other nodes may claim too",
+        VoteOutcome.Behind when !_verdict.Needed.IsEmpty => $"gets no vote from {witness}, because "
+            + string.Join(", ", _verdict.Needed.Select(node.Configuration.NameOf))
+            + " had it and may have newer state; bring that side back, or go on without it by 'ocf cluster recover'",
+        VoteOutcome.Behind => $"gets no vote from {witness}, because absent nodes may have newer state; start them, "
+            + "or go on without them by 'ocf cluster recover'",
+        VoteOutcome.NotEnrolled => $"gets no vote from {witness}, which is new or has lost its store, until the "
+            + "cluster has had quorum without it; start the absent nodes, or run 'ocf cluster recover'",
+        VoteOutcome.OlderGeneration => $"is refused by {witness}, because the cluster was recovered or restored since",
+        VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters",
+        VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _decided?.Quorate == true && !IsChanging =>
+            $"finds that {witness} has voted for a later view; if the cluster was set up anew, clear the old votes by "
+            + (_link is QuorumDisks ? "'ocf quorum disk init'" : "'ocf arbiter remove'"),
+        _ => "",
+    };
+}

@@ -1,0 +1,57 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>
+/// One quorum disk. MODEL: a sector is written atomically, even after its call has timed out or its node has died, but
+/// before the next write of that node. On a slow disk others can write between the write and the read of a call.
+/// </summary>
+internal sealed class SimQuorumDisk(World world, string path)
+{
+    private ulong _identity = world.Witnesses.NewIdentity();
+    private Payload[] _sectors = [];
+    private NodeSet _writing;
+
+    public void Wipe() => (_identity, _sectors) = (world.Witnesses.NewIdentity(), []);
+
+    public void Ask(QuorumDiskCall call, WitnessExchange exchange)
+    {
+        Invariant.That(call.Sector.Bytes.Length <= QuorumDiskCall.MaxSectorBytes);
+        if (_writing.Contains(exchange.Node))
+        {
+            Fail(call, exchange, "an earlier request still hangs");
+            return;
+        }
+
+        _writing += exchange.Node;
+        exchange.Travel(path, () => Write(call, exchange));
+    }
+
+    private static void Fail(QuorumDiskCall call, WitnessExchange exchange, string fault = "input/output error") =>
+        exchange.Reply(TimeSpan.TicksPerMillisecond, new QuorumDiskReply(call.Id, 0, [], fault));
+
+    private void Write(QuorumDiskCall call, WitnessExchange exchange)
+    {
+        var (witnesses, node) = (world.Witnesses, exchange.Node);
+        _writing -= node;
+        if (call.Identity == _identity && !Has(WitnessFaultKind.Cut) && !Has(WitnessFaultKind.Down))
+        {
+            NodeSet.Of(node).MakeRoomIn(ref _sectors);
+            _sectors[node.Index] = call.Sector;
+            if (QuorumDisk.Decode(call.Sector) is { } sector) witnesses.OnWritten(path, sector.Register.Ledger);
+        }
+
+        if (Has(WitnessFaultKind.Cut)) exchange.StartTimer();
+        else if (Has(WitnessFaultKind.Down) || Has(WitnessFaultKind.CrashOnWrite)) Fail(call, exchange);
+        else if (Has(WitnessFaultKind.Slow)) exchange.Travel(path, Read);
+        else Read();
+
+        bool Has(WitnessFaultKind how) => witnesses.Has(how, path, node);
+
+        void Read() =>
+            exchange.Reply(witnesses.DelayOf(path, node), new QuorumDiskReply(call.Id, _identity, [.. _sectors]));
+    }
+}

@@ -1,0 +1,86 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>The way from one node to arbiters, quorum disks and its heuristics.</summary>
+internal sealed class SimWitnessPort(World world, SimNode node) : IWitnesses
+{
+    private const string TimedOut = "no answer in time";
+
+    public void Ask(int component, WitnessCall call)
+    {
+        var witnesses = world.Witnesses;
+        switch (call)
+        {
+            case ArbiterCall request:
+                witnesses.Arbiter(request.Arbiter.Host).Ask(request, Begin(new ArbiterReply(call.Id, null, TimedOut)));
+                break;
+            case QuorumDiskCall request:
+                witnesses.Disk(request.Device).Ask(request, Begin(new QuorumDiskReply(call.Id, 0, [], TimedOut)));
+                break;
+            default:
+                Invariant.That(call is HeuristicsCall);
+                var fault = witnesses.FailsHeuristics(node.Id) ? "a command has exited with 1" : "";
+                var takes = witnesses.Dice.Between(2, 50) * TimeSpan.TicksPerMillisecond;
+                Begin(new HeuristicsReply(call.Id, TimedOut)).Reply(takes, new HeuristicsReply(call.Id, fault));
+                break;
+        }
+
+        WitnessExchange Begin(Reply timedOut) => new(world, node, component, call.Timeout, timedOut);
+    }
+}
+
+/// <summary>One call, which gets exactly one reply. It has a timer only if it needs one: most polls do not.</summary>
+internal sealed class WitnessExchange(World world, SimNode node, int component, TimeSpan timeout, Reply timedOut)
+{
+    private readonly int _life = node.Life;
+    private readonly int _powerLife = node.PowerLife;
+    private readonly long _deadline = world.Simulation.Now + timeout.Ticks;
+    private bool _hasTimer;
+    private bool _isReplied;
+
+    public NodeId Node => node.Id;
+
+    /// <summary>The process that made the call has ended, and its machine has closed its connections.</summary>
+    public bool IsClosed => node.Life != _life && node.PowerLife == _powerLife;
+
+    private long Left => Math.Max(0, _deadline - world.Simulation.Now);
+
+    /// <summary>The request arrives after a delay, and not while the witness hangs.</summary>
+    public void Travel(string witness, Action arrive)
+    {
+        var delay = world.Witnesses.DelayOf(witness, Node);
+        if (delay > Left) StartTimer();
+        world.Witnesses.After(delay, TryToArrive);
+
+        void TryToArrive()
+        {
+            if (!world.Witnesses.Has(WitnessFaultKind.Hang, witness, Node))
+            {
+                arrive();
+                return;
+            }
+
+            StartTimer();
+            world.Witnesses.Hang(TryToArrive);
+        }
+    }
+
+    /// <summary>The call times out, unless it gets its reply first.</summary>
+    public void StartTimer()
+    {
+        if (_hasTimer || _isReplied) return;
+        _hasTimer = true;
+        world.Witnesses.After(Left, () => Reply(0, timedOut));
+    }
+
+    public void Reply(long delay, Reply reply)
+    {
+        if (_isReplied) return;
+        _isReplied = true;
+        if (delay > Left) (delay, reply) = (Left, timedOut);
+        world.Simulation.Schedule(delay, new Occurrence(node, NodeInput.Reply, _life, component, reply));
+    }
+}

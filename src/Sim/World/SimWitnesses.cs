@@ -1,0 +1,106 @@
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Nodes;
+using Ocf.Scenarios;
+
+namespace Ocf.Sim;
+
+/// <summary>The arbiters and quorum disks of a world, each made when it is first used, and their faults.</summary>
+internal sealed class SimWitnesses(World world) : IWorldPart
+{
+    private static readonly SpanDistribution Latency =
+        SpanDistribution.Uniform(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(8));
+
+    private readonly SortedDictionary<string, SimArbiter> _arbiters = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, SimQuorumDisk> _disks = new(StringComparer.Ordinal);
+    private readonly List<WitnessFault> _faults = [];
+    private readonly List<Action> _hanging = [];
+    private Dice? _dice;
+    private ulong _identity;
+
+    /// <summary>When a fault last began or ended; -1 if none has.</summary>
+    public long FaultyAt { get; private set; } = -1;
+
+    /// <summary>When a store was last lost; -1 if none was.</summary>
+    public long WipedAt { get; private set; } = -1;
+
+    /// <summary>Every vote that was written, whether or not a node has learnt of it.</summary>
+    public List<WitnessGrant> Grants { get; } = [];
+
+    public Dice Dice => _dice ??= new Dice(world.Choices, "witness", "all");
+
+    public SimArbiter Arbiter(string host) =>
+        _arbiters.TryGetValue(host, out var arbiter) ? arbiter : _arbiters[host] = new SimArbiter(world, host);
+
+    public SimQuorumDisk Disk(string path) =>
+        _disks.TryGetValue(path, out var disk) ? disk : _disks[path] = new SimQuorumDisk(world, path);
+
+    public ulong NewIdentity() => ++_identity;
+
+    /// <summary>Whether no fault lies between that node and the arbiter, or a majority of the quorum disks.</summary>
+    public bool Serves(NodeId node)
+    {
+        var quorum = world.Configuration.Quorum;
+        return quorum.Device is { } device
+            ? IsHealthy(device.Arbiter.Host) && !world.Network.Cables.Unplugged.Contains(node)
+            : quorum.Disk is { Devices: var paths } && 2 * paths.Count(IsHealthy) > paths.Count;
+
+        bool IsHealthy(string name) =>
+            !_faults.Exists(fault => fault.How != WitnessFaultKind.Heuristics && fault.Affects(name, node));
+    }
+
+    /// <summary>Returns how to end the fault.</summary>
+    public Action Break(WitnessFault fault)
+    {
+        FaultyAt = world.Simulation.Now;
+        var wipes = fault.How == WitnessFaultKind.Wipe;
+        if (wipes) WipedAt = FaultyAt;
+        else _faults.Add(fault);
+        foreach (var (host, arbiter) in _arbiters)
+            if (fault.Affects(host) && (wipes || fault.How == WitnessFaultKind.Down))
+                arbiter.Crash(wipes);
+        foreach (var (path, disk) in _disks)
+            if (fault.Affects(path) && wipes)
+                disk.Wipe();
+        return () =>
+        {
+            FaultyAt = world.Simulation.Now;
+            _faults.Remove(fault);
+            foreach (var request in _hanging) After(0, request);
+            _hanging.Clear();
+        };
+    }
+
+    public bool Has(WitnessFaultKind how, string name, NodeId? node = null) => Find(how, name, node) is not null;
+
+    public bool FailsHeuristics(NodeId node) =>
+        _faults.Exists(fault => fault.How == WitnessFaultKind.Heuristics && fault.Affects(fault.Name, node));
+
+    /// <summary>How long a request or an answer travels.</summary>
+    public long DelayOf(string name, NodeId? node = null) =>
+        Dice.Draw(Find(WitnessFaultKind.Slow, name, node)?.Takes ?? Latency);
+
+    /// <summary>Keeps a request until the next fault ends.</summary>
+    public void Hang(Action retry) => _hanging.Add(retry);
+
+    public void OnWritten(string name, GrantLedger ledger)
+    {
+        if (ledger.Grants is not [.., var grant] || Grants.Contains(grant)) return;
+        Grants.Add(grant);
+        var members = world.Configuration.NamesOf(grant.Members & world.Configuration.AllNodes);
+        world.Tell(null, new Told("witness", $"the witness {name} votes for {members} in view {grant.View}"));
+    }
+
+    public void After(long delay, Action then) =>
+        world.Simulation.Schedule(delay, new Occurrence(this, 0, Content: then));
+
+    public void Happen(in Occurrence occurrence) => (occurrence.Content as Action)?.Invoke();
+
+    private WitnessFault? Find(WitnessFaultKind how, string name, NodeId? node)
+    {
+        foreach (var fault in _faults)
+            if (fault.How == how && fault.Affects(name, node))
+                return fault;
+        return null;
+    }
+}
