@@ -3,7 +3,7 @@ using Ocf.Kernel;
 namespace Ocf.Nodes;
 
 /// <summary>
-/// The view needs the vote of a witness. Raised on every member, right after the first <see cref="QuorumDecided"/>.
+/// The view needs the vote of a witness. Raised on every member, for its <see cref="ViewInstalled"/>.
 /// </summary>
 /// <param name="Identities">The enrolled stores that must vote, oldest first.</param>
 /// <param name="Known">
@@ -14,6 +14,12 @@ internal sealed record VoteWanted(ViewId View, IReadOnlyList<ulong> Identities, 
 
 /// <summary>That store has given its vote to the present view. Raised once on every member.</summary>
 internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
+
+/// <summary>
+/// The claim was refused, or has outlasted the timeout. Until then the view may be about to get the vote, and stopping
+/// resources would be premature. The claim stands, so <see cref="VoteGranted"/> may still follow.
+/// </summary>
+internal sealed record VoteMissed(ViewId View) : Event;
 
 /// <summary>The store that the cluster could enrol has changed.</summary>
 /// <param name="Identity">Zero once the configuration names another witness, or none.</param>

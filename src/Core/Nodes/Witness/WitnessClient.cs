@@ -18,17 +18,19 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         Hears =
         [
             typeof(QuorumDecided), typeof(VoteWanted), typeof(ConnectivityChanged), typeof(PortClosed),
-            typeof(Reconfigured),
+            typeof(ViewInstalled), typeof(Reconfigured),
         ],
         Commands = [typeof(PortClosed)],
-        Tells = [typeof(VoteGranted), typeof(WitnessSeen)],
+        Tells = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
     };
 
     // For this view, and for later ones whose Install they have overtaken.
     private readonly List<VoteRelayed> _votes = [];
     private WitnessOptions? _options;
     private IWitnessLink? _link;
-    private QuorumDecided? _decided;
+    private View? _view;
+    private bool _isQuorate;
+    private Instant? _missedAt;
     private VoteWanted? _wanted;
     private VoteVerdict? _verdict;
     private NodeSet _reachable;
@@ -54,11 +56,14 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     /// <summary>With a heartbeat of slack, the lease of a dead node ends before its peers miss it.</summary>
     private TimeSpan Interval => new(Timing.Token.Ticks / 2);
 
-    private ViewId ViewId => _decided?.View.Id ?? ViewId.None;
+    private ViewId ViewId => _view?.Id ?? ViewId.None;
 
-    private NodeSet Members => _decided?.View.Nodes ?? NodeSet.Empty;
+    private NodeSet Members => _view?.Nodes ?? NodeSet.Empty;
 
     private bool IsChanging => !(_reachable + node.Self).Contains(Members);
+
+    private bool IsRefused => _link is null
+        || _verdict is { Outcome: not (VoteOutcome.Noted or VoteOutcome.Deferred or VoteOutcome.Granted) };
 
     public void Step(in Input input, Effects effects)
     {
@@ -71,11 +76,14 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             case Reconfigured:
                 Configure(input.Now, effects);
                 break;
+            case ViewInstalled installed:
+                OnView(installed.View, effects);
+                break;
             case QuorumDecided decided:
-                OnDecided(decided, effects);
+                _isQuorate = decided.Quorate && decided.View.Id == ViewId;
                 break;
             case VoteWanted wanted:
-                _wanted = wanted;
+                (_wanted, _missedAt) = (wanted, input.Now + (_options?.Timeout ?? TimeSpan.Zero));
                 PollAfter(TimeSpan.Zero, effects);
                 break;
             case ConnectivityChanged changed:
@@ -107,6 +115,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
                 OnVote(vote, effects);
                 break;
         }
+
+        if (_missedAt is { } at && (input.Now >= at || IsRefused)) Miss(effects);
     }
 
     public void Describe(StateText state)
@@ -140,12 +150,9 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         if (!_isPollArmed) OnPollDue(now, effects);
     }
 
-    private void OnDecided(QuorumDecided decided, Effects effects)
+    private void OnView(View view, Effects effects)
     {
-        var isNewView = decided.View.Id != ViewId;
-        _decided = decided;
-        if (!isNewView) return;
-        _verdict = null;
+        (_view, _isQuorate, _verdict, _missedAt) = (view, false, null, null);
         _votes.RemoveAll(vote => vote.View.Packed < ViewId.Packed);
         foreach (var vote in _votes)
             if (vote.View == ViewId)
@@ -185,6 +192,12 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         PollAfter(TimeSpan.Zero, effects);
     }
 
+    private void Miss(Effects effects)
+    {
+        _missedAt = null;
+        if (_wanted?.View == ViewId && !_wanted.Identities.All(HasVoteOf)) effects.Raise(new VoteMissed(ViewId));
+    }
+
     private bool HasVoteOf(ulong identity) => _votes.Contains(new VoteRelayed(ViewId, identity));
 
     private void PollAfter(TimeSpan delay, Effects effects)
@@ -198,7 +211,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         if (_link is null || _options is null) return;
         var state = IsChanging ? PartitionState.Changing
-            : _decided?.Quorate == true ? PartitionState.Quorate
+            : _isQuorate ? PartitionState.Quorate
             : PartitionState.Inquorate;
         var claim = state == PartitionState.Inquorate && _wanted?.View == ViewId
             && _wanted.Identities.FirstOrDefault(each => !HasVoteOf(each)) is not 0 and var identity
@@ -225,7 +238,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             + "cluster has had quorum without it; start the absent nodes, or run 'ocf cluster recover'",
         VoteOutcome.OlderGeneration => $"is refused by {witness}, because the cluster was recovered or restored since",
         VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters",
-        VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _decided?.Quorate == true && !IsChanging =>
+        VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsChanging =>
             $"finds that {witness} has voted for a later view; if the cluster was set up anew, clear the old votes by "
             + (_link is QuorumDisks ? "'ocf quorum disk init'" : "'ocf arbiter remove'"),
         _ => "",

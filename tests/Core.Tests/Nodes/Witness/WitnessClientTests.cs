@@ -14,10 +14,12 @@ public sealed class WitnessClientTests
     public void The_status_warns_of_a_lost_arbiter_and_names_the_nodes_that_a_refused_view_needs()
     {
         var (client, bench) = Start(HeuristicsMode.Off);
-        bench.Tell(new ArbiterReply(Poll(bench), null, "connection refused"));
+        bench.Tell(new VoteWanted(Alone.Id, [7], default, Alone.Nodes));
+        Assert.Empty(bench.Tell(new ArbiterReply(Poll(bench), null, "connection refused")).Take<VoteMissed>());
         Assert.Equal(["does not reach the arbiter third: connection refused"], client.Warnings);
         bench.Tell(new ArbiterReply(Poll(bench), new VoteVerdict(Alone.Id, 7, VoteOutcome.Behind, new NodeSet(0b10))));
         Assert.StartsWith("gets no vote from the arbiter third, because bob had it", Assert.Single(client.Warnings));
+        Assert.Single(bench.Take<VoteMissed>());
     }
 
     [Fact]
@@ -27,7 +29,7 @@ public sealed class WitnessClientTests
         var next = Alone with { Id = new ViewId(3, default) };
         bench.Tell(new ArbiterReply(Poll(bench), new VoteVerdict(new ViewId(1, default), 7, VoteOutcome.Granted)));
         Assert.Empty(bench.Tell(new VoteRelayed(next.Id, 7)).Take<VoteGranted>());
-        Assert.Equal([new VoteGranted(next.Id, 7)], bench.Tell(new QuorumDecided(next, false)).Take<VoteGranted>());
+        Assert.Equal([new VoteGranted(next.Id, 7)], bench.Tell(new ViewInstalled(next)).Take<VoteGranted>());
     }
 
     [Theory]
@@ -52,7 +54,7 @@ public sealed class WitnessClientTests
         var cluster = new ClusterConfiguration(
             "pair", [new("alice"), new("bob")], quorum, TimingOptions.Default, ClusterProperties.Default, [], []);
         var client = new WitnessClient(new ComponentContext(default, cluster));
-        var bench = new ComponentBench(client, default).Tell(new Started(1, [])).Tell(new QuorumDecided(Alone, false));
+        var bench = new ComponentBench(client, default).Tell(new Started(1, [])).Tell(new ViewInstalled(Alone));
         return (client, bench);
     }
 }
