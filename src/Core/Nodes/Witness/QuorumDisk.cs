@@ -68,7 +68,7 @@ internal sealed class QuorumDisk(NodeId self, string path, Func<long> nextCall)
         var sectors = reply.Sectors.Take(NodeSet.Capacity).Select(Decode).ToArray();
         for (var i = 0; i < sectors.Length; i++)
             if (sectors[i] is null && !reply.Sectors[i].Bytes.IsEmpty)
-                Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init'";
+                Fault = $"sector {i} is unreadable; initialise the disk again with 'ocf quorum disk init --force'";
         if (Fault != "") return true;
 
         (Sectors, RoundTrip) = (sectors, now - _askedAt);

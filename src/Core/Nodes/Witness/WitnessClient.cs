@@ -240,7 +240,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
         VoteOutcome.Full => $"is refused by {witness}, which serves {VoteService.MaxClusters} other clusters",
         VoteOutcome.Noted when _verdict.Newest.Packed > ViewId.Packed && _isQuorate && !IsChanging =>
             $"finds that {witness} has voted for a later view; if the cluster was set up anew, clear the old votes by "
-            + (_link is QuorumDisks ? "'ocf quorum disk init'" : "'ocf arbiter remove'"),
+            + (_link is QuorumDisks ? "'ocf quorum disk init --force'" : "'ocf arbiter remove'"),
         _ => "",
     };
 }
