@@ -36,6 +36,7 @@ internal static class CommandLine
         ("property", PropertyCommand.Create),
         ("ticket", TicketCommand.Create),
         ("fence", FenceCommand.Create),
+        ("arbiter", ArbiterCommand.Create),
         ("agent", AgentCommand.Create),
         ("config", ConfigCommand.Create),
         ("state", StateCommand.Create),

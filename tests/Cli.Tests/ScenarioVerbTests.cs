@@ -72,6 +72,7 @@ public sealed class ScenarioVerbTests
         ("It sets up, shows or removes machines, as the world of a scenario does itself.",
         [
             "cluster dev", "cluster dev power", "cluster init", "cluster join", "cluster destroy", "cluster status",
+            "arbiter run", "arbiter status", "arbiter request", "arbiter admit", "arbiter remove",
         ]),
         ("It edits the file in the client. The cluster gets the request of 'config apply'.",
         [

@@ -32,6 +32,8 @@ public sealed class PackageTests : IDisposable
     {
         var unit = _shell.Run($"find {root} -path '*/lib/systemd/system/ocf.service' | xargs cat");
         Assert.Contains($"\nExecStart=/{prefix}/bin/ocf node run ", unit);
+        var arbiter = _shell.Run($"find {root} -path '*/lib/systemd/system/ocf-arbiter.service' | xargs cat");
+        Assert.Contains($"\nExecStart=/{prefix}/bin/ocf arbiter run\n", arbiter);
         var (ocf, share) = ($"{root}/{prefix}/bin/ocf", $"{root}/{prefix}/share");
         Assert.Contains("the package or the tarball ocf-testbed", _shell.Run($"{ocf} demo", exitCode: 69));
         Assert.Equal(_shell.Run($"{ocf} completion"), _shell.Run($"cat {share}/bash-completion/completions/ocf"));

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
-using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.Win32.SafeHandles;
 using Ocf.Kernel;
@@ -17,7 +16,7 @@ namespace Ocf.Real;
 internal sealed class SentenceFile(string path, string cluster, NodeId self)
 {
     /// <summary>A multiple of the sectors of every disk, so that a block is written as a whole or not at all.</summary>
-    public const int BlockLength = 4096;
+    public const int BlockLength = DirectFile.BlockLength;
 
     /// <summary>Of one node.</summary>
     private const int Blocks = 1 + NodeSet.Capacity;
@@ -25,21 +24,13 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
     private const ulong Magic = 0x0a_6c_6c_69_70_66_63_6f;
     private const int NameAt = 20;
 
-    /// <summary>A machine would find in its own memory what was on the disk before.</summary>
-    private static readonly int PastMemory =
-        RuntimeInformation.ProcessArchitecture == Architecture.X64 ? 0x4000 : 0x10000;
-
-    private const int ReadAndWrite = 2;
-    private const int WhenWritten = 0x101000;
-    private const int NotPossible = 22;
-
     private readonly byte[] _name = Encoding.UTF8.GetBytes(cluster);
 
     /// <param name="life">Registers as the reader of this disk, unless it is zero.</param>
     /// <returns>The life of that node which has registered, and the last one that is to end; zero for none.</returns>
     public (ulong Reader, ulong Sentence) ReadSentence(NodeId node, ulong life)
     {
-        using var file = Open();
+        using var file = DirectFile.Open(path, mayCache: true);
         var (present, sentence) = Read(file, node);
         if (life > 0 && present != life) Write(file, node, 0, life);
         return (life > 0 ? life : present, sentence);
@@ -49,22 +40,11 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
     /// <returns>The life of that node which has registered; zero for none.</returns>
     public ulong Condemn(NodeId node, ulong life)
     {
-        using var file = Open();
+        using var file = DirectFile.Open(path, mayCache: true);
         var (present, sentence) = Read(file, node);
         if (life == 0) life = present;
         if (sentence < life) Write(file, node, 1 + self.Index, life);
         return present;
-    }
-
-    private SafeFileHandle Open()
-    {
-        const int flags = ReadAndWrite | WhenWritten | Libc.CloseOnExec;
-        var descriptor = Libc.Open(path, flags | PastMemory);
-        // Some file systems of a single machine cannot do that, and need not.
-        if (descriptor < 0 && Marshal.GetLastPInvokeError() == NotPossible) descriptor = Libc.Open(path, flags);
-        return descriptor >= 0
-            ? new SafeFileHandle(descriptor, ownsHandle: true)
-            : throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
     /// <returns>The life that the node has written itself, and the last one that some node wants to end.</returns>
@@ -109,17 +89,4 @@ internal sealed class SentenceFile(string path, string cluster, NodeId self)
     }
 
     private static long PlaceOf(NodeId node, int block) => (long)(node.Index * Blocks + block) * BlockLength;
-
-    /// <summary>
-    /// Past the memory of the machine only such a buffer can be read into. Each request has its own, because an earlier
-    /// request may still wait for the disk.
-    /// </summary>
-    private readonly unsafe ref struct AlignedBlocks(int count)
-    {
-        private readonly void* _start = NativeMemory.AlignedAlloc((nuint)(count * BlockLength), BlockLength);
-
-        public Span<byte> Bytes => new(_start, count * BlockLength);
-
-        public void Dispose() => NativeMemory.AlignedFree(_start);
-    }
 }

@@ -109,7 +109,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
         };
         var ports = new Ports(Clock, Network, _disk, _power, _agents, Clients, new IcmpPinger(Pump.PostReply));
         _voice = new AgentVoice(_commands.Home, configuration, self, Clients, Pump.PostCommand, events);
-        _host = new NodeHost(self, Stack, ports with { ClusterFile = this }, _voice)
+        Witnesses = new WitnessPort(self, place.Key, _children, Pump.PostReply) { Time = place.Time };
+        _host = new NodeHost(self, Stack, ports with { ClusterFile = this, Witnesses = Witnesses }, _voice)
         {
             Speaks = place.Speaks, Machine = ReadMachine,
         };
@@ -143,6 +144,8 @@ internal sealed class RealNode : IClusterFile, IDisposable
     public RealClock Clock { get; }
 
     public UdpNetwork Network { get; }
+
+    public WitnessPort Witnesses { get; }
 
     /// <summary>The programs on this machine that talk to its components.</summary>
     public ClientPort Clients { get; }
@@ -267,6 +270,7 @@ internal sealed class RealNode : IClusterFile, IDisposable
         Interlocked.Exchange(ref _ended, 1);
         Pump.Dispose();
         Network.Dispose();
+        Witnesses.Dispose();
         _carrier.Dispose();
         _children.Dispose();
         _agents.Processes?.Dispose();

@@ -183,6 +183,7 @@ internal sealed class ClusterFilePort(
         }
 
         node.Network.Replace(_preparedKey);
+        node.Witnesses.Replace(_preparedKey);
         node.Take(next, addresses);
         (Running, _installed) = (kept, next);
         Installed?.Invoke(file.Settings.Access);

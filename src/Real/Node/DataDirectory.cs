@@ -8,11 +8,12 @@ internal sealed class DataDirectory : IDisposable
 {
     private readonly FileStream _lock;
 
-    public DataDirectory(string path)
+    /// <param name="owner">What runs in it, for error messages.</param>
+    public DataDirectory(string path, string owner = "node")
     {
         Location = path;
         var lockFile = Path.Combine(path, "lock");
-        if (File.Exists(path)) throw new ConfigurationFault($"{path}: this is a file; a node needs a directory");
+        if (File.Exists(path)) throw new ConfigurationFault($"{path}: this is a file; the {owner} needs a directory");
         try
         {
             DurableFile.CreateDirectory(path);
@@ -22,7 +23,7 @@ internal sealed class DataDirectory : IDisposable
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            throw new ConfigurationFault($"{path}: {Holder(lockFile, fault) ?? fault.Message}");
+            throw new ConfigurationFault($"{path}: {Holder(lockFile, owner, fault) ?? fault.Message}");
         }
 
         try
@@ -44,10 +45,10 @@ internal sealed class DataDirectory : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    private static string? Holder(string lockFile, Exception fault)
+    private static string? Holder(string lockFile, string owner, Exception fault)
     {
         if (Directory.Exists(lockFile)) return $"{lockFile} is a folder; move it away";
         if (!File.Exists(lockFile) || fault is not IOException) return null;
-        return $"another process runs this node already (its id is in {lockFile}); stop that first";
+        return $"another process runs this {owner} already (its id is in {lockFile}); stop that first";
     }
 }

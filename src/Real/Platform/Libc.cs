@@ -52,6 +52,10 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     public static partial int Rename(string from, string to);
 
+    /// <summary>.NET has no length for a block device.</summary>
+    [LibraryImport("libc", EntryPoint = "lseek")]
+    public static partial long Seek(SafeHandle file, long offset, SeekOrigin origin);
+
     [LibraryImport("libc", EntryPoint = "fchown")]
     public static partial int SetOwner(int descriptor, uint user, uint group);
 

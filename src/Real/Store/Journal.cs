@@ -74,7 +74,7 @@ internal static class Journal
             if (!TryReadBatch(file[later..], version, out var batch) || batch.Number <= last) continue;
             throw new StoreFault(
                 $"{path}: damaged at byte {at}: batch {last + 1} is lost, but batch {batch.Number} at byte {later} " +
-                "is whole. The disk lost what it had confirmed. Move the data directory away to join as a new node.");
+                "is whole. The disk lost what it had confirmed. " + StoreFault.NodeRemedy);
         }
 
         return new JournalContent(version, batches, at);

@@ -88,7 +88,7 @@ internal sealed class RecordFiles : IDisposable
         if (content.Batches.Count != 1 || content.GoodLength != bytes.Length)
             throw new StoreFault(
                 $"{Snapshot}: damaged. It was whole when it was put in place, so the disk lost what it had " +
-                "confirmed. Move the data directory away to join as a new node.");
+                "confirmed. " + StoreFault.NodeRemedy);
         Take(content.Batches[0]);
         _snapshotLength = bytes.Length;
         return content.Version;

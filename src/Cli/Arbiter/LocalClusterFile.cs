@@ -1,0 +1,38 @@
+using System.CommandLine;
+using Ocf.Real;
+using Ocf.Scenarios;
+
+namespace Ocf.Cli;
+
+/// <summary>For commands that prepare a witness. They need the cluster file, and no running node.</summary>
+internal static class LocalClusterFile
+{
+    /// <summary>Adds the option and the action to a command.</summary>
+    /// <param name="run">Gets the path of the file, and its content.</param>
+    public static Command Complete(Command command, Action<ParseResult, string, ClusterFile> run)
+    {
+        var config = new Option<string>("--config")
+        {
+            Description = "The cluster file",
+            DefaultValueFactory = _ => Client.NodeSocket.InstalledClusterFile,
+        };
+        command.Add(config);
+        command.SetAction(parsed =>
+        {
+            var path = parsed.GetRequiredValue(config);
+            if (!File.Exists(path))
+                throw new CommandFailure(
+                    ExitCode.NoSuchObject, $"there is no file {path}; run this on a node, or give --config");
+            try
+            {
+                run(parsed, path, ConfigurationApplier.Read(File.ReadAllBytes(path), path));
+            }
+            catch (Exception fault) when (fault is ConfigurationFault or IOException)
+            {
+                throw new CommandFailure(
+                    fault is IOException ? ExitCode.CannotCreate : ExitCode.BadConfiguration, fault.Message);
+            }
+        });
+        return command;
+    }
+}

@@ -1,0 +1,50 @@
+using System.Text;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The clusters that an arbiter serves. The file has a line for each: its name, the fingerprint of its key, and during
+/// a replacement that of its former key. One thread at a time.
+/// </summary>
+internal sealed class Admissions
+{
+    public const int MaxClusters = 256;
+
+    private readonly string _path;
+    private readonly SortedDictionary<string, string[]> _clusters = new(StringComparer.Ordinal);
+
+    public Admissions(string path)
+    {
+        _path = path;
+        foreach (var (index, line) in (Path.Exists(path) ? File.ReadAllLines(path) : []).Index())
+            if (line.Split(' ') is not [var name, .. { Length: 1 or 2 } keys]
+                || !keys.All(TlsIdentity.IsFingerprint) || !_clusters.TryAdd(name, keys))
+                throw new StoreFault($"{path}:{index + 1}: damaged; delete the line, and admit that cluster again");
+    }
+
+    public IReadOnlyCollection<string> Clusters => _clusters.Keys;
+
+    /// <summary>The newest first; none if the cluster is not admitted.</summary>
+    public string[] KeysOf(string cluster) => _clusters.GetValueOrDefault(cluster, []);
+
+    /// <param name="keys">None removes the cluster.</param>
+    public void Set(string cluster, params string[] keys)
+    {
+        if (keys.SequenceEqual(KeysOf(cluster))) return;
+        if (keys is []) _clusters.Remove(cluster);
+        else _clusters[cluster] = keys;
+        var lines = _clusters.Select(each => $"{each.Key} {string.Join(' ', each.Value)}\n");
+        DurableFile.Replace(_path, Encoding.UTF8.GetBytes(string.Concat(lines)));
+    }
+
+    /// <summary>Checks a node's key, and follows both steps by which its cluster replaces the key.</summary>
+    /// <param name="proved">The fingerprint of the key with which the node has authenticated.</param>
+    public bool Authorise(ArbiterHello hello, string proved)
+    {
+        var keys = KeysOf(hello.Cluster);
+        if (!keys.Contains(proved)) return false;
+        if (!keys.Contains(hello.Fingerprint)) Set(hello.Cluster, hello.Fingerprint, proved);
+        else if (proved == keys[0] && !hello.HasFormerKey) Set(hello.Cluster, proved);
+        return true;
+    }
+}

@@ -1,0 +1,102 @@
+using System.Net.Sockets;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The socket by which an arbiter is administered, with one line of JSON each way. It lies in the data directory, which
+/// only root and the arbiter's user can enter.
+/// </summary>
+internal static class ArbiterControl
+{
+    private const int MaxClients = 8;
+    private const int MaxRequest = 4096;
+
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+
+    /// <summary>The caller has locked the directory, so a socket in it is that of a dead arbiter.</summary>
+    public static Socket Listen(string directory)
+    {
+        var endPoint = EndPointIn(directory);
+        File.Delete($"{endPoint}");
+        var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        listener.Bind(endPoint);
+        listener.Listen();
+        return listener;
+    }
+
+    /// <summary>Serves until it is cancelled.</summary>
+    public static Task ServeAsync(Socket listener, Func<AdminRequest, Task<AdminAnswer>> run, CancellationToken stop) =>
+        Task.WhenAny(Enumerable.Range(0, MaxClients).Select(async _ =>
+        {
+            while (true)
+            {
+                try
+                {
+                    await AnswerAsync(await listener.AcceptAsync(stop).ConfigureAwait(false), run)
+                        .ConfigureAwait(false);
+                }
+                catch (Exception fault) when (fault is JsonException || ArbiterConnection.IsFault(fault))
+                {
+                    // The end of its connection tells the client.
+                    await Task.Delay(100, stop).ConfigureAwait(false);
+                }
+            }
+        })).Unwrap();
+
+    /// <returns>Null if the arbiter has ended or hangs, so that the outcome is unknown.</returns>
+    /// <exception cref="SocketException">No arbiter runs there, or this user may not reach it.</exception>
+    public static async Task<AdminAnswer?> AskAsync(string directory, AdminRequest request)
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        await socket.ConnectAsync(EndPointIn(directory)).ConfigureAwait(false);
+        using var stream = new NetworkStream(socket);
+        using var limit = new CancellationTokenSource(Timeout);
+        try
+        {
+            byte[] line = [.. JsonSerializer.SerializeToUtf8Bytes(request, AdminJson.Default.AdminRequest), (byte)'\n'];
+            await stream.WriteAsync(line, limit.Token).ConfigureAwait(false);
+            return await JsonSerializer.DeserializeAsync(stream, AdminJson.Default.AdminAnswer, limit.Token)
+                .ConfigureAwait(false);
+        }
+        catch (Exception fault) when (fault is JsonException or IOException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task AnswerAsync(Socket client, Func<AdminRequest, Task<AdminAnswer>> run)
+    {
+        using var stream = new NetworkStream(client, ownsSocket: true);
+        using var limit = new CancellationTokenSource(Timeout);
+        if (await new LineReader(stream, MaxRequest).ReadAsync(limit.Token).ConfigureAwait(false) is not { } line
+            || JsonSerializer.Deserialize(line, AdminJson.Default.AdminRequest) is not { } request) return;
+        var answer = await run(request).ConfigureAwait(false);
+        await JsonSerializer.SerializeAsync(stream, answer, AdminJson.Default.AdminAnswer, limit.Token)
+            .ConfigureAwait(false);
+    }
+
+    private static UnixDomainSocketEndPoint EndPointIn(string directory)
+    {
+        try
+        {
+            return new UnixDomainSocketEndPoint(Path.Combine(directory, "control.sock"));
+        }
+        catch (ArgumentOutOfRangeException)
+        {
+            throw new ConfigurationFault($"{directory}: this path is too long for a socket; give a shorter --data");
+        }
+    }
+}
+
+/// <param name="Verb">status, admit or remove.</param>
+internal sealed record AdminRequest(string Verb, string Cluster = "", string Fingerprint = "", bool Force = false);
+
+/// <param name="Refusal">Null if the request was carried out.</param>
+internal sealed record AdminAnswer(string? Refusal, ArbiterStatus Status);
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true)]
+[JsonSerializable(typeof(AdminRequest))]
+[JsonSerializable(typeof(AdminAnswer))]
+internal sealed partial class AdminJson : JsonSerializerContext;

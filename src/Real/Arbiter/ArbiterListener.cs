@@ -1,0 +1,112 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+
+namespace Ocf.Real;
+
+/// <summary>The arbiter's TCP port. It authenticates nodes, and hands their requests to the arbiter.</summary>
+internal sealed class ArbiterListener(RealArbiter arbiter, TlsIdentity identity, NodeLog log, TimeProvider time)
+{
+    /// <summary>One more closes the oldest of the address that has most, so silent peers lock nobody out.</summary>
+    public const int MaxHandshakes = 128;
+
+    public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
+
+    /// <summary>Anyone can be refused, so no more than one refusal is logged in this time.</summary>
+    private static readonly TimeSpan RefusalInterval = TimeSpan.FromSeconds(10);
+
+    private readonly Lock _lock = new();
+    private readonly List<(string Address, ArbiterConnection Connection)> _handshakes = [];
+    private long? _lastRefusal;
+
+    /// <summary>Serves until it is cancelled.</summary>
+    public async Task RunAsync(Socket listener, CancellationToken stop)
+    {
+        while (true)
+        {
+            try
+            {
+                var socket = await listener.AcceptAsync(stop).ConfigureAwait(false);
+                var from = (socket.RemoteEndPoint as IPEndPoint)?.Address;
+                var address = $"{(from is { IsIPv4MappedToIPv6: true } ? from.MapToIPv4() : from)}";
+                var connection = new ArbiterConnection(socket, time);
+                BeginHandshake(connection, address);
+                _ = Task.Run(() => ServeAsync(connection, address, stop), CancellationToken.None);
+            }
+            catch (SocketException fault)
+            {
+                // A lack of descriptors passes when other connections end.
+                LogRefusal("a connection", fault.Message);
+                await Task.Delay(100, stop).ConfigureAwait(false);
+            }
+        }
+    }
+
+    private void BeginHandshake(ArbiterConnection connection, string address)
+    {
+        lock (_lock)
+        {
+            _handshakes.Add((address, connection));
+            if (_handshakes.Count <= MaxHandshakes) return;
+            var busiest = _handshakes.CountBy(each => each.Address).MaxBy(each => each.Value).Key;
+            var oldest = _handshakes.Find(each => each.Address == busiest);
+            _handshakes.Remove(oldest);
+            oldest.Connection.Close($"more than {MaxHandshakes} connections have yet to authenticate");
+        }
+    }
+
+    private async Task ServeAsync(ArbiterConnection connection, string address, CancellationToken stop)
+    {
+        RealArbiter.Peer? attached = null;
+        try
+        {
+            using var stopping = stop.Register(() => connection.Close("the arbiter stops"));
+            var peer = attached = await AuthenticateAsync(connection, address).ConfigureAwait(false);
+            connection.Send([]);
+            var who = $"node {peer.Caller.Node.Index} of {peer.Caller.Cluster} at {address}";
+            log.Notice("connection", $"{who} is connected");
+            var reason = await connection.RunAsync(MaxSilence, frame => arbiter.AnswerAsync(peer, frame))
+                .ConfigureAwait(false);
+            log.Notice("connection", $"{who} is disconnected: {reason}");
+        }
+        catch (Exception fault)
+        {
+            // Whatever one peer causes, the others are still served.
+            LogRefusal(address, ArbiterConnection.IsFault(fault) ? connection.ReasonOf(fault) : $"{fault}");
+        }
+
+        if (attached is not null) arbiter.Detach(attached);
+        connection.Dispose();
+    }
+
+    private async Task<RealArbiter.Peer> AuthenticateAsync(ArbiterConnection connection, string address)
+    {
+        try
+        {
+            using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
+            var proved = await connection.AcceptAsync(identity).ConfigureAwait(false);
+            var hello = ArbiterHello.Parse(await connection.ReadAsync().ConfigureAwait(false));
+            if (hello is not null && arbiter.Attach(connection, hello, proved, address) is { } peer) return peer;
+            var refusal = hello is null
+                ? $"the arbiter speaks only {ArbiterHello.Protocol}"
+                : $"cluster {hello.Cluster} is not admitted with this key; run 'ocf arbiter request' on a node";
+            await connection.WriteAsync(Encoding.UTF8.GetBytes(refusal)).ConfigureAwait(false);
+            throw new IOException(refusal);
+        }
+        finally
+        {
+            lock (_lock) _handshakes.Remove((address, connection));
+        }
+    }
+
+    private void LogRefusal(string peer, string reason)
+    {
+        lock (_lock)
+        {
+            if (_lastRefusal is { } last && time.GetElapsedTime(last) < RefusalInterval) return;
+            _lastRefusal = time.GetTimestamp();
+        }
+
+        log.Warning("connection", $"refused {peer}: {reason}");
+    }
+}

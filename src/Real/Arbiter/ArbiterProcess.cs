@@ -1,0 +1,101 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+
+namespace Ocf.Real;
+
+/// <summary>The process <c>ocf arbiter run</c>.</summary>
+internal sealed class ArbiterProcess(string directory, IPEndPoint endPoint, NodeLog log)
+{
+    public const string UsualDirectory = "/var/lib/ocf-arbiter";
+
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>Reads the key in an arbiter's directory, or makes the first one.</summary>
+    public static TlsIdentity IdentityIn(string directory)
+    {
+        var path = Path.Combine(directory, "key");
+        if (!Path.Exists(path)) DurableFile.Replace(path, RandomNumberGenerator.GetBytes(TlsIdentity.SecretBytes));
+        return File.ReadAllBytes(path) is { Length: TlsIdentity.SecretBytes } secret && secret.Any(each => each != 0)
+            ? new TlsIdentity(secret)
+            : throw new StoreFault($"{path}: damaged; restore it, or delete it and give clusters the new fingerprint");
+    }
+
+    /// <summary>Runs until it is stopped, or cannot go on. Returns the exit code.</summary>
+    public async Task<int> RunAsync(Task stopped)
+    {
+        try
+        {
+            await ServeAsync(stopped).ConfigureAwait(false);
+            log.Notice("stop", "asked to stop");
+            return 0;
+        }
+        catch (ConfigurationFault fault)
+        {
+            log.Error("start", fault.Message);
+            return NodeExitCode.BadConfiguration;
+        }
+        catch (Exception fault) when (fault is StoreFault or IOException or UnauthorizedAccessException)
+        {
+            log.Error("store", fault.Message.Replace(
+                StoreFault.NodeRemedy, $"Move {directory}/votes away, and the clusters enrol this arbiter again."));
+            return NodeExitCode.Store;
+        }
+    }
+
+    private async Task ServeAsync(Task stopped)
+    {
+        using var data = new DataDirectory(directory, "arbiter");
+        var identity = IdentityIn(directory);
+        using var arbiter = new RealArbiter(directory, Time);
+        using var port = Listen();
+        using var control = ArbiterControl.Listen(directory);
+        using var ending = new CancellationTokenSource();
+        log.Notice("start", $"arbiter at {endPoint} with fingerprint {identity.Fingerprint}, data in {directory}");
+        SystemdNotifier.Ready($"arbiter at {endPoint}");
+        var first = await Task.WhenAny(
+            stopped,
+            arbiter.Failed,
+            new ArbiterListener(arbiter, identity, log, Time).RunAsync(port, ending.Token),
+            ArbiterControl.ServeAsync(control, request => AnswerAsync(request, arbiter, identity), ending.Token))
+            .ConfigureAwait(false);
+        await ending.CancelAsync().ConfigureAwait(false);
+        await first.ConfigureAwait(false);
+    }
+
+    private Socket Listen()
+    {
+        Socket? socket = null;
+        try
+        {
+            socket = new Socket(endPoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            if (endPoint.Address.Equals(IPAddress.IPv6Any)) socket.DualMode = true;
+            socket.Bind(endPoint);
+            socket.Listen();
+            return socket;
+        }
+        catch (SocketException fault)
+        {
+            socket?.Dispose();
+            throw new ConfigurationFault($"cannot listen at {endPoint}: {fault.Message}; check --address and --port");
+        }
+    }
+
+    private async Task<AdminAnswer> AnswerAsync(AdminRequest request, RealArbiter arbiter, TlsIdentity identity)
+    {
+        var (verb, cluster, fingerprint, force) = request;
+        var refusal = verb switch
+        {
+            "status" => null,
+            "admit" when !ArbiterHello.IsClusterName(cluster) => $"'{cluster}' is no name of a cluster",
+            "admit" when !TlsIdentity.IsFingerprint(fingerprint) =>
+                "a fingerprint has 64 hex digits; 'ocf arbiter request' on a node prints that of its cluster",
+            "admit" => arbiter.Admit(cluster, fingerprint, force),
+            "remove" => await arbiter.RemoveAsync(cluster, force).ConfigureAwait(false),
+            _ => $"the running arbiter does not know '{verb}'; restart it",
+        };
+        if (arbiter.Failed.IsCompleted) throw new IOException("the arbiter has ended");
+        if (refusal is null && verb != "status") log.Notice("admin", $"{verb} {cluster} {fingerprint}".TrimEnd());
+        return new(refusal, new(identity.Fingerprint, $"{endPoint.Address}", endPoint.Port, arbiter.ListClusters()));
+    }
+}

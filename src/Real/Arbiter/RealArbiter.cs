@@ -1,0 +1,185 @@
+using Ocf.Arbitration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The arbiter that the simulator runs, on a real disk, with the connections that may reach it. One lock takes the
+/// place of the host's single thread.
+/// </summary>
+internal sealed class RealArbiter : IArbiterPorts, IDisposable
+{
+    /// <summary>A cluster file may name one arbiter in two ways. A further connection closes the oldest.</summary>
+    public const int MaxConnectionsPerNode = 2;
+
+    private readonly Lock _lock = new();
+    private readonly List<Peer> _peers = [];
+    private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly RealClock _clock;
+    private readonly Admissions _admissions;
+    private readonly FileDisk _disk;
+    private readonly ArbiterHost _host;
+    private TaskCompletionSource? _durable;
+
+    public RealArbiter(string directory, TimeProvider time)
+    {
+        _clock = new RealClock(time);
+        _admissions = new Admissions(Path.Combine(directory, "clusters"));
+        _disk = new FileDisk(Path.Combine(directory, "votes"), Composition.Codec, OnDurable);
+        _disk.Failed += reason => Fail(new StoreFault($"the store failed: {reason}"));
+        _host = new ArbiterHost(this, _disk, _disk.Recovered);
+    }
+
+    /// <summary>Throws the failure of the disk, or the bug, after which nothing more is answered.</summary>
+    public Task Failed => _failed.Task;
+
+    Instant IArbiterPorts.Now => _clock.Now;
+
+    ulong IArbiterPorts.NewIdentity() => (ulong)Random.Shared.NextInt64(1, long.MaxValue);
+
+    void IArbiterPorts.Answer(object call, Message? answer, string fault) =>
+        ((TaskCompletionSource<byte[]>)call).SetResult(ArbiterFrames.Encode(answer, fault));
+
+    /// <param name="proved">The fingerprint of the key with which the node has authenticated.</param>
+    /// <returns>Null if that key is not admitted for the cluster that the node names.</returns>
+    public Peer? Attach(ArbiterConnection connection, ArbiterHello hello, string proved, string address)
+    {
+        Peer? peer = null;
+        Step(() =>
+        {
+            if (!_admissions.Authorise(hello, proved)) return;
+            CloseUnadmitted(hello.Cluster);
+            var caller = new ArbiterCaller(hello.Cluster, hello.Node);
+            _peers.Add(peer = new Peer(connection, caller, proved, address));
+            if (_peers.FindAll(each => each.Caller == caller) is { Count: > MaxConnectionsPerNode } own)
+                Close(own[0], "the node has connected again");
+        });
+        return peer;
+    }
+
+    public void Detach(Peer peer) => Step(() => Close(peer, "the connection was closed"));
+
+    /// <summary>Ends when the answer is on its way, so a connection has one request at a time in the host.</summary>
+    public async Task AnswerAsync(Peer peer, byte[] frame)
+    {
+        var answer = new TaskCompletionSource<byte[]>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var (request, fault) = ArbiterFrames.Decode(frame);
+        Step(() =>
+        {
+            // The key may have lost its admission since the frame was read.
+            if (peer.Connection.Closed.IsCancellationRequested) return;
+            if (request is null) answer.SetResult(ArbiterFrames.Encode(null, fault));
+            else _host.OnRequest(peer.Caller, request, answer);
+        });
+        peer.Connection.Send(await answer.Task.WaitAsync(peer.Connection.Closed).ConfigureAwait(false));
+    }
+
+    /// <returns>Why it is refused; null if it is done.</returns>
+    public string? Admit(string cluster, string fingerprint, bool replaces)
+    {
+        string? refusal = null;
+        Step(() =>
+        {
+            var keys = _admissions.KeysOf(cluster);
+            if (keys.Contains(fingerprint) && !replaces) return;
+            if (keys is not [] && !replaces)
+                refusal = $"a cluster {cluster} is admitted with another key; if this is the same cluster, add --force";
+            else if (keys is [] && _admissions.Clusters.Count >= Admissions.MaxClusters)
+                refusal = $"an arbiter serves at most {Admissions.MaxClusters} clusters; remove one first";
+            else _admissions.Set(cluster, fingerprint);
+            CloseUnadmitted(cluster);
+        });
+        return refusal;
+    }
+
+    /// <inheritdoc cref="Admit"/>
+    public async Task<string?> RemoveAsync(string cluster, bool isForced)
+    {
+        string? refusal = null;
+        var durable = Task.CompletedTask;
+        Step(() =>
+        {
+            if (_admissions.KeysOf(cluster) is [] && _host.Clusters.All(served => served.Name != cluster))
+                refusal = $"no cluster {cluster} is admitted; 'ocf arbiter status' lists those that are";
+            else if (!isForced && _peers.Exists(peer => peer.Caller.Cluster == cluster))
+                refusal = $"nodes of {cluster} are connected; remove the arbiter from that cluster and wait a minute, "
+                    + "or add --force";
+            if (refusal is not null) return;
+            _admissions.Set(cluster);
+            CloseUnadmitted(cluster);
+            _host.Forget(cluster);
+            if (!_host.IsDurable) durable = (_durable ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+        });
+        await Task.WhenAny(durable, Failed).ConfigureAwait(false);
+        return refusal;
+    }
+
+    public AdmittedCluster[] ListClusters()
+    {
+        lock (_lock)
+        {
+            var served = _host.Clusters.ToDictionary(cluster => cluster.Name);
+            var nodes = _peers.OrderBy(peer => peer.Caller.Node.Index)
+                .ToLookup(peer => peer.Caller.Cluster, peer => new ConnectedNode(peer.Caller.Node.Index, peer.Address));
+            return
+            [
+                .. from name in _admissions.Clusters
+                   let vote = served.TryGetValue(name, out var cluster) ? GrantedVote.Of(cluster) : null
+                   select new AdmittedCluster(name, _admissions.KeysOf(name), [.. nodes[name].Distinct()], vote),
+            ];
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_lock) _failed.TrySetCanceled();
+        _disk.Dispose();
+    }
+
+    private void Fail(Exception fault) => _failed.TrySetException(fault);
+
+    private void OnDurable(long sequence) => Step(() =>
+    {
+        _host.OnDurable(sequence);
+        if (!_host.IsDurable) return;
+        _durable?.SetResult();
+        _durable = null;
+    });
+
+    private void Step(Action step)
+    {
+        lock (_lock)
+        {
+            if (Failed.IsCompleted) return;
+            try
+            {
+                step();
+                _disk.Submit();
+            }
+            catch (Exception fault)
+            {
+                // Memory and disk may differ now, and only a restart makes them agree.
+                Fail(fault);
+            }
+        }
+    }
+
+    private void CloseUnadmitted(string cluster)
+    {
+        var keys = _admissions.KeysOf(cluster);
+        foreach (var peer in _peers.FindAll(peer => peer.Caller.Cluster == cluster && !keys.Contains(peer.Fingerprint)))
+            Close(peer, "its key is no longer admitted");
+    }
+
+    private void Close(Peer peer, string reason)
+    {
+        peer.Connection.Close(reason);
+        if (_peers.Remove(peer) && !_peers.Exists(each => each.Caller == peer.Caller))
+            _host.OnDisconnected(peer.Caller);
+    }
+
+    /// <summary>An authenticated connection.</summary>
+    internal sealed record Peer(ArbiterConnection Connection, ArbiterCaller Caller, string Fingerprint, string Address);
+}

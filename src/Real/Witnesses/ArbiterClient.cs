@@ -1,0 +1,173 @@
+using System.Net;
+using System.Net.Sockets;
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// A node's connection to one arbiter. A request opens it if necessary, and the arbiter answers in the order of the
+/// requests. Core decides when to try again.
+/// </summary>
+/// <param name="key">Returns the cluster's present key.</param>
+internal sealed class ArbiterClient(ArbiterAddress arbiter, NodeId self, Func<ClusterKey> key, TimeProvider time)
+    : IDisposable
+{
+    public const int MaxPending = 128;
+
+    /// <summary>After a longer outage a new connection is sooner than TCP's next retransmission.</summary>
+    public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(5);
+
+    /// <summary>The arbiter may have been removed from the configuration.</summary>
+    private static readonly TimeSpan MaxIdle = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly Lock _lock = new();
+    private readonly CancellationTokenSource _ended = new();
+    private readonly Queue<(byte[] Frame, TaskCompletionSource<byte[]> Answer)> _pending = new();
+    private readonly HostNames _names = new(null);
+    private bool _isRunning;
+    private (ArbiterConnection Connection, ClusterKey Key, ITimer Idle)? _open;
+
+    // These belong to the one running task.
+    private IPAddress[] _addresses = [];
+    private TlsIdentity? _accepted;
+
+    /// <returns>The answer, or why there is none.</returns>
+    public async Task<(Message? Message, string Fault)> AskAsync(Message request)
+    {
+        var answer = new TaskCompletionSource<byte[]>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var frame = ArbiterFrames.Encode(request);
+        lock (_lock)
+        {
+            if (_pending.Count == MaxPending) return (null, $"{MaxPending} requests have no answer");
+            _pending.Enqueue((frame, answer));
+            _open?.Idle.Change(MaxIdle, Timeout.InfiniteTimeSpan);
+            if (_open is { } open && !ReferenceEquals(open.Key, key()))
+                open.Connection.Close("the cluster key has changed");
+            else _open?.Connection.Send(frame);
+            if (!_isRunning) _ = Task.Run(RunAsync);
+            _isRunning = true;
+        }
+
+        return ArbiterFrames.Decode(await answer.Task.ConfigureAwait(false));
+    }
+
+    public void Dispose() => _ended.Cancel();
+
+    private async Task RunAsync()
+    {
+        string reason;
+        try
+        {
+            reason = await ExchangeAsync(key()).ConfigureAwait(false);
+        }
+        catch (Exception fault)
+        {
+            // The loss of an arbiter stops nothing, so neither does a bug here. The status shows it.
+            reason = ArbiterConnection.IsFault(fault) ? fault.Message : $"a bug of ours: {fault.Message}";
+        }
+
+        lock (_lock)
+        {
+            (_open, _isRunning) = (null, false);
+            while (_pending.TryDequeue(out var lost)) lost.Answer.SetResult(ArbiterFrames.Encode(null, reason));
+        }
+    }
+
+    private async Task<string> ExchangeAsync(ClusterKey present)
+    {
+        using var connection = await AuthenticateAsync(present).ConfigureAwait(false);
+        using var ending = _ended.Token.Register(() => connection.Close("the node has stopped"));
+        using var idle = connection.Limit(MaxIdle);
+        lock (_lock)
+        {
+            _open = (connection, present, idle);
+            foreach (var (frame, _) in _pending) connection.Send(frame);
+        }
+
+        return await connection.RunAsync(MaxSilence, OnAnswer).ConfigureAwait(false);
+    }
+
+    private Task OnAnswer(byte[] frame)
+    {
+        lock (_lock)
+        {
+            if (!_pending.TryDequeue(out var asked)) throw new IOException("it has answered without a request");
+            asked.Answer.SetResult(frame);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    /// <summary>If the arbiter does not know the present key, an earlier one introduces it.</summary>
+    private async Task<ArbiterConnection> AuthenticateAsync(ClusterKey present)
+    {
+        var own = TlsIdentity.Of(present);
+        var hello = new ArbiterHello(present.Name, self, own.Fingerprint, present.Former is not null);
+        var (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
+        foreach (var earlier in new[] { present.Former is { } former ? TlsIdentity.Of(former) : null, _accepted })
+        {
+            if (connection is not null || earlier is null || earlier.Fingerprint == own.Fingerprint) continue;
+            (await GreetAsync(earlier, hello).ConfigureAwait(false)).Connection?.Dispose();
+            (connection, refusal) = await GreetAsync(own, hello).ConfigureAwait(false);
+        }
+
+        if (connection is null) throw new IOException(refusal);
+        _accepted = own;
+        return connection;
+    }
+
+    private async Task<(ArbiterConnection? Connection, string Refusal)> GreetAsync(TlsIdentity own, ArbiterHello hello)
+    {
+        var connection = new ArbiterConnection(await ConnectAsync().ConfigureAwait(false), time);
+        try
+        {
+            using var limit = connection.Limit(ArbiterConnection.HandshakeTimeout);
+            await connection.ConnectAsync(own, arbiter.Fingerprint).ConfigureAwait(false);
+            await connection.WriteAsync(hello.ToFrame()).ConfigureAwait(false);
+            var refusal = await connection.ReadAsync().ConfigureAwait(false);
+            if (refusal is []) return (connection, "");
+            connection.Dispose();
+            return (null, ArbiterFrames.TextOf(refusal));
+        }
+        catch (Exception fault) when (ArbiterConnection.IsFault(fault))
+        {
+            connection.Dispose();
+            throw new IOException(connection.ReasonOf(fault), fault);
+        }
+    }
+
+    /// <summary>The last good address comes first, because the name server may be beyond the split.</summary>
+    private async Task<Socket> ConnectAsync()
+    {
+        var reason = HostNames.NotResolved(arbiter.Host);
+        await foreach (var address in AddressesAsync().Distinct().ConfigureAwait(false))
+        {
+            Socket? socket = null;
+            try
+            {
+                socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+                using var limit = new CancellationTokenSource(ConnectTimeout, time);
+                await socket.ConnectAsync(address, arbiter.Port, limit.Token).ConfigureAwait(false);
+                _addresses = [address];
+                return socket;
+            }
+            catch (Exception fault) when (fault is SocketException or OperationCanceledException)
+            {
+                socket?.Dispose();
+                reason = fault is SocketException ? fault.Message : $"no answer at TCP port {arbiter.Port}";
+            }
+        }
+
+        throw new IOException(reason);
+    }
+
+    private async IAsyncEnumerable<IPAddress> AddressesAsync()
+    {
+        foreach (var address in _addresses) yield return address;
+        if (!IPAddress.TryParse(arbiter.Host, out _)) await _names.LookUpAsync([arbiter.Host]).ConfigureAwait(false);
+        foreach (var address in _names.AddressesOf(arbiter.Host)) yield return address;
+    }
+}

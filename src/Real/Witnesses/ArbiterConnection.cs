@@ -1,0 +1,154 @@
+using System.Buffers.Binary;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Threading.Channels;
+
+namespace Ocf.Real;
+
+/// <summary>Either end of a connection between a node and an arbiter: length-prefixed frames over TLS 1.3.</summary>
+internal sealed class ArbiterConnection(Socket socket, TimeProvider time) : IDisposable
+{
+    public const int MaxFrame = 64 << 10;
+
+    /// <summary>Frames that may wait for a peer that does not read. One more closes the connection.</summary>
+    public const int MaxWaiting = 256;
+
+    public static readonly TimeSpan HandshakeTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly TimeSpan KeepAliveInterval = TimeSpan.FromSeconds(1);
+
+    private readonly SslStream _stream = new(new NetworkStream(socket, ownsSocket: true));
+    private readonly Channel<byte[]> _waiting = Channel.CreateBounded<byte[]>(MaxWaiting);
+    private readonly CancellationTokenSource _closed = new();
+    private string? _reason;
+
+    public CancellationToken Closed => _closed.Token;
+
+    /// <summary>By default a peer's certificate could make this process fetch a URL.</summary>
+    private static X509ChainPolicy Offline => new()
+    {
+        TrustMode = X509ChainTrustMode.CustomRootTrust,
+        RevocationMode = X509RevocationMode.NoCheck,
+        DisableCertificateDownloads = true,
+    };
+
+    /// <summary>Whether a peer or the network can cause this exception.</summary>
+    public static bool IsFault(Exception fault) => fault is IOException or SocketException or AuthenticationException
+        or CryptographicException or OperationCanceledException;
+
+    /// <returns>The fingerprint of the key that the peer has proved to hold. The caller authorises it.</returns>
+    public async Task<string> AcceptAsync(TlsIdentity own)
+    {
+        socket.NoDelay = true;
+        var options = new SslServerAuthenticationOptions
+        {
+            ServerCertificateContext = own.Certificate,
+            EnabledSslProtocols = SslProtocols.Tls13,
+            AllowTlsResume = false,
+            ClientCertificateRequired = true,
+            CertificateChainPolicy = Offline,
+            RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null,
+        };
+        await _stream.AuthenticateAsServerAsync(options, _closed.Token).ConfigureAwait(false);
+        return TlsIdentity.FingerprintOf(_stream.RemoteCertificate);
+    }
+
+    /// <param name="pinned">The fingerprint that the arbiter must have.</param>
+    public Task ConnectAsync(TlsIdentity own, string pinned)
+    {
+        socket.NoDelay = true;
+        var options = new SslClientAuthenticationOptions
+        {
+            ClientCertificateContext = own.Certificate,
+            EnabledSslProtocols = SslProtocols.Tls13,
+            AllowTlsResume = false,
+            CertificateChainPolicy = Offline,
+            RemoteCertificateValidationCallback = (_, certificate, _, _) =>
+            {
+                if (TlsIdentity.FingerprintOf(certificate) == pinned) return true;
+                Close("its fingerprint is not that of the cluster file; compare with 'ocf arbiter status' there");
+                return false;
+            },
+        };
+        return _stream.AuthenticateAsClientAsync(options, _closed.Token);
+    }
+
+    /// <summary>Closes the connection unless the result is disposed of in time.</summary>
+    public ITimer Limit(TimeSpan timeout) => time.CreateTimer(
+        _ => Close($"no answer for {timeout.TotalSeconds} s"), null, timeout, Timeout.InfiniteTimeSpan);
+
+    public async Task<byte[]> ReadAsync()
+    {
+        var header = new byte[sizeof(uint)];
+        await _stream.ReadExactlyAsync(header, _closed.Token).ConfigureAwait(false);
+        var length = BinaryPrimitives.ReadUInt32BigEndian(header);
+        if (length > MaxFrame) throw new IOException($"a frame of {length} bytes, and the limit is {MaxFrame}");
+        var content = new byte[length];
+        await _stream.ReadExactlyAsync(content, _closed.Token).ConfigureAwait(false);
+        return content;
+    }
+
+    /// <summary>For the handshake. <see cref="Send"/> takes the frames after that.</summary>
+    public ValueTask WriteAsync(byte[] content)
+    {
+        byte[] frame = [0, 0, 0, 0, .. content];
+        BinaryPrimitives.WriteInt32BigEndian(frame, content.Length);
+        return _stream.WriteAsync(frame, _closed.Token);
+    }
+
+    /// <summary>Returns at once, on any thread.</summary>
+    public void Send(byte[] content)
+    {
+        if (!_waiting.Writer.TryWrite(content)) Close($"the peer has not read {MaxWaiting} messages");
+    }
+
+    /// <summary>Exchanges frames until the connection ends, and returns why. Empty frames keep it alive.</summary>
+    /// <param name="receive">The next frame is read when it has ended, so TCP holds back a peer that floods.</param>
+    public async Task<string> RunAsync(TimeSpan maxSilence, Func<byte[], Task> receive)
+    {
+        using var keepAlive = time.CreateTimer(_ => Send([]), null, KeepAliveInterval, KeepAliveInterval);
+        var writing = WriteWaitingAsync();
+        try
+        {
+            while (true)
+            {
+                byte[] frame;
+                using (Limit(maxSilence)) frame = await ReadAsync().ConfigureAwait(false);
+                if (frame.Length > 0) await receive(frame).ConfigureAwait(false);
+            }
+        }
+        catch (Exception fault) when (IsFault(fault))
+        {
+            Close(ReasonOf(fault));
+            await writing.ConfigureAwait(false);
+            return ReasonOf(fault);
+        }
+    }
+
+    /// <summary>Returns at once, on any thread. What reads or writes then throws.</summary>
+    public void Close(string reason)
+    {
+        if (Interlocked.CompareExchange(ref _reason, reason, null) is null) _ = _closed.CancelAsync();
+    }
+
+    public string ReasonOf(Exception fault) =>
+        _reason ?? (fault is EndOfStreamException ? "the connection was closed" : fault.GetBaseException().Message);
+
+    public void Dispose() => _stream.Dispose();
+
+    private async Task WriteWaitingAsync()
+    {
+        try
+        {
+            await foreach (var frame in _waiting.Reader.ReadAllAsync(_closed.Token).ConfigureAwait(false))
+                await WriteAsync(frame).ConfigureAwait(false);
+        }
+        catch (Exception fault) when (IsFault(fault))
+        {
+            Close(ReasonOf(fault));
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using System.Text;
+using Ocf.Hosting;
+using Ocf.Kernel;
+using Ocf.Plugins;
+
+namespace Ocf.Real;
+
+/// <summary>After the hello a frame is a message, or the tag zero, which no message has, and an error text.</summary>
+internal static class ArbiterFrames
+{
+    public static byte[] Encode(Message? message, string fault = "")
+    {
+        if (message is null) return [0, .. Encoding.UTF8.GetBytes(fault)];
+        var writer = new WireWriter();
+        Codec.Encode(message, writer);
+        return writer.Written.ToArray();
+    }
+
+    public static (Message? Message, string Fault) Decode(byte[] frame) =>
+        frame is [0, .. var text] ? (null, TextOf(text))
+        : Composition.Codec.DecodeMessage(frame) is { } message ? (message, "")
+        : (null, "the node and the arbiter do not understand each other; upgrade the older one");
+
+    /// <summary>A peer's text goes into logs and terminals.</summary>
+    public static string TextOf(byte[] bytes) =>
+        string.Concat(Encoding.UTF8.GetString(bytes).Where(letter => !char.IsControl(letter)).Take(400));
+}

@@ -1,0 +1,27 @@
+using System.Globalization;
+using System.Text;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>A node's first frame. The arbiter answers with an empty frame, or with its reason to refuse.</summary>
+/// <param name="Fingerprint">Of the cluster's current key. A former key that names it introduces its successor.</param>
+/// <param name="HasFormerKey">Other nodes may still use the former key.</param>
+internal sealed record ArbiterHello(string Cluster, NodeId Node, string Fingerprint, bool HasFormerKey)
+{
+    public const string Protocol = "ocf-arbiter/1";
+
+    /// <returns>Null if it is malformed. Further words are left to later releases.</returns>
+    public static ArbiterHello? Parse(byte[] frame) =>
+        Encoding.UTF8.GetString(frame).Split(' ') is [Protocol, var cluster, var node, var key, var former, ..]
+        && IsClusterName(cluster) && TlsIdentity.IsFingerprint(key) && bool.TryParse(former, out var hasFormer)
+        && byte.TryParse(node, CultureInfo.InvariantCulture, out var number) && number < NodeSet.Capacity
+            ? new(cluster, new NodeId(number), key, hasFormer)
+            : null;
+
+    public static bool IsClusterName(string text) =>
+        text.Length is > 0 and < 256 && !text.Any(letter => char.IsWhiteSpace(letter) || char.IsControl(letter));
+
+    public byte[] ToFrame() =>
+        Encoding.UTF8.GetBytes($"{Protocol} {Cluster} {Node.Index} {Fingerprint} {HasFormerKey}");
+}

@@ -1,0 +1,141 @@
+using System.Buffers.Binary;
+using System.IO.Hashing;
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The layout of a quorum disk (paper 4.2.4): a header block, then a block for each node, which only that node writes.
+/// The device is opened for each request, so a path that returns after a failure works again.
+/// </summary>
+/// <remarks>
+/// Block: crc 4 of the rest of its first 512 bytes, length 4, the disk's identity 8, content, zeros. Little endian. So
+/// a write is atomic on every disk. The header's content is a magic text and the cluster's name.
+/// </remarks>
+internal sealed class QuorumDiskFile(string path, string cluster)
+{
+    public const int MinBytes = 1 << 20;
+
+    private const int Block = DirectFile.BlockLength;
+    private const int ContentAt = 16;
+    private const int SectorLength = ContentAt + QuorumDiskCall.MaxSectorBytes;
+    private const string Magic = "ocf quorum disk 1 ";
+
+    /// <summary>Covers the signatures of file systems and volume managers, and a disk of poison pills.</summary>
+    private const int CheckedBytes = 17 << 20;
+
+    /// <summary>A read that overlaps another node's write may return a mix of both versions.</summary>
+    private const int MaxReads = 3;
+
+    /// <summary>Gives an empty device a header. Never writes to one with other data.</summary>
+    /// <param name="replaces">Whether an existing quorum disk may be erased.</param>
+    public void Initialise(bool replaces)
+    {
+        using var file = DirectFile.Open(path);
+        var length = Libc.Seek(file, 0, SeekOrigin.End);
+        if (length < MinBytes) throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
+        if (ReadHeader(file) is not { } header) CheckEmpty(file, length);
+        else if (!replaces)
+            throw new IOException($"{path} is the quorum disk of cluster {header.Cluster} already; --force erases it");
+        var content = Encoding.UTF8.GetBytes(Magic + cluster);
+        // A running node must not see the erased blocks under either identity before all are erased.
+        Write(file, 0, 0, content);
+        using var zeros = new AlignedBlocks(NodeSet.Capacity);
+        zeros.Bytes.Clear();
+        RandomAccess.Write(file, zeros.Bytes, Block);
+        Write(file, 0, (ulong)Random.Shared.NextInt64(1, long.MaxValue), content);
+    }
+
+    /// <inheritdoc cref="QuorumDiskCall"/>
+    public QuorumDiskReply Exchange(NodeId self, QuorumDiskCall call)
+    {
+        using var file = DirectFile.Open(path);
+        var identity = ReadIdentity(file);
+        if (call.Identity == identity) Write(file, 1 + self.Index, identity, call.Sector.Bytes.Span);
+        using var blocks = new AlignedBlocks(NodeSet.Capacity);
+        Read(file, blocks.Bytes, Block);
+        var sectors = new Payload[NodeSet.Capacity];
+        for (var node = 0; node < sectors.Length; node++)
+            sectors[node] = new Payload(SectorOf(file, node, blocks.Bytes.Slice(node * Block, Block), identity));
+        return ReadIdentity(file) == identity
+            ? new QuorumDiskReply(call.Id, identity, sectors)
+            : throw new IOException($"{path} has just been initialised again");
+    }
+
+    private static (ulong Identity, byte[] Content)? Parse(ReadOnlySpan<byte> block)
+    {
+        var length = BinaryPrimitives.ReadInt32LittleEndian(block[4..]);
+        return BinaryPrimitives.ReadUInt32LittleEndian(block) == Crc32.HashToUInt32(block[4..SectorLength])
+            && length is >= 0 and <= QuorumDiskCall.MaxSectorBytes
+                ? (BinaryPrimitives.ReadUInt64LittleEndian(block[8..]), block.Slice(ContentAt, length).ToArray())
+                : null;
+    }
+
+    private static void Write(SafeFileHandle file, int index, ulong identity, ReadOnlySpan<byte> content)
+    {
+        using var buffer = new AlignedBlocks(1);
+        var block = buffer.Bytes;
+        block.Clear();
+        BinaryPrimitives.WriteInt32LittleEndian(block[4..], content.Length);
+        BinaryPrimitives.WriteUInt64LittleEndian(block[8..], identity);
+        content.CopyTo(block[ContentAt..SectorLength]);
+        BinaryPrimitives.WriteUInt32LittleEndian(block, Crc32.HashToUInt32(block[4..SectorLength]));
+        RandomAccess.Write(file, block, index * Block);
+    }
+
+    private byte[] SectorOf(SafeFileHandle file, int node, Span<byte> block, ulong identity)
+    {
+        for (var reads = 1; block.ContainsAnyExcept((byte)0); reads++)
+        {
+            // A write may land after the disk has been initialised again.
+            if (Parse(block) is { } sector) return sector.Identity == identity ? sector.Content : [];
+            if (reads == MaxReads)
+                throw new IOException($"{path}: block {1 + node} is damaged; run: ocf quorum disk init --force {path}");
+            Read(file, block, (1 + node) * Block);
+        }
+
+        return [];
+    }
+
+    private ulong ReadIdentity(SafeFileHandle file) => ReadHeader(file) switch
+    {
+        null or (0, _) => throw new IOException($"{path} is not initialised; run: ocf quorum disk init {path}"),
+        var (identity, owner) => owner == cluster
+            ? identity
+            : throw new IOException($"{path} is the quorum disk of cluster {owner}; each cluster needs its own"),
+    };
+
+    private (ulong Identity, string Cluster)? ReadHeader(SafeFileHandle file)
+    {
+        using var block = new AlignedBlocks(1);
+        Read(file, block.Bytes, 0);
+        if (Parse(block.Bytes) is not { } header) return null;
+        var text = Encoding.UTF8.GetString(header.Content);
+        return text.StartsWith(Magic, StringComparison.Ordinal) ? (header.Identity, text[Magic.Length..]) : null;
+    }
+
+    /// <summary>RAID members and partition tables also have signatures at the end.</summary>
+    private void CheckEmpty(SafeFileHandle file, long length)
+    {
+        using var part = new AlignedBlocks(MinBytes / Block);
+        var last = length / Block * Block - MinBytes;
+        for (var next = 0; next <= CheckedBytes; next += MinBytes)
+        {
+            var at = next < CheckedBytes ? Math.Min(next, last) : last;
+            Read(file, part.Bytes, at);
+            if (part.Bytes.IndexOfAnyExcept((byte)0) is >= 0 and var found)
+                throw new IOException(
+                    $"{path} has other data at byte {at + found}, so nothing was written; "
+                    + "if nothing needs that data, fill the device with zeros first");
+        }
+    }
+
+    private void Read(SafeFileHandle file, Span<byte> blocks, long at)
+    {
+        if (RandomAccess.Read(file, blocks, at) < blocks.Length)
+            throw new IOException($"{path} is too small: a quorum disk has at least 1 MiB");
+    }
+}

@@ -1,0 +1,46 @@
+using System.Net.Security;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Ocf.Real;
+
+/// <summary>
+/// The P-256 key pair of an arbiter or of a cluster. Peers pin the public key and ignore the rest of the certificate,
+/// so there is no authority, nothing expires, and a wrong clock does no harm.
+/// </summary>
+internal sealed class TlsIdentity
+{
+    public const int SecretBytes = 32;
+
+    /// <summary>A node whose arbiter is down connects again and again.</summary>
+    private static readonly ConditionalWeakTable<ClusterKey, TlsIdentity> Derived = [];
+
+    public TlsIdentity(byte[] secret)
+    {
+        // Without its top bit the number is below the order of the curve.
+        byte[] scalar = [(byte)(secret[0] & 0x7f), .. secret[1..]];
+        using var key = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
+        var certificate = new CertificateRequest("CN=ocf", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(1000));
+        Fingerprint = FingerprintOf(certificate);
+        Certificate = SslStreamCertificateContext.Create(certificate, null, offline: true);
+    }
+
+    /// <summary>The SHA-256 of the public key, in lower-case hex.</summary>
+    public string Fingerprint { get; }
+
+    public SslStreamCertificateContext Certificate { get; }
+
+    /// <summary>The same on each node, so there is no second secret to distribute.</summary>
+    public static TlsIdentity Of(ClusterKey key) =>
+        Derived.GetValue(key, _ => new(key.Derive("arbiter client", [], SecretBytes)));
+
+    /// <returns>Empty if there is no certificate.</returns>
+    public static string FingerprintOf(X509Certificate? certificate) => certificate is X509Certificate2 known
+        ? Convert.ToHexStringLower(SHA256.HashData(known.PublicKey.ExportSubjectPublicKeyInfo()))
+        : "";
+
+    public static bool IsFingerprint(string text) =>
+        text.Length == 2 * SHA256.HashSizeInBytes && text.All(char.IsAsciiHexDigitLower);
+}

@@ -1,0 +1,120 @@
+using System.Collections.Concurrent;
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Real;
+
+/// <summary>Carries out a node's calls to arbiters, heuristics and quorum disks. Each has one reply, in time.</summary>
+/// <param name="reply">Is called on any thread.</param>
+internal sealed class WitnessPort(NodeId self, ClusterKey key, ChildRunner children, Action<int, Reply> reply)
+    : IWitnesses, IDisposable
+{
+    private static readonly string[] Environment =
+        ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C.UTF-8"];
+
+    /// <summary>
+    /// A write that hangs must also hold back the next incarnation in this process. The lock on the data directory
+    /// holds back the next process.
+    /// </summary>
+    private static readonly ConcurrentDictionary<(string Device, NodeId Node), SemaphoreSlim> DiskTurns = new();
+
+    private readonly Dictionary<ArbiterAddress, ArbiterClient> _clients = [];
+    private readonly CancellationTokenSource _ended = new();
+    private volatile ClusterKey _key = key;
+
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    public void Ask(int component, WitnessCall call) => _ = call switch
+    {
+        ArbiterCall asked => ReplyAsync(component, call, AskAsync(asked), why => new ArbiterReply(call.Id, null, why)),
+        HeuristicsCall run => ReplyAsync(component, call, RunAsync(run), why => new HeuristicsReply(call.Id, why)),
+        QuorumDiskCall disk =>
+            ReplyAsync(component, call, ExchangeAsync(disk), why => new QuorumDiskReply(call.Id, 0, [], why)),
+        _ => throw new InvariantViolation($"no witness takes {call.GetType().Name}"),
+    };
+
+    /// <summary>Connections are renewed only if the keys differ.</summary>
+    public void Replace(ClusterKey next)
+    {
+        if (!next.Known.Select(_key.IndexOf).SequenceEqual(Enumerable.Range(0, _key.Known.Length))) _key = next;
+    }
+
+    public void Dispose()
+    {
+        _ended.Cancel();
+        foreach (var client in _clients.Values) client.Dispose();
+    }
+
+    private async Task ReplyAsync(int component, WitnessCall call, Task<Reply> work, Func<string, Reply> failure)
+    {
+        Reply result;
+        try
+        {
+            result = await work.ConfigureAwait(false);
+        }
+        catch (Exception fault)
+        {
+            var isLate = fault is TimeoutException or OperationCanceledException;
+            result = failure(isLate ? $"no answer within {call.Timeout.TotalSeconds} s" : fault.Message);
+        }
+
+        if (!_ended.IsCancellationRequested) reply(component, result);
+    }
+
+    private async Task<Reply> AskAsync(ArbiterCall call)
+    {
+        if (!_clients.TryGetValue(call.Arbiter, out var client))
+            _clients[call.Arbiter] = client = new ArbiterClient(call.Arbiter, self, () => _key, Time);
+        var (answer, fault) = await client.AskAsync(call.Request).WaitAsync(call.Timeout, Time).ConfigureAwait(false);
+        return new ArbiterReply(call.Id, answer, fault);
+    }
+
+    private async Task<Reply> RunAsync(HeuristicsCall call)
+    {
+        var runs = call.Commands.Select(command => RunAsync(command.Key, command.Value, call.Timeout));
+        var faults = await Task.WhenAll(runs).ConfigureAwait(false);
+        return new HeuristicsReply(call.Id, faults.FirstOrDefault(fault => fault != "", ""));
+    }
+
+    /// <returns>How it has failed; empty if it has passed.</returns>
+    private async Task<string> RunAsync(string name, string command, TimeSpan timeout)
+    {
+        var run = children.RunAsync(new ChildSpec("/bin/sh", ["-c", command], Environment, "", timeout, true));
+        // The runner gives a child that ignores SIGTERM a grace period, for which a vote must not wait.
+        await ((Task)run).WaitAsync(timeout, Time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var result = run.IsCompleted ? await run.ConfigureAwait(false) : new(ChildEnd.TimedOut, 0, "", "");
+        var detail = result.LastWord == "" ? "" : $": {result.LastWord}";
+        return result.End switch
+        {
+            ChildEnd.Exited => result.Code == 0 ? "" : $"'{name}' exited with {result.Code}{detail}",
+            ChildEnd.Signalled => $"'{name}' ended by signal {result.Code}",
+            ChildEnd.TimedOut => $"'{name}' timed out after {timeout.TotalSeconds} s",
+            _ => $"'{name}' could not be started{detail}",
+        };
+    }
+
+    private async Task<Reply> ExchangeAsync(QuorumDiskCall call)
+    {
+        using var timeout = new CancellationTokenSource(call.Timeout, Time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, _ended.Token);
+        var turn = DiskTurns.GetOrAdd((call.Device, self), _ => new SemaphoreSlim(1));
+        await turn.WaitAsync(limit.Token).ConfigureAwait(false);
+        // A disk may hang, so it gets no thread of the pool.
+        var exchange = Task.Factory.StartNew(
+            Exchange, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return await exchange.WaitAsync(limit.Token).ConfigureAwait(false);
+
+        Reply Exchange()
+        {
+            try
+            {
+                return new QuorumDiskFile(call.Device, _key.Name).Exchange(self, call);
+            }
+            finally
+            {
+                turn.Release();
+            }
+        }
+    }
+}
