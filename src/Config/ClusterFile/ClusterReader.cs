@@ -43,7 +43,8 @@ internal sealed class ClusterReader(ValueReader values, IReadOnlyList<ComponentK
 
         var names = new NodeNames(nodes, values.Diagnostics);
         var options = new OptionsReader(values);
-        var quorum = options.ReadQuorum(cluster.Take("quorum"), nodes);
+        var quorum = new QuorumReader(values, [.. nodes.Where(node => !node.IsRemote)], addressesNeeded)
+            .Read(cluster.Take("quorum"));
         var timing = options.ReadTiming(cluster.Take("timing"));
         var properties = options.ReadProperties(cluster.Take("properties"));
         CheckRemoteNodes(nodes, properties);

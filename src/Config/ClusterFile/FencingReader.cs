@@ -106,7 +106,8 @@ internal sealed class FencingReader(
         if (quorum.TwoNode && agent == FencingDevice.WatchdogAgent)
             values.Diagnostics.Error(
                 place, Codes.BadCluster,
-                "watchdogs are no fencing for two nodes, because each would have quorum without the other one");
+                "watchdogs are no fencing for two nodes, because each would have quorum without the other one; "
+                + "replace 'two-node' by a quorum 'device' or 'disk'");
         else if (timeout < least)
             values.Diagnostics.Error(
                 place, Codes.OutOfBounds,

@@ -2,31 +2,11 @@ using Ocf.Configuration;
 
 namespace Ocf.Scenarios;
 
-/// <summary>Reads <c>quorum</c>, <c>timing</c> and <c>properties</c>.</summary>
+/// <summary>Reads <c>plugins</c>, <c>timing</c> and <c>properties</c>.</summary>
 internal sealed class OptionsReader(ValueReader values)
 {
     /// <summary>Below this a heartbeat, a fifth of it, is lost in the noise of a scheduler.</summary>
     private static readonly TimeSpan LeastToken = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>
-    /// As votequorum(5) says, <c>two-node</c> turns <c>wait-for-all</c> on unless it is turned off by name.
-    /// </summary>
-    public QuorumOptions ReadQuorum(YamlNode? node, IReadOnlyList<NodeEntry> nodes)
-    {
-        if (values.Mapping(node, "'quorum'") is not { } quorum) return new QuorumOptions();
-        var flag = quorum.Take("two-node");
-        var twoNode = values.Flag(flag, "'two-node'", false);
-        var waitForAll = values.Flag(quorum.Take("wait-for-all"), "'wait-for-all'", twoNode);
-        nodes = [.. nodes.Where(each => !each.IsRemote)];
-        if (twoNode && flag is not null && (nodes.Count != 2 || nodes.Any(each => each.Votes != 1)))
-            values.Diagnostics.Error(
-                flag.Place,
-                Codes.BadCluster,
-                $"'two-node' needs exactly two nodes with one vote each; there are {nodes.Count}");
-        quorum.NotYet("last-man-standing", "auto-tie-breaker", "device", "expected-votes", "allow-downscale");
-        quorum.Finish();
-        return QuorumOptions.Exactly(twoNode, waitForAll);
-    }
 
     /// <param name="isSound">
     /// Without it no plug-in may be loaded: the folder or the licences may be other ones than were meant.

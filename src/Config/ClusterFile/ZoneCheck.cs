@@ -45,7 +45,13 @@ internal static class ZoneCheck
         }
     }
 
-    private static string? CountsNodes(QuorumOptions quorum) => quorum.TwoNode ? "'two-node'" : null;
+    private static string? CountsNodes(QuorumOptions quorum) => quorum switch
+    {
+        { TwoNode: true } => "'two-node'",
+        { LastManStanding: not null } => "'last-man-standing'",
+        { Device.Algorithm: DeviceAlgorithm.Lms } => "'algorithm: lms'",
+        _ => null,
+    };
 
     /// <summary>A node beside zones would weigh as much as each of them, which a forgotten key must not cause.</summary>
     private static string? FaultOf(NodeEntry node, IReadOnlyList<string> zones)

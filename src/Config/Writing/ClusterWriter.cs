@@ -24,7 +24,7 @@ internal sealed class ClusterWriter(
             .AddUnless(_cluster.Revision == 0, "revision", $"{_cluster.Revision}")
             .Add("networks", _cluster.Networks.Count > 0 ? MappingBuilder.Words(_cluster.Networks) : null)
             .Add("nodes", Nodes())
-            .AddUnlessEmpty("quorum", Quorum())
+            .AddUnlessEmpty("quorum", QuorumWriter.Write(_cluster.Quorum))
             .AddUnlessEmpty("timing", Timing())
             .AddUnlessEmpty("properties", Properties());
         if (_cluster.Fencing.Count > 0)
@@ -85,10 +85,6 @@ internal sealed class ClusterWriter(
             .AddUnlessEmpty("utilization", Amounts(node.Utilization))
             .AddUnlessEmpty("clock", clock);
     }
-
-    private MappingBuilder Quorum() => new MappingBuilder()
-        .AddFlag("two-node", _cluster.Quorum.TwoNode)
-        .AddFlag("wait-for-all", _cluster.Quorum.Waits, _cluster.Quorum.TwoNode);
 
     private MappingBuilder Timing()
     {

@@ -245,12 +245,19 @@ public sealed record QuorumOptions(bool TwoNode = false, bool WaitForAll = false
     /// </summary>
     public bool Waits => WaitForAll || (TwoNode && !StartsAlone);
 
+    internal AutoTieBreakerOptions? AutoTieBreaker { get; init; }
+
+    internal LastManStandingOptions? LastManStanding { get; init; }
+
     internal QuorumDeviceOptions? Device { get; init; }
 
     internal QuorumDiskOptions? Disk { get; init; }
 
     /// <summary>A cluster has an arbiter or a quorum disk, never both.</summary>
     internal WitnessOptions? Witness => (WitnessOptions?)Device ?? Disk;
+
+    /// <summary>Whether a tie-breaker or last-man-standing is configured.</summary>
+    internal bool HasRules => AutoTieBreaker is not null || LastManStanding is not null || Witness is not null;
 
     private bool StartsAlone { get; init; }
 

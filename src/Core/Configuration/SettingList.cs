@@ -30,6 +30,7 @@ public sealed class SettingList
     {
         _configuration = configuration;
         AddOptions();
+        AddQuorumRules(configuration.Quorum);
         foreach (var node in configuration.AllNodes) AddNode(node.Index);
         foreach (var device in configuration.Fencing) AddDevice(device);
         foreach (var levels in configuration.Topology.GroupBy(level => level.Target))
@@ -155,6 +156,46 @@ public sealed class SettingList
             Lesser("properties.client-sessions", Text(properties.ClientSessions));
         if (properties.NodeActionLimit != ClusterProperties.Default.NodeActionLimit)
             Lesser("properties.node-action-limit", Text(properties.NodeActionLimit));
+    }
+
+    private void AddQuorumRules(QuorumOptions quorum)
+    {
+        if (quorum.AutoTieBreaker is { } order)
+        {
+            Vital("quorum.auto-tie-breaker", Text(true));
+            Vital("quorum.auto-tie-breaker-node", string.Join(' ', order.Nodes));
+        }
+
+        if (quorum.LastManStanding is { Window: var window })
+        {
+            Vital("quorum.last-man-standing", Text(true));
+            Lesser("quorum.last-man-standing-window", Text(window));
+        }
+
+        if (quorum.Device is { } device)
+        {
+            Vital("quorum.device.algorithm", device.Algorithm.ToString().ToLowerInvariant());
+            Lesser("quorum.device.host", device.Arbiter.Host);
+            Lesser("quorum.device.port", Text(device.Arbiter.Port));
+            Lesser("quorum.device.fingerprint", device.Arbiter.Fingerprint);
+            AddWitness("quorum.device", device);
+        }
+
+        if (quorum.Disk is not { } disk) return;
+        Vital("quorum.disk.device", string.Join(' ', disk.Devices));
+        AddWitness("quorum.disk", disk);
+    }
+
+    private void AddWitness(string path, WitnessOptions witness)
+    {
+        var heuristics = witness.Heuristics;
+        Lesser($"{path}.tie-breaker", witness.TieBreaker);
+        Lesser($"{path}.timeout", Text(witness.Timeout));
+        if (heuristics == new HeuristicsOptions()) return;
+        Lesser($"{path}.heuristics.mode", heuristics.Mode.ToString().ToLowerInvariant());
+        Lesser($"{path}.heuristics.timeout", Text(heuristics.Timeout));
+        Lesser($"{path}.heuristics.interval", Text(heuristics.Interval));
+        foreach (var (name, line) in heuristics.Commands) Lesser($"{path}.heuristics.exec.{name}", line);
     }
 
     private void AddNode(int index)

@@ -13,11 +13,13 @@ internal abstract record WitnessOptions
     public const string Lowest = "lowest";
     public const string Highest = "highest";
 
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
+
     /// <summary>Whose side wins a draw: <see cref="Lowest"/>, <see cref="Highest"/> or the name of a node.</summary>
     public string TieBreaker { get; init; } = Lowest;
 
     /// <summary>The limit for one request, and for the wait of a claim for its rivals.</summary>
-    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
+    public TimeSpan Timeout { get; init; } = DefaultTimeout;
 
     public HeuristicsOptions Heuristics { get; init; } = new();
 }

@@ -5,7 +5,7 @@ seeds: 1..3
 limit: 2m
 cluster:
   dlm: {lockspaces: [a]}
-  quorum: {last-man-standing: true}
+  quorum: {allow-downscale: true}
   nodes: [alice, bob, carol]
   fencing:
     - {id: pdu, agent: "sim:power-switch", targets: all, off-takes: 1s..2s}

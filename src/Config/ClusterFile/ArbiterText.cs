@@ -1,0 +1,27 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>The keys that name an arbiter: <c>host</c>, <c>port</c> and <c>fingerprint</c>.</summary>
+internal static class ArbiterText
+{
+    /// <param name="isReal">A simulated arbiter needs no fingerprint.</param>
+    public static ArbiterAddress Read(ValueReader values, MappingReader given, bool isReal)
+    {
+        var host = values.Scalar(given.Require("host"), "'host'");
+        if (host is not null && Uri.CheckHostName(host.Value) == UriHostNameType.Unknown)
+            values.Diagnostics.Error(host.Place, Codes.BadName, $"'{host.Value}' is no host name or IP address");
+        var port = values.Number(given.Take("port"), "'port'", ArbiterAddress.DefaultPort, 1, ushort.MaxValue);
+        var fingerprint = values.Scalar(given.Take("fingerprint"), "'fingerprint'");
+        if (fingerprint?.Value is { } digits ? digits.Length != 64 || !digits.All(char.IsAsciiHexDigit) : isReal)
+            values.Diagnostics.Error(
+                fingerprint?.Place ?? given.Mapping.Place, fingerprint is null ? Codes.MissingKey : Codes.WrongType,
+                "an arbiter needs a 'fingerprint' of 64 hex digits; 'ocf arbiter status' on the arbiter prints it");
+        return new ArbiterAddress(host?.Value ?? "", port, fingerprint?.Value.ToLowerInvariant() ?? "");
+    }
+
+    public static MappingBuilder Write(ArbiterAddress arbiter) => new MappingBuilder()
+        .Add("host", arbiter.Host)
+        .AddUnless(arbiter.Port == ArbiterAddress.DefaultPort, "port", $"{arbiter.Port}")
+        .Add("fingerprint", arbiter.Fingerprint == "" ? null : MappingBuilder.Quote(arbiter.Fingerprint));
+}

@@ -1,0 +1,48 @@
+using Ocf.Configuration;
+
+namespace Ocf.Scenarios;
+
+/// <summary>Writes <c>quorum</c>, as <see cref="QuorumReader"/> reads it.</summary>
+internal static class QuorumWriter
+{
+    public static MappingBuilder Write(QuorumOptions quorum)
+    {
+        var text = new MappingBuilder()
+            .AddFlag("two-node", quorum.TwoNode)
+            .AddFlag("wait-for-all", quorum.Waits, quorum.TwoNode);
+        if (quorum.AutoTieBreaker is { } order)
+            text.AddFlag("auto-tie-breaker", true)
+                .Add("auto-tie-breaker-node", order == AutoTieBreakerOptions.Lowest ? null : OneOrMore(order.Nodes));
+        if (quorum.LastManStanding is { Window: var window })
+            text.AddFlag("last-man-standing", true)
+                .AddTime("last-man-standing-window", window, LastManStandingOptions.Default.Window);
+        if (quorum.Device is { } device)
+            text.Add("device", Witness(device, ArbiterText.Write(device.Arbiter)
+                .AddUnless(device.Algorithm == DeviceAlgorithm.FfSplit, "algorithm", "lms")));
+        if (quorum.Disk is { } disk)
+            text.Add("disk", Witness(disk, new MappingBuilder().Add("device", OneOrMore(disk.Devices))));
+        return text;
+    }
+
+    public static YamlNode OneOrMore(IReadOnlyList<string> words) =>
+        words is [var one] ? MappingBuilder.Word(one) : MappingBuilder.Words(words);
+
+    private static YamlMapping Witness(WitnessOptions witness, MappingBuilder text) => text
+        .AddUnless(witness.TieBreaker == WitnessOptions.Lowest, "tie-breaker", witness.TieBreaker)
+        .AddTime("timeout", witness.Timeout, WitnessOptions.DefaultTimeout)
+        .Add("heuristics", Heuristics(witness.Heuristics))
+        .Mapping;
+
+    private static YamlMapping? Heuristics(HeuristicsOptions heuristics)
+    {
+        var (defaults, commands) = (new HeuristicsOptions(), new MappingBuilder());
+        if (heuristics == defaults) return null;
+        foreach (var (name, line) in heuristics.Commands) commands.Add(name, line);
+        return new MappingBuilder()
+            .AddUnless(heuristics.Mode == HeuristicsMode.On, "mode", heuristics.Mode.ToString().ToLowerInvariant())
+            .AddTime("timeout", heuristics.Timeout, defaults.Timeout)
+            .AddTime("interval", heuristics.Interval, defaults.Interval)
+            .AddUnlessEmpty("exec", commands)
+            .Mapping;
+    }
+}

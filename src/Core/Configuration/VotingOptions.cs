@@ -1,0 +1,34 @@
+using Ocf.Kernel;
+
+namespace Ocf.Configuration;
+
+/// <summary>Which node's half wins an exact tie (paper 4.2.4); names as in votequorum(5).</summary>
+/// <param name="Nodes">
+/// Names in order of preference, or only <see cref="WitnessOptions.Lowest"/> or <see cref="WitnessOptions.Highest"/>.
+/// </param>
+internal sealed record AutoTieBreakerOptions(IReadOnlyList<string> Nodes)
+{
+    public static AutoTieBreakerOptions Lowest { get; } = new([WitnessOptions.Lowest]);
+
+    public static AutoTieBreakerOptions Highest { get; } = new([WitnessOptions.Highest]);
+
+    /// <summary>The tie-breaking node among the candidates; null if a list names none of them.</summary>
+    public NodeId? Among(NodeSet candidates, ClusterConfiguration cluster)
+    {
+        IEnumerable<NodeId> known = [.. candidates & cluster.MemberNodes];
+        var preferred = this == Lowest ? known
+            : this == Highest ? known.Reverse()
+            : Nodes.SelectMany(name => known.Where(node => cluster.NameOf(node) == name));
+        return preferred.Cast<NodeId?>().FirstOrDefault();
+    }
+
+    public bool Equals(AutoTieBreakerOptions? other) => other is not null && Nodes.SequenceEqual(other.Nodes);
+
+    public override int GetHashCode() => Nodes.Count;
+}
+
+/// <param name="Window">How long a quorate view must last before its members become the only voters.</param>
+internal sealed record LastManStandingOptions(TimeSpan Window)
+{
+    public static LastManStandingOptions Default { get; } = new(TimeSpan.FromSeconds(10));
+}
