@@ -28,6 +28,9 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public bool IsQuorate { get; private set; }
 
+    /// <summary>The electorates of the view as they are now, if it has any.</summary>
+    public ViewQuorum? Quorum { get; private set; }
+
     public int Level => View?.Level ?? ProtocolLevel.Oldest;
 
     /// <summary>Members and attached remote nodes. A detached remote node is with no other node.</summary>
@@ -43,9 +46,12 @@ internal sealed class ChangeContext(ComponentContext node, RestartRule restarts)
 
     public void Take(QuorumDecided decided)
     {
+        if (decided.View.Id != View?.Id) Quorum = ViewQuorum.Of(decided.View, Configuration);
         (View, IsQuorate) = decided;
         AbsentSinceOff = IsQuorate ? ((AbsentSinceOff | KnownOff) & Configuration.AllNodes) - Present : NodeSet.Empty;
     }
+
+    public void Take(ElectorateEstablished established) => Quorum = Quorum?.After(established.Electorate);
 
     public void Take(FencingChanged changed)
     {

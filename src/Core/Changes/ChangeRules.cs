@@ -37,7 +37,7 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     public IReadOnlyList<Objection> Judge() => _now.Name != next.Name
         ? [new Objection($"the file is that of the cluster '{next.Name}', not '{_now.Name}'")]
         : [.. JudgeNumbers(), .. JudgeRemoved(), .. JudgeQuorum(), .. JudgeSplits(), .. JudgeFencing(),
-            .. JudgeLevel()];
+            .. JudgeElectorate(), .. JudgeLevel()];
 
     /// <summary>Some nodes may run a revision for which this node still waits, such as a removal.</summary>
     public IEnumerable<Objection> JudgeUnapplied(ulong number, ClusterConfiguration? other)
@@ -143,15 +143,31 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
         else if (context.IsQuorate && WouldLoseQuorum())
         {
             yield return new Objection(
-                "the members would have no quorum by the new votes; first bring back the nodes that are away", true);
+                $"the members would have no quorum by the new {(context.Quorum is null ? "votes" : "rules or votes")}; "
+                + "first bring back the nodes that are away", true);
         }
+    }
+
+    private IEnumerable<Objection> JudgeElectorate()
+    {
+        if (context.Level < Electorate.Level && Electorate.IsUsedBy(next) && !Electorate.IsUsedBy(_now))
+            yield return new Objection(
+                $"these quorum rules need protocol level {Electorate.Level}; first upgrade all nodes");
+        if (context.Quorum?.Uninformed is { } uninformed && VoteChange.IsBetween(_now, next)
+            && new Votes(next.Nodes).AreMostlyWith(uninformed))
+            yield return new Objection(
+                $"{string.Join(", ", (uninformed & next.MemberNodes).Select(next.NameOf))} may not know the quorum "
+                + "rules in force, and would have a majority of the new votes; first bring back or remove one of them");
     }
 
     /// <summary>An added node has an empty disk, so its vote counts only where no node is missing.</summary>
     private bool WouldLoseQuorum()
     {
         var staying = _now.MemberNodes & next.MemberNodes;
-        return !context.Present.Contains(staying) && !new MajorityRule(next.Nodes).IsQuorate(staying & context.Present);
+        var members = staying & context.Present;
+        var last = context.Quorum?.InForce[^1] ?? Electorate.PlainOf(next);
+        return members != staying && (last.Decide(members, _now).IsLost
+            || Electorate.Of(next, members).Succeeding(last, members).Decide(members, next).IsLost);
     }
 
     private IEnumerable<Objection> JudgeFencing()
@@ -181,9 +197,10 @@ internal sealed class ChangeRules(ChangeContext context, ClusterConfiguration ne
     /// <summary>Whether the others keep their quorum without some member.</summary>
     private static bool HasWinningSplit(ClusterConfiguration configuration)
     {
-        var (members, rule) = (configuration.MemberNodes, new MajorityRule(configuration.Nodes));
+        var members = configuration.MemberNodes;
+        var electorate = Electorate.Of(configuration, members);
         foreach (var node in members)
-            if (rule.IsQuorate(members - node))
+            if (electorate.Decide(members - node, configuration) is { IsLost: false } or { Rule: DecidingRule.Witness })
                 return true;
         return configuration.Quorum.TwoNode || members.Count == 1;
     }

@@ -56,6 +56,7 @@ internal sealed class Reconfiguration : IComponent, IDescribed
         [
             typeof(ConfigurationAgreed), typeof(RevisionSettled), typeof(QuorumDecided), typeof(FencingChanged),
             typeof(ComponentCommandDone), typeof(JoinersPromised), typeof(NewerGenerationSeen), typeof(StateCurrent),
+            typeof(ElectorateEstablished),
         ],
         Raises = [typeof(ComponentCommand), typeof(NodesDismissed), typeof(RestartAnnounced), typeof(LeaveRequired)],
         Tells = [typeof(RevisionProgress), typeof(GenerationEnded)],
@@ -79,6 +80,9 @@ internal sealed class Reconfiguration : IComponent, IDescribed
                 break;
             case QuorumDecided decided:
                 _context.Take(decided);
+                break;
+            case ElectorateEstablished established:
+                _context.Take(established);
                 break;
             case FencingChanged changed:
                 _context.Take(changed);

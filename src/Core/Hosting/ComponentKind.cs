@@ -70,6 +70,9 @@ public sealed record ComponentKind(string Role, string Name, int Family) : Compo
     /// other setting that it uses when it hears <see cref="Reconfigured"/>.
     /// </summary>
     public Func<ClusterConfiguration, string, bool> KeepsForLife { get; init; } = (_, _) => false;
+
+    /// <summary>The rule that a quorum component adds to the chain.</summary>
+    internal ITieBreaker? TieBreaker { get; init; }
 }
 
 /// <summary>What a component is made from.</summary>

@@ -99,6 +99,9 @@ public static class Composition
             if (Kinds.FirstOrDefault(each => each.Role == kind.Role)?.Interface is { } needed
                 && !needed.IsInstanceOfType(stack.Components[i]))
                 throw new CompositionFault($"'{kind}' does not implement {needed}, as every '{kind.Role}' must");
+            if (kind.Role == NodeQuorum.Majority.Role && kind.Create != NodeQuorum.Majority.Create
+                && !configuration.Quorum.TwoNode && Electorate.IsUsedBy(configuration))
+                throw new CompositionFault($"'{kind}' would ignore the zones and the rules under 'quorum'");
         }
     }
 

@@ -7,7 +7,8 @@ namespace Ocf.Groups;
 /// <summary>
 /// How many members must hold something before it is agreed on, and how many must be asked so that nothing agreed on is
 /// missed. Both are most votes, so that they share a member. Of two nodes one may go on alone (two-node), if the other
-/// is known to be off: whatever was agreed on without that other one is on the disk of the one that goes on.
+/// is known to be off: whatever was agreed on without that other one is on the disk of the one that goes on. A view
+/// with electorates counts by those instead.
 /// </summary>
 internal sealed class CommitRule(ClusterConfiguration configuration)
 {
@@ -15,6 +16,9 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
 
     /// <summary>The nodes outside the view that are confirmed off, or have left.</summary>
     public NodeSet KnownOff { get; set; }
+
+    /// <summary>That of the view, if it has electorates.</summary>
+    public ViewQuorum? Quorum { get; set; }
 
     /// <summary>Whether one of two nodes may go on alone.</summary>
     public bool IsTwoNode => configuration.Quorum.TwoNode;
@@ -25,6 +29,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     public bool IsAgreed(NodeSet holders, View view)
     {
         Invariant.That(view.Nodes.Contains(holders));
+        if (Quorum is not null) return Quorum.IsWriteQuorum(holders);
         return _majority.IsQuorate(holders) || (IsTwoNode && holders == view.Nodes && IsRestOff(view));
     }
 
@@ -36,6 +41,7 @@ internal sealed class CommitRule(ClusterConfiguration configuration)
     {
         Invariant.That(view.Nodes.Contains(asked) && asked.Contains(behind));
         if (!asked.Contains(view.Required)) return false;
+        if (Quorum is not null) return Quorum.IsReadQuorum(asked, behind);
         return asked == configuration.MemberNodes || _majority.IsQuorate(asked - behind)
             || (IsTwoNode && asked == view.Nodes && behind.IsEmpty && IsRestOff(view));
     }

@@ -133,10 +133,10 @@ internal sealed class LogLeader
         Answer(effects);
     }
 
-    /// <summary>Another node is known to be off: of two nodes this one may now go on alone.</summary>
-    public void OnKnownOff(Effects effects)
+    /// <summary>Fewer members may be enough now: the peer of a pair is off, or the electorate has changed.</summary>
+    public void OnRuleChanged(Effects effects)
     {
-        Agree(_log.Last.Position);
+        if (Agree(_log.Last.Position) && _view.Members.Count > 1) GiveAll(effects);
         Answer(effects);
         Invariant.That(Agreed <= _log.Last.Position);
     }

@@ -125,6 +125,7 @@ internal sealed class LogMember(
         _agreed = Agreed;
         Invariant.That(view is null || view.Contains(self));
         (View, Leader, Leading, _hasHeardLeader, _backlogEnd) = (view, null, null, false, null);
+        _rule.Quorum = view is null ? null : ViewQuorum.Of(view, configuration);
         _intake.Forget();
         Array.Clear(_reports);
         if (view is not null) Report(0, effects);
@@ -139,8 +140,15 @@ internal sealed class LogMember(
         Invariant.That(!nodes.Contains(self));
         _rule.KnownOff = IsLeaving && _rule.IsTwoNode ? _rule.KnownOff & nodes : nodes;
         if (View is null) return;
-        if (Leading is not null) Leading.OnKnownOff(effects);
+        if (Leading is not null) Leading.OnRuleChanged(effects);
         else if (Leader is null && View.Coordinator == self) TryName(View, effects);
+    }
+
+    public void OnEstablished(ElectorateEstablished established, Effects effects)
+    {
+        if (established.View != View?.Id) return;
+        _rule.Quorum = _rule.Quorum?.After(established.Electorate);
+        Leading?.OnRuleChanged(effects);
     }
 
     /// <summary>The operator or the configuration has given up what only absent nodes may have.</summary>
@@ -319,8 +327,8 @@ internal sealed class LogMember(
         Invariant.That(Leader is not null);
         _hasCaughtUp = true;
         if (IsBehind) Store(new BehindRecord(false), effects);
-        if (View is { Required.IsEmpty: false } view && view.Id != _reportedIn)
-            effects.Raise(new PairCaughtUp(_reportedIn = view.Id));
+        if (View is { } view && (!view.Required.IsEmpty || view.Electorates is not null) && view.Id != _reportedIn)
+            effects.Raise(new LogCaughtUp(_reportedIn = view.Id));
     }
 
     private void Store(BehindRecord behind, Effects effects)

@@ -71,11 +71,12 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
             typeof(ViewInstalled), .. Tenure.Events, typeof(LeaveBegun), typeof(CallEnded),
             typeof(ComponentCommand), typeof(ProgramCommand), typeof(SessionRequest), typeof(DecisionsWanted),
             typeof(Reconfigured), typeof(VotesChanged), typeof(SessionWithdrawal), typeof(TakeoverBegun),
+            typeof(ElectorateEstablished),
         ],
         Raises =
         [
             typeof(ClusterEntriesChanged), typeof(ComponentCommandDone), typeof(MirroredEntriesChanged),
-            typeof(DecisionsLogged), typeof(StateCurrent), typeof(PairCaughtUp),
+            typeof(DecisionsLogged), typeof(StateCurrent), typeof(LogCaughtUp),
         ],
         Tells = [typeof(StateApplied)],
         Commands =
@@ -194,6 +195,9 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _member.OnKnownOff(off.Nodes, effects);
                 _sessions.OnKnownOff(off.Nodes, effects);
                 _mayHoldForLost = true;
+                break;
+            case ElectorateEstablished established:
+                _member.OnEstablished(established, effects);
                 break;
             case TakeoverBegun:
                 _member.AcceptLoss(effects);

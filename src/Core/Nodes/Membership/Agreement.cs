@@ -269,7 +269,8 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(proposal.Epoch == promise.Epoch && promise.Founder == state.Self);
         var contacts = state.Contacts;
         var yielding = contacts.UnfitToLead | (contacts.WithOpenBreaks - state.Self) | state.Yielding;
-        var view = proposal.ToView(state.Self, yielding);
+        var electorates = proposal.ToElectorates(state.Electorates.Votes, state.Electorates.HasWon ? state.View : null);
+        var view = proposal.ToView(state.Self, yielding, electorates);
         if (view.Level < state.Speaks.Newest && state.CommonLevel(view.Nodes, StrangersTo(view)) is var level
             && level > view.Level)
         {
@@ -302,7 +303,9 @@ internal sealed class Agreement(MembershipState state, Promise promise)
     {
         _named = propose.Named();
         promise.Give(propose, founder, effects);
-        state.Pair.OnPromised(state.Votes.Promise(propose), promise.Level, effects);
+        var votes = state.Votes.Promise(propose);
+        state.Pair.OnPromised(votes, promise.Level, effects);
+        state.Electorates.OnPromised(promise.View, propose.Members, votes, promise.Level);
     }
 
     private void SendAccept(NodeSet to, Effects effects)
@@ -317,6 +320,6 @@ internal sealed class Agreement(MembershipState state, Promise promise)
         Invariant.That(born <= promise.Epoch);
         return new Accept(
             promise.Epoch, state.Incarnation, born, state.Beacon, promise.LastSeen, promise.IsNew, promise.Level,
-            promise.Before.Packed, state.Pair.Required);
+            promise.Before.Packed, state.Pair.Required, state.Electorates.Report);
     }
 }

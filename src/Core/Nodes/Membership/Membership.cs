@@ -19,18 +19,24 @@ public sealed class Membership : IMembership, IDescribed, IReported
     {
         Interface = typeof(IMembership),
         Create = node => new Membership(node.Self, node.Configuration),
-        Messages = [Propose.Wire, Accept.Wire, Reject.Wire, Install.Wire, Renew.Wire, Withdraw.Wire],
-        Records = [PromiseRecord.Wire, LevelRecord.Wire, PairRecord.Wire],
+        Messages =
+        [
+            Propose.Wire, Accept.Wire, Reject.Wire, Install.Wire, Renew.Wire, Withdraw.Wire, VoterReady.Wire,
+            ElectorateProposed.Wire, ElectorateCommitted.Wire,
+        ],
+        Records = [PromiseRecord.Wire, LevelRecord.Wire, PairRecord.Wire, ElectorateRecord.Wire],
         Hears =
         [
             typeof(ConnectivityChanged), typeof(PeerStuck), typeof(PastIsKnown), typeof(Departing), typeof(DiskAsked),
             typeof(RemotesWanted), typeof(NodesBarred), typeof(RestartAnnounced), typeof(Reconfigured),
-            typeof(NodesDismissed), typeof(PairCaughtUp), typeof(TakeoverBegun),
+            typeof(NodesDismissed), typeof(LogCaughtUp), typeof(TakeoverBegun), typeof(WitnessSeen),
+            typeof(VoteGranted),
         ],
         Raises =
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
+            typeof(ElectorateEstablished),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -130,17 +136,13 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return _state.IsSpent = true;
             case LookDue:
                 return true;
+            case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
+                return StepQuorum(input, effects);
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:
                 _agreement.OnRepeatDue(input.Now, due, effects);
                 return !_agreement.Overdue(input.Now).IsEmpty; // A deadline may have grown since its alarm was set.
-            case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
-                _promise.CatchUp(effects);
-                return false;
-            case PairCaughtUp done when done.View == _promise.View:
-                _state.Pair.Complete(effects);
-                return false;
             case DiskAsked:
                 _promise.TryDisk(effects);
                 return false;
@@ -156,6 +158,27 @@ public sealed class Membership : IMembership, IDescribed, IReported
                 return false;
             default:
                 return false;
+        }
+    }
+
+    private bool StepQuorum(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case PastIsKnown known when known.View == View?.Id && _promise.IsNew:
+                _state.Electorates.OnPastKnown(effects);
+                _promise.CatchUp(effects);
+                return false;
+            case LogCaughtUp done when done.View == View?.Id:
+                if (done.View == _promise.View) _state.Pair.Complete(effects);
+                if (View.Electorates is null) return false;
+                // A later quorum may share no node with an earlier one, and learns its incarnations through this one.
+                _promise.Write(effects);
+                _state.Electorates.OnCaughtUp(effects);
+                return false;
+            default:
+                _state.Electorates.Step(input, effects);
+                return _state.Electorates.NeedsNewView;
         }
     }
 
@@ -202,6 +225,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         _state.Speaks = started.Speaks;
         _promise.Restore(started);
         _state.Pair.Restore(started, _state.Configuration);
+        _state.Electorates.Restore(started);
         effects.After(_state.Timing.Heartbeat + _state.Timing.Join, ListenDue.Instance);
         _changeover.OnStarted(now, _state.Configuration, effects);
     }

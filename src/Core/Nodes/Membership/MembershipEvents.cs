@@ -40,6 +40,7 @@ public sealed partial record Propose(
 /// <param name="Level">The protocol level that it has promised: the proposed one, or a newer.</param>
 /// <param name="Before">The last view that the node promised to another proposer, as one number.</param>
 /// <param name="Required">The nodes that a quorum with this node needs, while <c>two-node</c> changes.</param>
+/// <param name="Electorates">Absent if it has never had a rule beyond the majority or <c>two-node</c>.</param>
 [Wire(3, 1)]
 public sealed partial record Accept(
     ulong Epoch,
@@ -50,7 +51,8 @@ public sealed partial record Accept(
     bool IsNew = false,
     [Max(int.MaxValue)] int Level = 1,
     [Since(2)] ulong Before = 0,
-    [Since(PairTransition.Level)] NodeSet Required = default) : Message
+    [Since(PairTransition.Level)] NodeSet Required = default,
+    [Since(Electorate.Level)] ElectorateReport? Electorates = null) : Message
 {
     /// <summary>With the fields of protocol level 2.</summary>
     public Accept(
@@ -63,7 +65,7 @@ public sealed partial record Accept(
     public void Deconstruct(
         out ulong Epoch, out ulong Incarnation, out ulong Born, out ulong View, out IReadOnlyList<ulong> LastSeen,
         out bool IsNew, out int Level, out ulong Before) =>
-        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _) = this;
+        (Epoch, Incarnation, Born, View, LastSeen, IsNew, Level, Before, _, _) = this;
 }
 
 /// <summary>"I have promised a newer epoch": the proposer tries again above it.</summary>

@@ -30,6 +30,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
 
     public PairTransition Pair { get; } = new();
 
+    public ElectorateChange Electorates { get; } = new(self, configuration);
+
     private ClusterConfiguration Latest => _next ?? configuration;
 
     /// <summary>All members have taken up other votes than those of the view.</summary>
@@ -68,7 +70,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
     /// A change of the configuration needs a new view. Unlike a spent view, that is no reason to leave out a member
     /// with bad links (a-change-evicts-no-member-with-bad-links).
     /// </summary>
-    public bool IsOutdated { get; private set; }
+    public bool IsOutdated { get => field || Electorates.NeedsNewView; private set; }
 
     /// <summary>Messages were lost in this view, or it is outdated, and all members can talk to each other.</summary>
     public bool IsRenewalDue =>
@@ -136,7 +138,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         var last = Latest;
         _added |= next.AllNodes - last.AllNodes;
         IsOutdated |= View is { } view && (view.Level < Reconfigured.InViewLevel || next.Quorum != last.Quorum
-            || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next));
+            || next.AllNodes != last.AllNodes || VoteChange.IsBetween(last, next) || Electorates.IsOutdatedBy(next));
         (_next, _members) = (next, next.MemberNodes);
         Votes.Take(next);
         Refusals.MakeRoomFor(_members);
@@ -189,7 +191,8 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         Invariant.That(view.Contains(self) && view.IncarnationOf(self) == Incarnation);
         Invariant.That(View is null || view.Id.CompareTo(View.Id) > 0);
         View = view;
-        (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated);
+        (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest));
+        Electorates.OnInstalled(view);
         _added -= view.Nodes;
         _unreached = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
         IsSpent = !_unreached.IsEmpty;

@@ -68,6 +68,3 @@ internal sealed class PairTransition
 /// <param name="Required">The nodes without which no view of this node has quorum.</param>
 [Wire(3, 34), Since(PairTransition.Level)]
 internal sealed partial record PairRecord(NodeSet Pair, NodeSet Required) : Record;
-
-/// <summary>The log of this node has all that the <see cref="Nodes.View.Required"/> nodes had committed.</summary>
-internal sealed record PairCaughtUp(ViewId View) : Event;

@@ -123,6 +123,6 @@ internal sealed class Promise(NodeSet configured)
         LifeList.Merge(_lastSeen, view.LastSeen);
     }
 
-    private void Write(Effects effects) =>
+    public void Write(Effects effects) =>
         effects.Write(new PromiseRecord(Epoch, Founder, LastSeen, IsNew));
 }

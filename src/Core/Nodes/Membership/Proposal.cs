@@ -1,3 +1,4 @@
+using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -30,7 +31,7 @@ internal sealed class Proposal(Propose propose)
     /// earlier release the founder may have no view; then those of the newest keep their age.
     /// </summary>
     /// <param name="yielding">Members that cannot lead well now, and so count as the youngest.</param>
-    public View ToView(NodeId founder, NodeSet yielding)
+    public View ToView(NodeId founder, NodeSet yielding, ViewElectorates? electorates)
     {
         Invariant.That(Missing.IsEmpty && propose.Members.Contains(founder));
         var kept = _accepts[founder.Index]?.View ?? 0;
@@ -54,8 +55,20 @@ internal sealed class Proposal(Propose propose)
         ordered.Sort(static (a, b) => a.Born != b.Born ? a.Born.CompareTo(b.Born) : a.Node.CompareTo(b.Node));
         Invariant.That(ordered.Count == propose.Members.Count);
         var id = new ViewId(Epoch, founder);
+        // Where only electorates with rules are in force, no node of a pair can be a quorum by 'two-node'.
+        if (electorates?.History.HasPlain == false) required = NodeSet.Empty;
         return new View(
-            id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required);
+            id, ordered, lastSeen, propose.Level, isNext ? kept : 0, RemotesIn(lastSeen), propose.Votes, required,
+            electorates);
+    }
+
+    /// <param name="won">The founder's view, if that has won its electorates.</param>
+    public ViewElectorates? ToElectorates(ClusterConfiguration votes, View? won)
+    {
+        if (_accepts.All(accept => accept?.Electorates is null)) return null;
+        var inherits = won is not null && propose.Members.Contains(won.Nodes) && won.Members.All(member =>
+            _accepts[member.Node.Index] is { } accept && accept.View == won.Id.Packed && accept.Before <= accept.View);
+        return ViewElectorates.Of(propose.Members, votes, node => _accepts[node.Index]?.Electorates, inherits);
     }
 
     /// <summary>A remote node may work only in the proposed life, which every member has written down.</summary>

@@ -63,6 +63,7 @@ public readonly partial record struct Member(NodeId Node, ulong Incarnation, ulo
 /// </param>
 /// <param name="Votes">See <see cref="Propose.Votes"/>.</param>
 /// <param name="Required">The nodes without which it has no quorum, while <c>two-node</c> changes.</param>
+/// <param name="Electorates">Absent if no member has ever had a rule beyond the majority or <c>two-node</c>.</param>
 [Wire]
 public sealed partial record View(
     ViewId Id,
@@ -72,7 +73,8 @@ public sealed partial record View(
     [Since(2)] ulong After = 0,
     [Since(2)] NodeSet Remotes = default,
     [Since(Propose.VotesLevel)] ulong Votes = 0,
-    [Since(PairTransition.Level)] NodeSet Required = default) : IWireChecked
+    [Since(PairTransition.Level)] NodeSet Required = default,
+    [Since(Electorate.Level)] ViewElectorates? Electorates = null) : IWireChecked
 {
     // An array, because membership walks the members with each change of a heartbeat.
     private readonly Member[] _members = Members as Member[] ?? [.. Members];
@@ -88,7 +90,7 @@ public sealed partial record View(
     public void Deconstruct(
         out ViewId Id, out IReadOnlyList<Member> Members, out IReadOnlyList<ulong> LastSeen, out int Level,
         out ulong After, out NodeSet Remotes, out ulong Votes) =>
-        (Id, Members, LastSeen, Level, After, Remotes, Votes, _) = this;
+        (Id, Members, LastSeen, Level, After, Remotes, Votes, _, _) = this;
 
     public IReadOnlyList<Member> Members { get => _members; init => _members = [.. value]; }
 
@@ -118,7 +120,7 @@ public sealed partial record View(
         if (Nodes.Contains(Remotes)) return this;
         var all = new List<Member>(Members);
         foreach (var node in Remotes - Nodes) all.Add(new Member(node, LastLifeOf(node), Id.Epoch));
-        return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required);
+        return new View(Id, all, LastSeen, Level, After, Remotes, Votes, Required, Electorates);
     }
 
     /// <summary>The life of that node which is a member, or zero.</summary>

@@ -1,3 +1,4 @@
+using System.Text;
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
@@ -27,6 +28,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         _ => new TwoNodeRule(),
         waitForAll: true);
 
+    // The stores of witnesses whose votes the view still lacks.
+    private readonly List<ulong> _missingVotes = [];
+    private VoteWanted? _unsentClaim;
     private NodeSet _configured;
     private IQuorumRule _rule;
     private bool _waitForAll;
@@ -54,13 +58,23 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     /// <summary>The cluster was recovered without this node, which never has quorum with its present store.</summary>
     internal bool HasStoodDown => _generation?.Role == GenerationRole.StoodDown;
 
-    public IEnumerable<string> Warnings => GenerationWarnings.Of(_generation, _decided, _node) ?? WaitWarnings;
+    /// <summary>The electorates as they are now; null where the majority or <c>two-node</c> alone applies.</summary>
+    internal ViewQuorum? Quorum { get; private set; }
+
+    /// <summary>How the electorates judged the view when it was installed.</summary>
+    internal Ruling? Ruling { get; private set; }
+
+    public IEnumerable<string> Warnings => (GenerationWarnings.Of(_generation, _decided, _node) ?? WaitWarnings).Concat(
+        _decided is null || _node is null || HasStoodDown
+            ? []
+            : ElectorateWarnings.Of(_decided, Quorum, _node.Configuration));
 
     private IEnumerable<string> WaitWarnings =>
         IsWaiting ? ["has just started and waits until it has seen every node (wait-for-all)"]
         : View?.Nodes.Contains(View.Required) == false
             ? ["has no quorum until both nodes of the pair have met since 'two-node' changed; start the absent one"]
-        : View is { } view && !IsQuorate && _rule.IsQuorate(view.Nodes)
+        : View is { } view && !IsQuorate && Ruling?.IsLost != false
+            && (Quorum is null ? _rule.IsQuorate(view.Nodes) : !Quorum.Decide(view.Nodes).IsLost)
             ?
             [
                 "has no quorum, because a member with a new data directory has no vote until it has been in a view "
@@ -72,6 +86,20 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
     internal static bool WouldLast(ClusterConfiguration cluster, NodeSet nodes) => cluster.Quorum.TwoNode
         ? nodes.Overlaps(cluster.MemberNodes)
         : new MajorityRule(cluster.Nodes).IsQuorate(nodes);
+
+    /// <summary>The majority, with a plug-in's rule for exact ties.</summary>
+    /// <param name="name">At most 64 bytes. A rule that decides differently needs another name.</param>
+    public static ComponentKind With(string name, ITieBreaker tieBreaker) => Majority with
+    {
+        Name = name,
+        TieBreaker = tieBreaker,
+        Refuses = cluster =>
+            Encoding.UTF8.GetByteCount(name) is 0 or > Electorate.MaxNameBytes
+                ? $"its name must have 1 to {Electorate.MaxNameBytes} bytes"
+            : cluster.Nodes.Any(node => node.Zone != "") ? "with zones, a tie can have more than two sides"
+            : cluster.Quorum.Device?.Algorithm == DeviceAlgorithm.Lms ? "the algorithm 'lms' leaves it no tie to decide"
+            : Majority.Refuses(cluster),
+    };
 
     /// <summary>Whether one node of a pair need not wait. An earlier release relies on its peer to do so.</summary>
     internal static bool StartsAlone(QuorumOptions? options, int level) =>
@@ -89,6 +117,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 View = installed.View;
                 // The new view may know a later life of a node that was off: fencing says anew which nodes are.
                 _knownOff = NodeSet.Empty;
+                Judge(View);
                 Decide(effects);
                 Announce(effects);
                 break;
@@ -99,6 +128,13 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 break;
             case Reconfigured changed:
                 Apply(changed.Next.Quorum);
+                break;
+            case VoteGranted vote when vote.View == View?.Id:
+                _missingVotes.Remove(vote.Identity);
+                Decide(effects);
+                break;
+            case ElectorateEstablished established when established.View == View?.Id:
+                Quorum = Quorum?.After(established.Electorate);
                 break;
             case AllSeen seen:
                 // It may overtake the Install of the view that it speaks of.
@@ -120,6 +156,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         state.Add("quorate", IsQuorate);
         state.Add("waits for all", IsWaiting);
         state.Add("known off", _knownOff);
+        if (Quorum is not null) state.Add("voters", Quorum.InForce[0].Voters);
     }
 
     private static ComponentKind Of(
@@ -134,8 +171,12 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
             rule(node.Configuration),
             waitForAll || node.Configuration.Quorum.WaitForAll) { _node = node },
         Messages = [AllSeen.Wire],
-        Hears = [typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged)],
-        Raises = [typeof(QuorumDecided), typeof(PastIsKnown)],
+        Hears =
+        [
+            typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged),
+            typeof(VoteGranted), typeof(ElectorateEstablished),
+        ],
+        Raises = [typeof(QuorumDecided), typeof(PastIsKnown), typeof(VoteWanted)],
         Refuses = refuses,
     };
 
@@ -146,15 +187,35 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         IsWaiting &= _waitForAll;
     }
 
+    private void Judge(View view)
+    {
+        Quorum = _node is null ? null : ViewQuorum.Of(view, _node.Configuration);
+        (Ruling, _unsentClaim) = (Quorum?.Ruling, Quorum?.Claim);
+        _missingVotes.Clear();
+        _missingVotes.AddRange(_unsentClaim?.Identities ?? []);
+    }
+
     private void Decide(Effects effects)
     {
         if (View is null) return;
         Invariant.That(_configured.Contains(View.Nodes));
-        var hasVotes = _rule.IsQuorate(Voters(View)) && View.Nodes.Contains(View.Required) && !HasStoodDown;
+        var mayWin = (Ruling is { } ruling ? !ruling.IsLost && !Voters(View).IsEmpty : _rule.IsQuorate(Voters(View)))
+            && View.Nodes.Contains(View.Required) && !HasStoodDown;
+        var hasVotes = mayWin && _missingVotes.Count == 0;
         if (hasVotes && StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Members without the votes may take a node for off that has worked since.
         if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
-        var decided = new QuorumDecided(View, !IsWaiting && hasVotes);
+        Raise(new QuorumDecided(View, !IsWaiting && hasVotes), effects);
+
+        // A vote that this view could not use would only bar the other side.
+        if (_unsentClaim is null || !mayWin || (IsWaiting && !(View.Nodes | _knownOff).Contains(_configured))) return;
+        effects.Raise(_unsentClaim);
+        _unsentClaim = null;
+    }
+
+    private void Raise(QuorumDecided decided, Effects effects)
+    {
+        Invariant.That(View is not null);
         if (decided == _decided) return;
         // Waiting only ends, and the rule is pure: within a view quorum is gained and never lost.
         Invariant.That(decided.Quorate || !IsQuorate || _decided?.View.Id != View.Id);

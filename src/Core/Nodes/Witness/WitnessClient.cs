@@ -21,7 +21,8 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             typeof(ViewInstalled), typeof(Reconfigured),
         ],
         Commands = [typeof(PortClosed)],
-        Tells = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
+        Raises = [typeof(VoteGranted), typeof(WitnessSeen)],
+        Tells = [typeof(VoteMissed)],
     };
 
     // For this view, and for later ones whose Install they have overtaken.
@@ -174,7 +175,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
     {
         if (_link is null) return;
         var verdict = _link.OnReply(now, reply, effects);
-        if (_link.Identity is not 0 and var seen && seen != _seen) effects.Raise(new WitnessSeen(_seen = seen));
+        if (_link.Identity != _seen) effects.Raise(new WitnessSeen(_seen = _link.Identity));
         if (verdict is null || verdict.View != ViewId) return;
         _verdict = verdict;
         if (verdict.Outcome == VoteOutcome.Deferred) PollAfter(new TimeSpan(Timing.Heartbeat.Ticks / 4), effects);

@@ -22,5 +22,5 @@ internal sealed record VoteGranted(ViewId View, ulong Identity) : Event;
 internal sealed record VoteMissed(ViewId View) : Event;
 
 /// <summary>The store that the cluster could enrol has changed.</summary>
-/// <param name="Identity">Zero once the configuration names another witness, or none.</param>
+/// <param name="Identity">Zero while this node reaches none.</param>
 internal sealed record WitnessSeen(ulong Identity) : Event;

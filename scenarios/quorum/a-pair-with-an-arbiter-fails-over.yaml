@@ -1,0 +1,31 @@
+# yaml-language-server: $schema=../../src/Scenarios/Schema/ocf-scenario-1.schema.json
+ocf: 1
+name: a-pair-with-an-arbiter-fails-over
+summary: The node that would win a draw loses its power. The arbiter does not wait for it, and the survivor takes over.
+tags: [failover]
+seeds: 1..50
+limit: 5m
+
+cluster:
+  nodes: [n1, n2]
+  quorum:
+    device: {host: arbiter}
+  fencing:
+    - {id: pdu, agent: "sim:power-switch", targets: all}
+  resources:
+    - {id: vip, agent: "ocf:heartbeat:Dummy", prefer: {n1: 10}}
+
+workload:
+  - {id: registers, kind: state-register, clients: 2, keys: 2, rate: 2/s, from: 5s, until: 40s}
+
+steps:
+  - {at: 10s..11s, id: lost, power-off: n1}
+
+expect:
+  always:
+    - {id: once, that: "active(vip) <= 1"}
+  eventually:
+    - {id: voted, that: "members(n2) == n2 and quorate(n2)", after: lost, within: 1200ms}
+    - {id: moved, that: "owner(vip) == n2", after: lost, within: 20s}
+  sometimes:
+    - {id: fenced, that: "fenced(n1)"}

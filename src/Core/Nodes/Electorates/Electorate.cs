@@ -1,0 +1,123 @@
+using Ocf.Configuration;
+using Ocf.Hosting;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Who votes, and the chain of rules that decides (paper 4.2.4). A set that wins meets every other set that does not
+/// lose. Members store and send it, so their decisions do not depend on which cluster file each one has.
+/// </summary>
+/// <param name="Votes">By node index; empty if each voter has one.</param>
+/// <param name="Zones">The nodes of each zone, the largest first.</param>
+/// <param name="PlugIn">The name of the <see cref="ITieBreaker"/>; empty for none.</param>
+/// <param name="TieBreaker">The node whose half wins a tie; empty without <c>auto-tie-breaker</c>.</param>
+/// <param name="Shrinks">The voters follow the members: <c>last-man-standing</c>.</param>
+/// <param name="Identity">That of the witness's store; zero until one is enrolled.</param>
+[Wire, Since(Electorate.Level)]
+public sealed partial record Electorate(
+    NodeSet Voters,
+    [Max(NodeSet.Capacity, int.MaxValue / NodeSet.Capacity)] IReadOnlyList<int> Votes,
+    [Max(ZoneTree.MaxZones)] IReadOnlyList<NodeSet> Zones,
+    [Max(Electorate.MaxNameBytes)] string PlugIn = "",
+    NodeSet TieBreaker = default,
+    bool Shrinks = false,
+    WitnessScope Witness = WitnessScope.None,
+    ulong Identity = 0)
+{
+    internal const int Level = 3;
+    internal const int MaxNameBytes = 64;
+
+    /// <summary>It has no rule but the majority, and stands for whatever votes a view is judged by.</summary>
+    internal bool IsPlain => Zones.Count == 0 && !Shrinks && !BreaksTies;
+
+    private bool BreaksTies => PlugIn != "" || !TieBreaker.IsEmpty || Witness != WitnessScope.None;
+
+    /// <summary>What the file asks for in a view of these members, before any shrinking or enrolment.</summary>
+    internal static Electorate Of(ClusterConfiguration cluster, NodeSet members)
+    {
+        var (plain, options) = (PlainOf(cluster), cluster.Quorum);
+        var tieBreaker = options.AutoTieBreaker?.Among(members & plain.Voters, cluster)
+            ?? options.AutoTieBreaker?.Among(cluster.MemberNodes, cluster);
+        return plain with
+        {
+            Zones = ZoneTree.Of(cluster.Nodes),
+            PlugIn = PlugInOf(cluster)?.Name ?? "",
+            TieBreaker = tieBreaker is { } node ? NodeSet.Of(node) : NodeSet.Empty,
+            Shrinks = options.LastManStanding is not null,
+            Witness = options.Witness is null ? WitnessScope.None
+                : options.Device?.Algorithm == DeviceAlgorithm.Lms ? WitnessScope.All
+                : WitnessScope.Ties,
+        };
+    }
+
+    internal static Electorate PlainOf(ClusterConfiguration cluster)
+    {
+        var voters = NodeSet.Empty;
+        foreach (var node in cluster.MemberNodes)
+            if (cluster.Nodes[node.Index].Votes > 0)
+                voters += node;
+        var isWeighted = cluster.Nodes.Any(node => node.Votes > 1);
+        return new Electorate(voters, isWeighted ? [.. cluster.Nodes.Select(node => node.Votes)] : [], []);
+    }
+
+    /// <summary>Whether the file has more than a majority or <c>two-node</c>.</summary>
+    internal static bool IsUsedBy(ClusterConfiguration cluster) =>
+        cluster.Quorum.HasRules || cluster.Nodes.Any(node => node.Zone != "") || PlugInOf(cluster) is not null;
+
+    internal int VotesOf(NodeSet nodes)
+    {
+        var votes = 0;
+        foreach (var node in nodes & Voters) votes += node.Index < Votes.Count ? Votes[node.Index] : 1;
+        return votes;
+    }
+
+    /// <summary>1 for a strict majority, 0 for a tie, and -1 for a minority.</summary>
+    internal int Weigh(NodeSet nodes) =>
+        !nodes.Overlaps(Voters) ? -1
+        : Zones.Count == 0 ? Math.Sign(2 * VotesOf(nodes) - VotesOf(Voters))
+        : ZoneTree.Weigh(Zones, Voters, nodes, VotesOf);
+
+    /// <param name="cluster">Supplies the plug-in. A node that lacks it wins no tie.</param>
+    internal Ruling Decide(NodeSet nodes, ClusterConfiguration cluster)
+    {
+        if (Witness == WitnessScope.All && Identity != 0 && nodes.Overlaps(Voters) && !nodes.Contains(Voters))
+            return new Ruling(QuorumOutcome.NeedsWitness, DecidingRule.Witness);
+        if (Weigh(nodes) is not 0 and var weight) return Ruling.Of(weight > 0, DecidingRule.Majority);
+        if (PlugIn != "" && AskPlugIn(nodes, cluster) is not 0 and var answer)
+            return Ruling.Of(answer > 0, DecidingRule.PlugIn);
+        if (!TieBreaker.IsEmpty) return Ruling.Of(nodes.Contains(TieBreaker), DecidingRule.AutoTieBreaker);
+        return Witness == WitnessScope.None
+            ? Ruling.Of(false, DecidingRule.Majority)
+            : new Ruling(Identity == 0 ? QuorumOutcome.Lost : QuorumOutcome.NeedsWitness, DecidingRule.Witness);
+    }
+
+    /// <summary>This one as the successor of another: members vote at once, and the witness stays enrolled.</summary>
+    internal Electorate Succeeding(Electorate last, NodeSet members) => this with
+    {
+        Voters = Shrinks ? Voters & (last.Voters | members) : Voters,
+        Identity = Witness == WitnessScope.None ? 0 : last.Identity,
+    };
+
+    /// <summary>Two voters without a tie-breaker survive no loss, so a third stays: it can only help.</summary>
+    internal Electorate ShrunkTo(NodeSet members) =>
+        Shrinks && (BreaksTies || (Voters & members).Count > 2) ? this with { Voters = Voters & members } : this;
+
+    private static ComponentKind? PlugInOf(ClusterConfiguration cluster) =>
+        cluster.Components.OfType<ComponentKind>().FirstOrDefault(kind => kind.TieBreaker is not null);
+
+    private int AskPlugIn(NodeSet nodes, ClusterConfiguration cluster) =>
+        PlugInOf(cluster) is { TieBreaker: { } rule } kind && kind.Name == PlugIn
+            ? rule.Decide(nodes & Voters, Voters - nodes) - rule.Decide(Voters - nodes, nodes & Voters)
+            : -1;
+}
+
+/// <summary>Which views an arbiter or a quorum disk decides.</summary>
+public enum WitnessScope
+{
+    None,
+    Ties,
+
+    /// <summary>Every view that lacks a voter.</summary>
+    All,
+}

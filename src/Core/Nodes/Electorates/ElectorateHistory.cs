@@ -1,0 +1,63 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>An attempt to put an electorate in force.</summary>
+/// <param name="View">The quorate view that made it, as one number.</param>
+/// <param name="Number">Counts the attempts of that view.</param>
+[Wire, Since(Electorate.Level)]
+public sealed partial record ElectorateAttempt(ulong View, uint Number, Electorate Electorate)
+{
+    internal (ulong, uint) Stamp => (View, Number);
+}
+
+/// <summary>
+/// The electorates that a view must all win (dynamic voting). The first is established: every member of its view has
+/// stored it. Any of the later attempts may be established too, unknown to this node.
+/// </summary>
+/// <param name="Informed">
+/// The nodes known to have stored an electorate with rules. Any other may still count a plain majority by its file.
+/// </param>
+[Wire, Since(Electorate.Level)]
+public sealed partial record ElectorateHistory(
+    [Max(ElectorateHistory.MaxAttempts)] IReadOnlyList<ElectorateAttempt> Attempts, NodeSet Informed) : IWireChecked
+{
+    internal const int MaxAttempts = 4;
+
+    internal static ElectorateHistory Initial { get; } = new([new(0, 0, new(NodeSet.Empty, [], []))], NodeSet.Empty);
+
+    internal Electorate Newest => Attempts[^1].Electorate;
+
+    internal bool HasPlain => Attempts.Any(attempt => attempt.Electorate.IsPlain);
+
+    public bool IsWellFormed() => Attempts.Count > 0;
+
+    /// <summary>
+    /// The view of the newest attempt had quorum, so it knew every earlier one that all members had stored. Attempts
+    /// that only other histories have were therefore never established.
+    /// </summary>
+    internal ElectorateHistory Merge(ElectorateHistory other)
+    {
+        var settled = Attempts[0].Stamp.CompareTo(other.Attempts[0].Stamp) >= 0 ? this : other;
+        var newest = Attempts[^1].Stamp.CompareTo(other.Attempts[^1].Stamp) >= 0 ? this : other;
+        var first = settled.Attempts[0];
+        return new([first, .. newest.Attempts.Where(each => each.Stamp.CompareTo(first.Stamp) > 0)], settled.Informed);
+    }
+
+    /// <summary>A full history takes no other electorate until its newest is established.</summary>
+    /// <returns>Null if the wanted one alone is in force.</returns>
+    internal Electorate? NextTowards(Electorate wanted) =>
+        Attempts.Count == MaxAttempts ? Newest : Attempts.Count == 1 && Newest == wanted ? null : wanted;
+
+    internal ElectorateHistory With(ElectorateAttempt attempt)
+    {
+        ElectorateAttempt[] attempts =
+            [Attempts[0], .. Attempts.Skip(1).Where(each => each.Electorate != attempt.Electorate), attempt];
+        Invariant.That(attempts.Length <= MaxAttempts);
+        return this with { Attempts = attempts };
+    }
+
+    /// <summary>All these members have stored the newest attempt.</summary>
+    internal ElectorateHistory EstablishedBy(NodeSet members) =>
+        new([Attempts[^1]], Newest.IsPlain ? NodeSet.Empty : Informed | members);
+}

@@ -1,0 +1,44 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>What a member brings to a view.</summary>
+/// <param name="Known">The newest view in which its log has caught up, as one number; zero on a new disk.</param>
+/// <param name="Wanted">What its cluster file asks for.</param>
+[Wire, Since(Electorate.Level)]
+public sealed partial record ElectorateReport(ElectorateHistory History, ulong Known, Electorate Wanted);
+
+/// <summary>The sum of the members' reports, by which they all judge their view alike.</summary>
+/// <param name="Target">What the view is to establish; absent while the members' files differ.</param>
+/// <param name="Configured">The nodes that could be members.</param>
+/// <param name="Known">The newest view in which a member has caught up, as one number.</param>
+/// <param name="Keepers">The members that have caught up at least once on their present disks.</param>
+/// <param name="Inherits">It has all members of a quorate view and directly follows it, so it needs no witness.</param>
+[Wire, Since(Electorate.Level)]
+public sealed partial record ViewElectorates(
+    ElectorateHistory History, Electorate? Target, NodeSet Configured, ulong Known, NodeSet Keepers, bool Inherits)
+{
+    /// <param name="votes">The configuration whose nodes and votes the members have promised.</param>
+    /// <param name="reportOf">Null for a member that neither has nor wants an electorate.</param>
+    internal static ViewElectorates Of(
+        NodeSet members, ClusterConfiguration votes, Func<NodeId, ElectorateReport?> reportOf, bool inherits)
+    {
+        var (plain, history, known) = (Electorate.PlainOf(votes), ElectorateHistory.Initial, 0UL);
+        var (keepers, informed) = (NodeSet.Empty, NodeSet.Empty);
+        foreach (var node in members)
+        {
+            if (reportOf(node) is not { } report) continue;
+            (history, known) = (history.Merge(report.History), Math.Max(known, report.Known));
+            if (report.Known > 0) keepers += node;
+            if (!report.History.HasPlain) informed += node;
+        }
+
+        history = new ElectorateHistory(
+            [.. history.Attempts.Select(each => each.Electorate.IsPlain ? each with { Electorate = plain } : each)],
+            history.HasPlain ? NodeSet.Empty : history.Informed | informed);
+        var wanted = members.Select(node => reportOf(node)?.Wanted ?? plain);
+        var target = wanted.All(each => each == wanted[0]) ? wanted[0].Succeeding(history.Newest, members) : null;
+        return new ViewElectorates(history, target, votes.MemberNodes, known, keepers, inherits);
+    }
+}

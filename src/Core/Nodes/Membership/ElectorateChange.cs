@@ -1,0 +1,128 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// A member's stored electorates, and its part in replacing them (paper 4.2.4). Once all members have caught up with
+/// the log, each stores the coordinator's attempt; once all have, it is established.
+/// </summary>
+internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configuration)
+{
+    private ElectorateRecord? _stored;
+    private ulong _generation;
+    private ViewId _promised;
+    private NodeSet _promisedMembers;
+    private int _level;
+    private View? _view;
+    private ViewQuorum? _quorum;
+    private ElectorateProposer? _proposer;
+    private VoterReady? _ready;
+    private ulong _identity;
+
+    /// <summary>What goes with the answer to the promised proposal.</summary>
+    public ElectorateReport? Report => _level >= Electorate.Level && (_stored is not null || Electorate.IsUsedBy(Votes))
+        ? new ElectorateReport(History, Known.Packed, Electorate.Of(Votes, _promisedMembers))
+        : null;
+
+    /// <summary>The installed view has electorates, and is known to have won them.</summary>
+    public bool HasWon { get; private set; }
+
+    /// <summary>The change that is under way can go on only in another view.</summary>
+    public bool NeedsNewView { get; private set; }
+
+    /// <summary>The configuration with the votes of the promised view.</summary>
+    public ClusterConfiguration Votes => configuration;
+
+    private ElectorateHistory History => _stored?.History ?? ElectorateHistory.Initial;
+
+    private ViewId Known => _stored?.Known ?? ViewId.None;
+
+    public void Restore(Started started)
+    {
+        _generation = started.Generation?.Number ?? 0;
+        _stored = started.Records.OfType<ElectorateRecord>().SingleOrDefault(each => each.Generation == _generation);
+    }
+
+    public void OnPromised(ViewId view, NodeSet members, ClusterConfiguration votes, int level) =>
+        (_promised, _promisedMembers, configuration, _level) = (view, members, votes, level);
+
+    /// <summary>Whether that file has the promised votes and other rules. Other votes bring a view anyway.</summary>
+    public bool IsOutdatedBy(ClusterConfiguration latest) =>
+        !ReferenceEquals(latest, configuration) && !VoteChange.IsBetween(latest, configuration)
+        && (Electorate.IsUsedBy(latest) || Electorate.IsUsedBy(configuration))
+        && Electorate.Of(latest, _promisedMembers) != Electorate.Of(configuration, _promisedMembers);
+
+    public void OnInstalled(View view)
+    {
+        (_view, _quorum, _ready, NeedsNewView) = (view, ViewQuorum.Of(view, configuration), null, false);
+        _proposer = _quorum is not null && view.Coordinator == self ? new ElectorateProposer(view) : null;
+        HasWon = view.Electorates?.Inherits == true && _quorum?.Ruling.IsLost == false;
+    }
+
+    public void Step(in Input input, Effects effects)
+    {
+        switch (input.Event)
+        {
+            case WitnessSeen seen:
+                _identity = seen.Identity;
+                if (_ready is not null) SendReady(_ready.Attempt, effects);
+                break;
+            case VoteGranted vote when vote.View == _view?.Id:
+                HasWon |= _quorum?.Claim?.Identities is [var only] && only == vote.Identity;
+                break;
+            case VoterReady ready when ready.View == _view?.Id:
+                _proposer?.OnReady(input.From, ready, effects);
+                break;
+            case ShrinkDue due when due.View == _view?.Id:
+                _proposer?.OnShrinkDue();
+                break;
+            case ElectorateProposed proposed when proposed.View == _ready?.View:
+                OnProposed(proposed, effects);
+                break;
+            case ElectorateCommitted done when done.View == _view?.Id && done.Attempt == _ready?.Attempt:
+                Store(History.EstablishedBy(_view.Nodes), Known, effects);
+                _quorum = _quorum?.After(History.Newest);
+                _proposer?.OnEstablished();
+                effects.Raise(new ElectorateEstablished(done.View, History.Newest));
+                break;
+        }
+
+        if (_quorum is not null) _proposer?.Advance(_quorum, History, configuration, effects);
+    }
+
+    /// <summary>A new disk is about to get its vote, with which it must not help an outdated electorate.</summary>
+    public void OnPastKnown(Effects effects)
+    {
+        if (_view?.Electorates is { } given && _ready is null) Store(given.History, Known, effects);
+    }
+
+    public void OnCaughtUp(Effects effects)
+    {
+        Invariant.That(_view?.Electorates is not null && _ready is null);
+        HasWon = true;
+        Store(_view.Electorates.History, _view.Id, effects);
+        if (_quorum is null) return;
+        SendReady(0, effects);
+        if (_proposer is not null && configuration.Quorum.LastManStanding is { } options)
+            effects.After(options.Window, new ShrinkDue(_view.Id));
+    }
+
+    private void OnProposed(ElectorateProposed proposed, Effects effects)
+    {
+        // A later view that has this node's report would not know the attempt. And a gap means lost messages.
+        NeedsNewView |= _promised != proposed.View || (proposed.Attempt > 1 && History.Attempts.Count > 1);
+        if (NeedsNewView) return;
+        Store(History.With(new(proposed.View.Packed, proposed.Attempt, proposed.Electorate)), Known, effects);
+        SendReady(proposed.Attempt, effects);
+    }
+
+    private void SendReady(uint attempt, Effects effects)
+    {
+        Invariant.That(_view is not null);
+        effects.Send(_view.Coordinator, _ready = new VoterReady(_view.Id, attempt, _identity));
+    }
+
+    private void Store(ElectorateHistory history, ViewId known, Effects effects) =>
+        effects.Write(_stored = new ElectorateRecord(_generation, history, known));
+}

@@ -1,0 +1,43 @@
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>A message of the change of electorates within one view.</summary>
+internal abstract record ElectorateMessage : Message
+{
+    public abstract ViewId View { get; init; }
+
+    public override Channel Channel => Channel.Reliable;
+}
+
+/// <summary>To the coordinator: the sender's log has caught up. Sent again whenever a field changes.</summary>
+/// <param name="Attempt">The number of the last attempt of this view that it has stored.</param>
+/// <param name="Identity">That of the witness's store which it reaches; zero for none.</param>
+[Wire(3, 6), Since(Electorate.Level)]
+internal sealed partial record VoterReady(ViewId View, uint Attempt, ulong Identity) : ElectorateMessage;
+
+/// <summary>The coordinator asks all members to store an attempt.</summary>
+[Wire(3, 7), Since(Electorate.Level)]
+internal sealed partial record ElectorateProposed(ViewId View, uint Attempt, Electorate Electorate) : ElectorateMessage;
+
+/// <summary>All members have stored that attempt.</summary>
+[Wire(3, 8), Since(Electorate.Level)]
+internal sealed partial record ElectorateCommitted(ViewId View, uint Attempt) : ElectorateMessage;
+
+/// <summary>Absent in a cluster that has never had a quorum rule beyond the majority or <c>two-node</c>.</summary>
+/// <param name="Generation">The one in which it was written. It is void in any other.</param>
+/// <param name="Known">The newest view in which the log of this node has caught up.</param>
+[Wire(3, 35), Since(Electorate.Level)]
+internal sealed partial record ElectorateRecord(ulong Generation, ElectorateHistory History, ViewId Known) : Record;
+
+/// <summary>That electorate alone is in force from now on; see <see cref="ViewQuorum.After"/>.</summary>
+internal sealed record ElectorateEstablished(ViewId View, Electorate Electorate) : Event;
+
+/// <summary>
+/// The log of this node has all that was committed before that view. Raised only for a view with electorates or
+/// required nodes.
+/// </summary>
+internal sealed record LogCaughtUp(ViewId View) : Event;
+
+/// <summary>That view has had quorum for the <c>last-man-standing-window</c>.</summary>
+internal sealed record ShrinkDue(ViewId View) : Alarm;

@@ -1,0 +1,120 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Every question about quorum in a view that has electorates (paper 4.2.4). docs/internals/quorum.md has the proof.
+/// </summary>
+internal sealed class ViewQuorum
+{
+    private readonly View _view;
+    private readonly ViewElectorates _given;
+    private readonly ClusterConfiguration _cluster;
+
+    private ViewQuorum(View view, ViewElectorates given, ClusterConfiguration cluster)
+    {
+        (_view, _given, _cluster) = (view, given, cluster);
+        InForce = [.. given.History.Attempts.Select(attempt => attempt.Electorate)];
+    }
+
+    /// <summary>The established electorate, then the later attempts.</summary>
+    public IReadOnlyList<Electorate> InForce { get; }
+
+    /// <summary>What the members' files ask for; null while they differ.</summary>
+    public Electorate? Target => _given.Target;
+
+    /// <summary>The target, if the members would not lose by it. They establish no other.</summary>
+    public Electorate? ReachableTarget => Target?.Decide(Members, _cluster).IsLost == false ? Target : null;
+
+    /// <summary>The nodes that may count a plain majority by their files, although that is no longer in force.</summary>
+    public NodeSet Uninformed => _given.History.HasPlain ? NodeSet.Empty : _given.Configured - _given.History.Informed;
+
+    /// <summary>
+    /// That of the view itself. Empty disks count only where no node is missing, or where they found a cluster.
+    /// </summary>
+    public Ruling Ruling
+    {
+        get
+        {
+            if (Members.Contains(_given.Configured)) return Ruling.Of(true, DecidingRule.Majority);
+            var ruling = Decide(Remembering.IsEmpty && InForce is [{ IsPlain: true }] ? Members : Remembering);
+            if (ruling.Outcome != QuorumOutcome.NeedsWitness) return ruling;
+            if (_given.Inherits) return Ruling.Of(true, DecidingRule.Witness);
+
+            // The witness has no grant for the view that made an attempt, so it could not refuse a stale half.
+            return Undecided.All(each => each.View <= _given.Known) ? ruling : Ruling.Of(false, DecidingRule.Witness);
+        }
+    }
+
+    /// <summary>Null unless the witness decides this view.</summary>
+    public VoteWanted? Claim => Ruling.Outcome == QuorumOutcome.NeedsWitness
+        ? new VoteWanted(
+            _view.Id, [.. Undecided.Select(each => each.Electorate.Identity).Distinct()],
+            ViewId.FromPacked(_given.Known), _given.Keepers)
+        : null;
+
+    private NodeSet Members => _view.Nodes - _view.Remotes;
+
+    private NodeSet Remembering => Members - _view.Newcomers;
+
+    private IEnumerable<ElectorateAttempt> Undecided =>
+        _given.History.Attempts.Where(each => NeedsWitness(each.Electorate, Remembering));
+
+    /// <summary>Null where the majority or <c>two-node</c> alone applies.</summary>
+    /// <param name="cluster">Supplies a plug-in's rule, and nothing else.</param>
+    public static ViewQuorum? Of(View view, ClusterConfiguration cluster) =>
+        view.Electorates is { } given ? Of(view, given, cluster) : null;
+
+    /// <summary>The same view once it has established that electorate.</summary>
+    public ViewQuorum? After(Electorate established)
+    {
+        var attempt = new ElectorateAttempt(_view.Id.Packed, 0, established);
+        var history = new ElectorateHistory([attempt], _given.History.Informed).EstablishedBy(Members);
+        var enrolled = Target is null ? null : Target with { Identity = established.Identity };
+        var target = established == enrolled || established == enrolled?.ShrunkTo(Members) ? established : Target;
+        return Of(_view, _given with { History = history, Target = target, Known = _view.Id.Packed }, _cluster);
+    }
+
+    /// <summary>The worst ruling of the electorates in force.</summary>
+    public Ruling Decide(NodeSet nodes) => InForce.Select(each => each.Decide(nodes, _cluster))
+        .MinBy(ruling => (ruling.Outcome, -(int)ruling.Rule));
+
+    /// <summary>The ruling for these nodes in the next view, however far a change gets in this one.</summary>
+    public Ruling Foresee(NodeSet nodes)
+    {
+        var now = Decide(nodes);
+        return ReachableTarget?.Decide(nodes, _cluster) is { } then && then.Outcome < now.Outcome ? then : now;
+    }
+
+    /// <summary>
+    /// Whether no later view has quorum without what these members hold. The target counts from the start, because
+    /// the view may establish it.
+    /// </summary>
+    public bool IsWriteQuorum(NodeSet holders)
+    {
+        if (holders.Contains(Members)) return true;
+        for (var i = 0; i < InForce.Count; i++)
+            if (!MeetsEveryWinner(InForce[i], holders))
+                return false;
+        return Target is null || MeetsEveryWinner(Target, holders);
+    }
+
+    /// <summary>Whether one of these members of a quorate view has every write of earlier views.</summary>
+    /// <param name="behind">Those of them that may have forgotten some.</param>
+    public bool IsReadQuorum(NodeSet asked, NodeSet behind) => asked.Contains(_given.Configured) || InForce.All(
+        each => each.Decide(asked - behind, _cluster).Outcome == QuorumOutcome.Won
+            // The witness vouches for the members together, and only if it was asked.
+            || (asked == Members && NeedsWitness(each, asked - behind) && NeedsWitness(each, Remembering)));
+
+    private static ViewQuorum? Of(View view, ViewElectorates given, ClusterConfiguration cluster) =>
+        given is { History.Attempts: [{ Electorate.IsPlain: true }], Target: null or { IsPlain: true } }
+            ? null
+            : new ViewQuorum(view, given, cluster);
+
+    private static bool MeetsEveryWinner(Electorate electorate, NodeSet nodes) =>
+        electorate.Witness != WitnessScope.All && electorate.Weigh(nodes) > 0;
+
+    private bool NeedsWitness(Electorate electorate, NodeSet nodes) =>
+        electorate.Decide(nodes, _cluster).Outcome == QuorumOutcome.NeedsWitness;
+}
