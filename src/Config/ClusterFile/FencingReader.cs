@@ -113,6 +113,12 @@ internal sealed class FencingReader(
                 place, Codes.OutOfBounds,
                 $"the 'timeout' of a watchdog must be at least {WatchdogTimes.LeastTokens} times 'token', that is "
                 + TimeText.Write(least));
+        else if (agent == FencingDevice.WatchdogAgent && quorum.Witness is { } witness
+            && WatchdogTimes.LeastWith(witness, timing) is var needed && timeout < needed)
+            values.Diagnostics.Warning(
+                place, Codes.OutOfBounds,
+                "this watchdog may reset both sides of a split before one has the vote; raise its 'timeout' to "
+                + TimeText.Write(needed));
     }
 
     private string ReadId(MappingReader device)

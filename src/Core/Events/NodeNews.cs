@@ -36,6 +36,7 @@ internal sealed class NodeNews(ComponentContext node)
     public Announcement? Of(QuorumDecided decided, long date)
     {
         Invariant.That(!_isQuorate || _lostAt is null);
+        if (decided.IsPending) return null;
         if (_isQuorate && !decided.Quorate) _lostAt = date;
         _isQuorate = decided.Quorate;
         if (!_isQuorate || _lostAt is not { } lostAt) return null;

@@ -95,7 +95,7 @@ public sealed class NodeAttributes(NodeId self, ClusterConfiguration configurati
                 if (_changes.End(change, done.Result.Outcome, effects)) Give(change, effects);
                 break;
             case QuorumDecided decided:
-                (_view, _isQuorate) = decided;
+                (_view, _isQuorate) = (decided.View, !decided.IsLost);
                 _isCatchingUp = configuration.MemberNodes.Contains(self);
                 _held?.ReleaseAll(Find, effects);
                 if (!_isQuorate) _changes.AnswerAll(StateOutcome.Unavailable, effects);

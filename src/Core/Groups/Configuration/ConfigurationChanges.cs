@@ -202,7 +202,9 @@ public sealed class ConfigurationChanges(ClusterConfiguration configuration, boo
     {
         (var number, _unsettled) = (configuration.Agreed.Number, null);
         if (isRemote || number <= _written || view.Votes != VoteChange.HashOf(configuration)) return;
-        if (!new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
+        if (ViewQuorum.Of(view, configuration) is { } quorum
+                ? quorum.Ruling.Outcome != QuorumOutcome.Won
+                : !new Votes(configuration.Nodes).AreMostlyWith(view.Nodes)) return;
         // Votes do not show the removal of a remote node, but the hash in a heartbeat does.
         if (_picture?.Differing(view.Nodes, configuration).IsEmpty == false)
         {

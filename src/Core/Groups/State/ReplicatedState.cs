@@ -36,6 +36,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     // No later view of this node has a lower protocol level.
     private int _level;
     private bool _mayHoldForLost;
+    private bool _awaitsWitness;
 
     public ReplicatedState(NodeId self, ClusterConfiguration configuration, IReadOnlyList<StateProcedure> procedures)
     {
@@ -108,6 +109,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
     public bool IsStale(Alarm alarm) => alarm is PatienceOver(var number)
         ? !_requests.IsUnderWay(number)
         : alarm is SessionDue due && _sessions.IsStale(due);
+
+    private bool TakesSessions => _member.View is not null || _awaitsWitness;
 
     public void Step(in Input input, Effects effects)
     {
@@ -188,7 +191,8 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _catchUp.OnQuorumDecided(decided);
                 _level = Math.Max(_level, decided.View.Level);
                 _member.OnQuorumDecided(decided, effects);
-                if (_member.View is null) _sessions.Lose("this node has lost quorum", effects);
+                _awaitsWitness = decided.IsPending;
+                if (!TakesSessions) _sessions.Lose("this node has lost quorum", effects);
                 _mayHoldForLost = true;
                 break;
             case NodesKnownOff off:
@@ -242,7 +246,7 @@ public sealed class ReplicatedState : IComponent, IDescribed, IReported, IBacklo
                 _requests.Change(command, MaxSessions, effects);
                 break;
             case SessionRequest or SessionWithdrawal or SessionDue:
-                _sessions.Take(happened, _member is { View: not null, IsLeaving: false }, effects);
+                _sessions.Take(happened, TakesSessions && !_member.IsLeaving, effects);
                 break;
             case HoldEntry hold:
                 _holds.Begin(hold, effects);

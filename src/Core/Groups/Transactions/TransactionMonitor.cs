@@ -98,7 +98,7 @@ public sealed class TransactionMonitor(NodeId self) : IComponent, IDescribed, IR
                 _doubtful.OnChanged(changed);
                 break;
             case QuorumDecided decided:
-                _isQuorate = decided.Quorate && decided.View.Level >= Level;
+                _isQuorate = !decided.IsLost && decided.View.Level >= Level;
                 break;
             case Started started:
                 _life = started.Incarnation;

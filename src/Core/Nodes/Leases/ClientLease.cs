@@ -6,8 +6,8 @@ namespace Ocf.Nodes;
 
 /// <summary>
 /// The lease under which the clients of a node hold locks and leads, in clusters where a lost node may keep running
-/// (paper 4.4.3 and 4.5). A majority of the votes renews it, and a member grants it only within its own view. The next
-/// majority shares a node with that one, so it knows when the lease of a lost node has expired.
+/// (paper 4.4.3 and 4.5). A write quorum renews it, and a member grants it only within its own view. The next
+/// write quorum shares a node with that one, so it knows when the lease of a lost node has expired.
 /// </summary>
 /// <remarks>
 /// The holder counts from its request, and a grantor counts a quarter more from its grant. That quarter covers clocks
@@ -23,6 +23,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     private MajorityRule _majority = new(configuration.Nodes);
     private NodeSet _members = configuration.MemberNodes;
     private QuorumDecided? _decided;
+    private ViewQuorum? _quorum;
     private NodeSet _knownOff;
     private NodeSet _expired;
     private ClientLeaseRenewed? _lease;
@@ -114,10 +115,12 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         _decided = decided;
         if (view.Id != before?.Id)
         {
+            _quorum = ViewQuorum.Of(view, configuration);
+            if (view.Electorates is not null) PromiseUnknownLeases(now, view, before);
             (_knownOff, _expired, _waitingForFencing) = (NodeSet.Empty, NodeSet.Empty, NodeSet.Empty);
             foreach (var node in view.Nodes) _peers[node.Index].GrantedUntil = null;
             // Here a lost node may have renewed its lease without this one.
-            if (before is not null && (IsOldLevel(before) || !_majority.IsQuorate(view.Nodes)))
+            if (before is not null && (IsOldLevel(before) || !ExcludesRivals(view)))
                 foreach (var node in before.Nodes - view.Nodes)
                     Promise(now, node, Length);
         }
@@ -126,6 +129,18 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
         Request(now, effects);
         // A request can overtake its view.
         foreach (var node in view.Nodes - self) Grant(now, node, effects);
+    }
+
+    /// <summary>
+    /// With electorates only successive quorums share a member. So the members account for the lease of an absent node
+    /// only if it was renewed in the directly preceding view, or had expired there.
+    /// </summary>
+    private void PromiseUnknownLeases(Instant now, View view, View? before)
+    {
+        foreach (var node in _members - view.Nodes)
+            if (before is null || view.After != before.Id.Packed
+                || !(_expired.Contains(node) || _peers[node.Index].Request?.View == before.Id))
+                Promise(now, node, Length);
     }
 
     private void Request(Instant now, Effects effects)
@@ -179,7 +194,7 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
             if (_peers[node.Index].GrantedUntil >= until)
                 grantors += node;
         if (!AreEnough(grantors, view)) return;
-        if (_majority.IsQuorate(view.Nodes)) _confirmedIn = view.Id;
+        if (ExcludesRivals(view)) _confirmedIn = view.Id;
         Renew(now, view.Id, until, effects);
     }
 
@@ -213,11 +228,13 @@ internal sealed class ClientLease(NodeId self, ClusterConfiguration configuratio
     }
 
     /// <summary>Both nodes of a pair have quorum when their link is cut, and fencing decides between them.</summary>
-    private bool MayAct(View view) => _majority.IsQuorate(view.Nodes) || !configuration.Properties.FencingEnabled
+    private bool MayAct(View view) => ExcludesRivals(view) || !configuration.Properties.FencingEnabled
         || (view.Nodes | _knownOff).Contains(_members);
 
-    private bool AreEnough(NodeSet nodes, View view) =>
-        IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes);
+    private bool ExcludesRivals(View view) => _quorum is not null || _majority.IsQuorate(view.Nodes);
+
+    private bool AreEnough(NodeSet nodes, View view) => _quorum?.IsWriteQuorum(nodes)
+        ?? (IsOldLevel(view) ? nodes.Contains(self) : nodes == view.Nodes || _majority.IsQuorate(nodes));
 
     /// <summary>Members of an earlier release grant no leases. Beside them a node relies on its own view.</summary>
     private static bool IsOldLevel(View view) => view.Level < ClientLeaseWanted.Level;

@@ -49,5 +49,6 @@ public static class LivenessKinds
     };
 
     internal static bool LetsActAlone(ClusterConfiguration configuration) =>
-        configuration.Quorum.TwoNode || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
+        configuration.Quorum is { TwoNode: true } or { HasRules: true }
+        || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
 }

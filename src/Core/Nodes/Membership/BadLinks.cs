@@ -1,11 +1,10 @@
-using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
 
 /// <summary>Which end of the links that lose many heartbeats is at fault (paper 4.2.3).</summary>
 /// <param name="heard">The owner of the picture, and the nodes that it or its contacts hear.</param>
-internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Votes votes)
+internal readonly struct BadLinks(Connectivity picture, NodeSet heard, Majorities votes)
 {
     /// <summary>The ends of all bad links. Empty in most pictures, which then need no look at each pair.</summary>
     public NodeSet Ends { get; } = EndsIn(picture);

@@ -14,7 +14,7 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
 
     private NodeSet[] _of = new NodeSet[configuration.AllNodes.IndexLimit];
     private readonly Precedence _precedence = new(configuration.AllNodes);
-    private Votes _votes = new(configuration.Nodes);
+    private Majorities _votes = new(new Votes(configuration.Nodes), ZoneTree.Of(configuration.Nodes));
     private readonly BrokenLinks _broken = new();
     private NodeSet _nodes = NodeSet.Of(self);
     private NodeSet _heard;
@@ -29,8 +29,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     // Where a link is broken, the other end stays.
     private NodeSet _lossy;
 
-    /// <inheritdoc cref="Precedence.Majority"/>
-    public NodeSet Members => _precedence.Majority;
+    /// <summary>The members of the view with quorum, as far as they are heard and known to have it.</summary>
+    public NodeSet Members { get; private set; }
 
     /// <summary>All nodes that may be members of some view now.</summary>
     public NodeSet Nodes => _nodes;
@@ -73,6 +73,8 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         _nodes.MakeRoomIn(ref _of);
         SlowDisks = view?.Level >= DoubtsSince ? picture.SlowDisks : NodeSet.Empty;
         _precedence.See(_nodes, picture, view, IsNew(now, view, effects), SlowDisks, RankingVotes(view));
+        var own = _precedence.MembersWith(self);
+        Members = _votes.Quorum is not null && HaveMostVotes(own) ? own : _precedence.Majority;
         _hasEarlierRelease = false;
         foreach (var node in _nodes)
             _hasEarlierRelease |= picture.Said[node.Index].Newest is > 0 and < DoubtsSince;
@@ -148,8 +150,10 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
     /// Peers may have a view by the new votes already. If only the old ones make that view a majority, a node that
     /// ranked by them would wait for its lead, while its members wait for this node.
     /// </summary>
-    private Votes RankingVotes(View? view) =>
-        DueVotes is { } due && !HaveMostVotes(view?.Nodes ?? NodeSet.Empty) ? due : _votes;
+    private Majorities RankingVotes(View? view) =>
+        DueVotes is { } due && !_votes.ByFile.AreMostlyWith(view?.Nodes ?? NodeSet.Empty)
+            ? new Majorities(due, _votes.Zones)
+            : _votes.ByFile;
 
     private NodeId First(NodeSet group)
     {
@@ -203,9 +207,14 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         return isNews && !_spared.IsEmpty;
     }
 
-    public void Take(ClusterConfiguration next) => configuration = next;
+    public void Take(ClusterConfiguration next) =>
+        (configuration, _votes) = (next, _votes with { Zones = ZoneTree.Of(next.Nodes) });
 
-    public void CountBy(ClusterConfiguration votes) => _votes = new Votes(votes.Nodes);
+    public void CountBy(ClusterConfiguration votes) => _votes = _votes with { Votes = new Votes(votes.Nodes) };
+
+    /// <param name="winners">See <see cref="Majorities"/>.</param>
+    public void CountBy(ViewQuorum? quorum, NodeSet? winners) =>
+        _votes = _votes with { Quorum = quorum?.Ruling.IsLost == false ? quorum : null, Winners = winners };
 
     public bool HaveMostVotes(NodeSet nodes) => _votes.AreMostlyWith(nodes);
 
@@ -224,13 +233,14 @@ internal sealed class Contacts(NodeId self, ClusterConfiguration configuration)
         foreach (var chosen in group) candidates &= _of[chosen.Index];
         while (!AreAllInContact(candidates))
         {
-            var (best, most) = (candidates.Lowest, -1);
+            var (best, most) = (candidates.Lowest, -1L);
             var sound = candidates - _lossy;
             foreach (var node in sound.IsEmpty ? candidates : sound)
             {
                 // Where the votes are equal, fewer nodes are left out.
                 var contacts = (_of[node.Index] & among) + node;
-                var count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
+                long count = _votes.Of(contacts) * (among.Count + 1) + contacts.Count;
+                count += (long)_votes.RankOf(contacts | group) * int.MaxValue;
                 if (count > most || (count == most && _precedence.IsBefore(node, best))) (best, most) = (node, count);
             }
 

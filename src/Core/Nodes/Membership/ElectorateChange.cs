@@ -25,6 +25,9 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
         ? new ElectorateReport(History, Known.Packed, Electorate.Of(Votes, _promisedMembers))
         : null;
 
+    /// <summary>The electorates of the installed view as they are now.</summary>
+    public ViewQuorum? Quorum => _quorum;
+
     /// <summary>The installed view has electorates, and is known to have won them.</summary>
     public bool HasWon { get; private set; }
 
@@ -88,6 +91,7 @@ internal sealed class ElectorateChange(NodeId self, ClusterConfiguration configu
                 break;
         }
 
+        _proposer?.ReportReach(History.Newest.Identity, effects);
         if (_quorum is not null) _proposer?.Advance(_quorum, History, configuration, effects);
     }
 

@@ -39,5 +39,8 @@ internal sealed record ElectorateEstablished(ViewId View, Electorate Electorate)
 /// </summary>
 internal sealed record LogCaughtUp(ViewId View) : Event;
 
+/// <summary>On the coordinator: these members have caught up in that view, and reach the enrolled witness.</summary>
+internal sealed record WitnessReached(ViewId View, NodeSet By) : Event;
+
 /// <summary>That view has had quorum for the <c>last-man-standing-window</c>.</summary>
 internal sealed record ShrinkDue(ViewId View) : Alarm;

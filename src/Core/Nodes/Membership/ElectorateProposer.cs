@@ -8,6 +8,7 @@ internal sealed class ElectorateProposer(View view)
 {
     private readonly VoterReady?[] _reports = new VoterReady?[view.Nodes.IndexLimit];
     private NodeSet _awaited = view.Nodes;
+    private NodeSet _reaching;
     private uint _attempt;
     private bool _isUnderWay;
     private bool _mayShrink;
@@ -24,6 +25,15 @@ internal sealed class ElectorateProposer(View view)
     public void OnShrinkDue() => _mayShrink = true;
 
     public void OnEstablished() => _isUnderWay = false;
+
+    public void ReportReach(ulong enrolled, Effects effects)
+    {
+        var reaching = NodeSet.Empty;
+        foreach (var node in view.Nodes)
+            if (enrolled != 0 && _reports[node.Index]?.Identity == enrolled)
+                reaching += node;
+        if (reaching != _reaching) effects.Raise(new WitnessReached(view.Id, _reaching = reaching));
+    }
 
     public void Advance(ViewQuorum quorum, ElectorateHistory history, ClusterConfiguration cluster, Effects effects)
     {

@@ -36,7 +36,7 @@ public sealed class Membership : IMembership, IDescribed, IReported
         [
             typeof(BeaconSet), typeof(ViewInstalled), typeof(AgreementHeldUp), typeof(DiskAnswered),
             typeof(NodesKeptOut), typeof(VotesChanged), typeof(DeliveryStalled), typeof(JoinersPromised),
-            typeof(ElectorateEstablished),
+            typeof(ElectorateEstablished), typeof(WitnessReached),
         ],
         Commands = [typeof(RestartAnnounced), typeof(NodesDismissed)],
     };
@@ -137,7 +137,9 @@ public sealed class Membership : IMembership, IDescribed, IReported
             case LookDue:
                 return true;
             case PastIsKnown or LogCaughtUp or ElectorateMessage or WitnessSeen or VoteGranted or ShrinkDue:
-                return StepQuorum(input, effects);
+                var needsView = StepQuorum(input, effects);
+                _state.CountByElectorates();
+                return needsView;
             case Message or HeldTooLong:
                 return StepMessage(input, effects);
             case RepeatDue due:

@@ -179,11 +179,14 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
             Invariant.That(lives[member.Index] > 0); // Zero stands for a node that is no member.
         }
 
-        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members))
+        if (Latest.Quorum.TwoNode || Contacts.HaveMostVotes(members)
+            || Electorates.Quorum?.Decide(members).IsLost == false)
             foreach (var remote in _remotes & RemotesFor(members))
                 lives[remote.Index] = _withRemotes?.Said[remote.Index].Incarnation ?? 0;
         return lives;
     }
+
+    public void CountByElectorates() => Contacts.CountBy(Electorates.Quorum, Electorates.HasWon ? View?.Nodes : null);
 
     public void Adopt(View view)
     {
@@ -193,6 +196,7 @@ internal sealed class MembershipState(NodeId self, ClusterConfiguration configur
         View = view;
         (Phase, IsOutdated) = (MembershipPhase.Stable, Votes.IsPromiseOutdated || Electorates.IsOutdatedBy(Latest));
         Electorates.OnInstalled(view);
+        CountByElectorates();
         _added -= view.Nodes;
         _unreached = view.Nodes - (Connectivity?.Reachable ?? view.Nodes);
         IsSpent = !_unreached.IsEmpty;

@@ -1,4 +1,3 @@
-using Ocf.Configuration;
 using Ocf.Kernel;
 
 namespace Ocf.Nodes;
@@ -16,7 +15,7 @@ internal sealed class Precedence(NodeSet configured)
     public NodeSet Majority { get; private set; }
 
     /// <param name="isNew">Members that have yet to install the view are about to.</param>
-    public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow, Votes votes)
+    public void See(NodeSet nodes, Connectivity picture, View? view, bool isNew, NodeSet slow, Majorities votes)
     {
         Invariant.That(nodes.Contains(picture.Self));
         nodes.MakeRoomIn(ref _places);

@@ -54,6 +54,10 @@ internal sealed class ViewQuorum
             ViewId.FromPacked(_given.Known), _given.Keepers)
         : null;
 
+    /// <summary>Whether the absent nodes can never win by themselves, wherever the tie-breaker or vote goes.</summary>
+    public bool MeetsAllLaterQuorums => InForce.Append(Electorate.Of(_cluster, Members))
+        .All(each => Members.Contains(each.Voters & _given.Configured) || MeetsEveryWinner(each, Members));
+
     private NodeSet Members => _view.Nodes - _view.Remotes;
 
     private NodeSet Remembering => Members - _view.Newcomers;

@@ -30,6 +30,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
 
     // The stores of witnesses whose votes the view still lacks.
     private readonly List<ulong> _missingVotes = [];
+    private readonly VoteWait _wait = new();
     private VoteWanted? _unsentClaim;
     private NodeSet _configured;
     private IQuorumRule _rule;
@@ -82,11 +83,6 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
             ]
             : [];
 
-    /// <summary>Whether these nodes of a quorate view would keep quorum without the others.</summary>
-    internal static bool WouldLast(ClusterConfiguration cluster, NodeSet nodes) => cluster.Quorum.TwoNode
-        ? nodes.Overlaps(cluster.MemberNodes)
-        : new MajorityRule(cluster.Nodes).IsQuorate(nodes);
-
     /// <summary>The majority, with a plug-in's rule for exact ties.</summary>
     /// <param name="name">At most 64 bytes. A rule that decides differently needs another name.</param>
     public static ComponentKind With(string name, ITieBreaker tieBreaker) => Majority with
@@ -133,6 +129,10 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
                 _missingVotes.Remove(vote.Identity);
                 Decide(effects);
                 break;
+            case VoteMissed or VoteOverdue:
+                _wait.Take(input.Event, View?.Id);
+                Decide(effects);
+                break;
             case ElectorateEstablished established when established.View == View?.Id:
                 Quorum = Quorum?.After(established.Electorate);
                 break;
@@ -174,7 +174,7 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         Hears =
         [
             typeof(ViewInstalled), typeof(NodesKnownOff), typeof(Reconfigured), typeof(VotesChanged),
-            typeof(VoteGranted), typeof(ElectorateEstablished),
+            typeof(VoteGranted), typeof(VoteMissed), typeof(ElectorateEstablished),
         ],
         Raises = [typeof(QuorumDecided), typeof(PastIsKnown), typeof(VoteWanted)],
         Refuses = refuses,
@@ -205,7 +205,9 @@ public sealed class NodeQuorum : IQuorum, IDescribed, IReported
         if (hasVotes && StartsAlone(_node?.Configuration.Quorum, View.Level)) IsWaiting = false;
         // Members without the votes may take a node for off that has worked since.
         if (View.Id == _allSeenIn || (hasVotes && (View.Nodes | _knownOff).Contains(_configured))) IsWaiting = false;
-        Raise(new QuorumDecided(View, !IsWaiting && hasVotes), effects);
+        var witness = _node?.Configuration.Quorum.Witness;
+        var isPending = _wait.Continues(View.Id, IsQuorate, mayWin && !hasVotes, witness, effects);
+        Raise(new QuorumDecided(View, !IsWaiting && hasVotes) { IsPending = isPending }, effects);
 
         // A vote that this view could not use would only bar the other side.
         if (_unsentClaim is null || !mayWin || (IsWaiting && !(View.Nodes | _knownOff).Contains(_configured))) return;

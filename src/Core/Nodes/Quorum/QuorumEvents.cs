@@ -8,6 +8,14 @@ namespace Ocf.Nodes;
 /// </summary>
 public sealed record QuorumDecided(View View, bool Quorate) : Event
 {
+    /// <summary>
+    /// This node has just had quorum, and a witness is deciding the view. Nothing new begins, but nothing is given up.
+    /// </summary>
+    internal bool IsPending { get; init; }
+
+    /// <summary>The view has no quorum, and is not about to get it.</summary>
+    internal bool IsLost => !Quorate && !IsPending;
+
     /// <summary>See <see cref="View.WithRemotes"/>.</summary>
     public QuorumDecided WithRemotes() => View.Remotes.IsEmpty ? this : this with { View = View.WithRemotes() };
 }

@@ -54,8 +54,9 @@ public sealed class RemoteAttachment(NodeId self, ClusterConfiguration configura
     /// <summary>The last view that it has taken; none before the first.</summary>
     private ViewId Last { get; set; }
 
-    /// <summary>The members may need several views after the loss of their coordinator.</summary>
-    private TimeSpan Patience => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus;
+    /// <summary>The members may need several views, and a vote, after the loss of their coordinator.</summary>
+    private TimeSpan Patience => 2 * configuration.Timing.Patience + 2 * configuration.Timing.Consensus
+        + (configuration.Quorum.Witness?.Timeout ?? TimeSpan.Zero);
 
     public void Step(in Input input, Effects effects)
     {

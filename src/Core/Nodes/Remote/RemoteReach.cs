@@ -30,7 +30,7 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     public NodeSet FindYielding(Instant now, Connectivity picture, View? headed, Effects effects)
     {
         Invariant.That(headed is null || headed.Coordinator == picture.Self);
-        var better = headed is null ? NodeSet.Empty : FindBetter(picture, headed.Nodes & picture.Reachable);
+        var better = headed is null ? NodeSet.Empty : FindBetter(picture, headed);
         if (better.IsEmpty) _lacksSince = null;
         if (better.IsEmpty || headed is null || (_lacksSince is null && now < _mayYieldAt)) return NodeSet.Empty;
         if (_lacksSince is null) effects.After(configuration.Timing.Token, LookDue.Instance);
@@ -42,18 +42,19 @@ internal sealed class RemoteReach(ClusterConfiguration configuration)
     }
 
     /// <summary>The members in contact with all remote nodes that are well; none if this node is one.</summary>
-    private NodeSet FindBetter(Connectivity picture, NodeSet members)
+    private NodeSet FindBetter(Connectivity picture, View headed)
     {
+        var members = headed.Nodes & picture.Reachable;
         Invariant.That(members.Contains(picture.Self));
         if (picture.Reachable.Contains(configuration.RemoteNodes)) return NodeSet.Empty;
-        var best = members;
+        var (best, quorum) = (members, ViewQuorum.Of(headed, configuration));
         foreach (var remote in configuration.RemoteNodes)
         {
             var contacts = picture.Hears.Contains(remote) ? members & picture.Said[remote.Index].Hears : members;
             foreach (var member in contacts)
                 if (!picture.Said[member.Index].Hears.Contains(remote))
                     contacts -= member;
-            if (_majority.IsQuorate(contacts)) best &= contacts;
+            if (_majority.IsQuorate(contacts) || quorum?.Decide(contacts).IsLost == false) best &= contacts;
         }
 
         return best.Contains(picture.Self) ? NodeSet.Empty : best - picture.SlowDisks - picture.NarrowAmong(members);

@@ -91,7 +91,7 @@ public sealed class LeaveWatch(ComponentContext node) : IComponent, IDescribed, 
                 if (decided.View.Id != _view?.Id) OnView(decided.View, effects);
 
                 // Without quorum a node may be powered off soon, unless it has left by then.
-                _lacksQuorum = !decided.Quorate;
+                _lacksQuorum = decided.IsLost;
                 if (_lacksQuorum && _patience is not null && _current.Step == LeaveStep.Start) Decide("", effects);
                 break;
             case Departing:

@@ -9,7 +9,7 @@ namespace Ocf.Nodes;
 /// 4.8.3): at once, and again with every change.
 /// </summary>
 /// <remarks>
-/// Where a partition without most votes has quorum (two-node), so may the other one. Programs are told of quorum only
+/// Where one node has quorum by <c>two-node</c>, so may the other one. Programs are told of quorum only
 /// when every missing node is known to be off, or both halves of a cut cluster would be told that they may act.
 /// </remarks>
 public sealed class MembershipWatch(NodeId self, ClusterConfiguration configuration) : IStanding, IDescribed
@@ -87,8 +87,8 @@ public sealed class MembershipWatch(NodeId self, ClusterConfiguration configurat
     {
         Invariant.That(!_knownOff.Contains(self));
         var members = decided.View.Nodes;
-        return decided.Quorate
-            && (_majority.IsQuorate(members) || (members | _knownOff).Contains(configuration.MemberNodes));
+        return decided.Quorate && (ViewQuorum.Of(decided.View, configuration) is not null
+            || _majority.IsQuorate(members) || (members | _knownOff).Contains(configuration.MemberNodes));
     }
 
     private IReadOnlyList<MemberTold> MembersOf(View view)

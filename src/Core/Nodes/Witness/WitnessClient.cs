@@ -21,8 +21,7 @@ internal sealed class WitnessClient(ComponentContext node) : IComponent, IDescri
             typeof(ViewInstalled), typeof(Reconfigured),
         ],
         Commands = [typeof(PortClosed)],
-        Raises = [typeof(VoteGranted), typeof(WitnessSeen)],
-        Tells = [typeof(VoteMissed)],
+        Raises = [typeof(VoteGranted), typeof(VoteMissed), typeof(WitnessSeen)],
     };
 
     // For this view, and for later ones whose Install they have overtaken.

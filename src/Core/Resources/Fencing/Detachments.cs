@@ -120,8 +120,9 @@ internal sealed class Detachments(OffKnowledge off)
         _stored = (view.Id, (_stored.View == view.Id ? _stored.By : NodeSet.Empty) + from);
         var members = view.Nodes - view.Remotes;
         if (!_stored.By.Contains(members + off.Self)) return;
-        // Half of a pair has quorum, and is no majority.
-        var isMajority = off.IsQuorate && (members.Count > 1 || new Votes(Cluster.Nodes).AreMostlyWith(members));
+        // A half may have quorum, and is no majority. Quorum could pass from it to nodes that have missed the notice.
+        var isMajority = off.IsQuorate && (ViewQuorum.Of(view, Cluster)?.MeetsAllLaterQuorums
+            ?? (members.Count > 1 || new Votes(Cluster.Nodes).AreMostlyWith(members)));
         effects.Raise(new DetachRecorded(view.Id, isMajority));
     }
 

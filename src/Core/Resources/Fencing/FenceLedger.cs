@@ -5,7 +5,7 @@ namespace Ocf.Resources;
 
 /// <summary>
 /// Which lives of which nodes are over. A node counts as off while no member has agreed to a view with a newer life.
-/// Membership remembers the newest through crashes, and any two quorate views share a member, so a node that was
+/// Membership remembers the newest through crashes, and each quorate view passes it on to the next, so a node that was
 /// powered on again and did work can never be taken for off, even when every node has crashed in between.
 /// </summary>
 public sealed class FenceLedger(NodeSet configured)

@@ -162,6 +162,7 @@ public sealed class Fencer : IFencing, IDescribed
                 if (IsAboutThisLife(notice)) effects.Raise(new DeclaredOff());
                 NoteRates(input.Now, notice, effects);
                 if (_off.OnOffNotice(input.From, notice, effects)) _attempts.Reconcile(input.Now, effects);
+                if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
                 break;
             case DetachAnnounced or DetachStored or ResourcesLeftRunning or LeaseChanged:
                 _off.Detachments.Step(input, effects);
@@ -233,6 +234,7 @@ public sealed class Fencer : IFencing, IDescribed
         _off.Detachments.OnQuorumDecided(decided.View, effects);
         // The absence of a detached node proves nothing, also to a member that has yet to learn of the detach.
         _absences.OnView(decided.View, _off.KnownOff | _off.Detachments.Away.Nodes, effects);
+        if (_off.IsQuorate) _absences.OnQuorate(_off.HaveAllNoticed, effects);
         _attempts.Reconcile(now, effects);
     }
 

@@ -117,7 +117,7 @@ public sealed class Executor : IInstantiation, IDescribed
                 break;
             case QuorumDecided decided:
                 _resources.Take(decided.WithRemotes(), effects);
-                _alone.OnQuorumDecided(effects);
+                _alone.OnQuorumDecided(decided, effects);
                 _reconciler.ReloadOutdated(effects);
                 break;
             case AgentReply reply when _resources.Awaiting(reply.Id) is { } resource:

@@ -1,5 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Kernel;
+using Ocf.Nodes;
 
 namespace Ocf.Resources;
 
@@ -16,6 +17,7 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
 
     private bool _mayRejoin = true;
     private bool _startsAgain;
+    private bool _awaitsWitness;
     private bool _toldStopped;
     private bool _toldUnused;
 
@@ -43,8 +45,8 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// again beside running resources is alone at first, and gets a moment to find the others. So does a node that is
     /// to start again with another configuration: the others may be quicker, and keep it out until it has.
     /// </summary>
-    private bool StopsAlone =>
-        StopsEverything || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain);
+    private bool StopsAlone => StopsEverything
+        || (resources.View is not null && !resources.IsQuorate && !_mayRejoin && !_startsAgain && !_awaitsWitness);
 
     private bool StopsUnscoped => StopsEverything
         || (StopsAlone && resources.Configuration.Properties.NoQuorumPolicy is not NoQuorumPolicy.Freeze);
@@ -54,9 +56,10 @@ internal sealed class StandAlone(LocalResources resources, AgentCalls calls)
     /// <summary>The coordinator of an earlier protocol level knows no orphans.</summary>
     private bool StopsOrphans => StopsUnscoped || IsCutOff || resources.View is { Level: < DefinitionRecord.Level };
 
-    public void OnQuorumDecided(Effects effects)
+    public void OnQuorumDecided(QuorumDecided decided, Effects effects)
     {
         Invariant.That(resources.View is not null);
+        _awaitsWitness = decided.IsPending;
         _mayRejoin &= !resources.IsQuorate;
         if (StopsAlone) StopAll(again: true, effects);
         else StopOrphans(effects);

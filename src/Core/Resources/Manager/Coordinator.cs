@@ -316,7 +316,7 @@ internal sealed class Coordinator
     public Situation Observe(MemberReports reports) => new(Configuration, reports.Table)
     {
         Members = _view.Members,
-        Quorate = _view.IsQuorate,
+        Quorate = _view.IsQuorate, Quorum = _view.Quorum,
         Reported = reports.Reported,
         KnownOff = TrustedOff(reports) & Configuration.AllNodes,
         Detached = _fencing.Detached,

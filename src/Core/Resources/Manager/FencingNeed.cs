@@ -56,7 +56,9 @@ public static class FencingNeed
     {
         var configuration = situation.Configuration;
         Invariant.That(configuration.AllNodes.Contains(nodes));
-        if (nodes.Overlaps(situation.Members) || !MayAct(configuration, nodes)) return TimeSpan.Zero;
+        // A half that has lost a tie fences no node.
+        var mayFenceBack = MayAct(configuration, situation.Quorum with { Claimants = NodeSet.Empty }, nodes);
+        if (nodes.Overlaps(situation.Members) || !mayFenceBack) return TimeSpan.Zero;
         var lead = 0L;
         foreach (var group in configuration.Groups)
         {
@@ -117,7 +119,8 @@ public static class FencingNeed
         foreach (var orphan in OrphanPlan.BeyondRepair(situation)) nodes += orphan.Node;
         foreach (var ticket in situation.Configuration.Tickets) nodes |= LeftWithout(ticket, situation);
         nodes &= situation.Members;
-        return nodes.IsEmpty || MayAct(situation.Configuration, situation.Members - nodes) ? nodes : NodeSet.Empty;
+        var rest = situation.Members - nodes;
+        return nodes.IsEmpty || MayAct(situation.Configuration, situation.Quorum, rest) ? nodes : NodeSet.Empty;
     }
 
     /// <summary>
@@ -137,10 +140,10 @@ public static class FencingNeed
         return nodes - situation.Maintenance;
     }
 
-    private static bool MayAct(ClusterConfiguration configuration, NodeSet members) =>
+    private static bool MayAct(ClusterConfiguration configuration, QuorumForecast quorum, NodeSet members) =>
         configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore
             ? members.Overlaps(configuration.MemberNodes)
-            : NodeQuorum.WouldLast(configuration, members);
+            : quorum.WouldLast(configuration, members);
 
     private static string StopFailure(in Situation situation, NodeId node)
     {

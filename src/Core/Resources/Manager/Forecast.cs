@@ -1,7 +1,6 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
-using Ocf.Nodes;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
@@ -56,7 +55,7 @@ internal sealed class Forecast(Situation initial)
         // Each round but the last one takes nodes out.
         while (true)
         {
-            var isQuorate = hasQuorum ?? NodeQuorum.WouldLast(_configuration, _now.Members);
+            var isQuorate = hasQuorum ?? _now.Quorum.WouldLast(_configuration, _now.Members);
             if (!_now.Members.Overlaps(_configuration.MemberNodes)
                 || !(isQuorate || _configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore))
             {

@@ -21,6 +21,8 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
     /// <summary>Null until the first view of this incarnation.</summary>
     public QuorumDecided? Decided { get; private set; }
 
+    public QuorumForecast Quorum { get; private set; }
+
     public ClusterConfiguration Configuration => configuration;
 
     public NodeId Self => self;
@@ -52,10 +54,20 @@ internal sealed class ManagerView(ClusterConfiguration configuration, NodeId sel
         Invariant.That(decided.View.Contains(self));
         Invariant.That(!isNew || Current is null || decided.View.Id.CompareTo(Current.Id) > 0);
         (Decided, Current) = (decided, decided.View);
+        if (isNew) Quorum = new(ViewQuorum.Of(Current, configuration), IsHead ? NodeSet.Empty : null);
         // Once told what all members run, an administrator may change the votes again.
         if (isNew) IsOutdated = Current.Votes != 0 && !HasVotesOf(Current);
         IsQuorate = decided.Quorate || configuration.Properties.NoQuorumPolicy == NoQuorumPolicy.Ignore;
         return isNew;
+    }
+
+    public bool TryUpdateQuorum(Event happened)
+    {
+        var before = Quorum;
+        if (happened is ElectorateEstablished established && established.View == Id)
+            Quorum = Quorum with { Rules = Quorum.Rules?.After(established.Electorate) };
+        if (happened is WitnessReached reached && reached.View == Id) Quorum = Quorum with { Claimants = reached.By };
+        return Quorum != before;
     }
 
     public void Take(ClusterConfiguration next)

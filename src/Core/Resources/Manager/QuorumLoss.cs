@@ -22,6 +22,7 @@ internal sealed class QuorumLoss(ManagerView view)
     public void OnQuorumDecided(Effects effects)
     {
         Invariant.That(view.Current is not null);
+        if (view.Decided is { IsPending: true }) return;
         if (_wasQuorate && !view.IsQuorate && IsPolicy) effects.After(Patience, new SelfFenceDue(++_loss, 0));
         _wasQuorate = view.IsQuorate;
     }
@@ -30,7 +31,7 @@ internal sealed class QuorumLoss(ManagerView view)
     public void OnDue(SelfFenceDue due, Effects effects)
     {
         Invariant.That(due.Loss <= _loss);
-        if (due.Loss != _loss || view.IsQuorate || !IsPolicy) return;
+        if (due.Loss != _loss || _wasQuorate || !IsPolicy) return;
         // A watchdog resets a node without quorum by itself.
         var level = view.Configuration.LevelsOf(view.Self)
             .Where(each => each.Devices.All(device => device is { IsWatchdog: false, Cuts: FencingScope.Power }))

@@ -35,6 +35,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
         Records = [OperatorRecord.Wire],
         Hears =
         [
+            typeof(ElectorateEstablished), typeof(WitnessReached),
             typeof(QuorumDecided), typeof(FencingChanged), typeof(ConnectivityChanged), typeof(EverythingStopped),
             typeof(AgreementHeldUp), typeof(OperatorCommand), typeof(ClusterPictureWanted), typeof(AttributesChanged),
             typeof(HistoryWanted), typeof(DecisionsLogged), typeof(Reconfigured), typeof(LeaveDecided),
@@ -192,6 +193,7 @@ public sealed class ResourceManager : IManager, IDescribed, IReported
             case ShutdownLockExpired expired when _coordinator.Locks.OnExpired(expired):
             case ConditionLasted lasted when _coordinator.Sick?.OnLasted(lasted) == true:
             case MemberStays or RollCallOver when _coordinator.Grants.Locked.Step(input):
+            case ElectorateEstablished or WitnessReached when _view.TryUpdateQuorum(input.Event):
             case DateDue due when _coordinator.Dates.OnDue(due, effects):
                 _coordinator.Replan(effects);
                 break;

@@ -1,6 +1,7 @@
 using Ocf.Configuration;
 using Ocf.Hosting;
 using Ocf.Kernel;
+using Ocf.Nodes;
 using Ocf.Resources.Scheduling;
 
 namespace Ocf.Resources;
@@ -11,6 +12,8 @@ public readonly record struct Situation(ClusterConfiguration Configuration, Reso
     public required NodeSet Members { get; init; }
 
     public required bool Quorate { get; init; }
+
+    internal QuorumForecast Quorum { get; init; }
 
     /// <summary>Members that have reported all their resources in this view, and their operator state.</summary>
     public required NodeSet Reported { get; init; }

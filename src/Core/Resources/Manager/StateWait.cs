@@ -39,7 +39,7 @@ internal sealed class StateWait(ManagerView view)
     {
         var cluster = view.Configuration;
         _actsAlone = !decided.Quorate || (cluster.Quorum.TwoNode && !cluster.Properties.FencingEnabled
-            && !view.Members.Contains(cluster.MemberNodes));
+            && view.Quorum.Rules is null && !view.Members.Contains(cluster.MemberNodes));
         if (!view.IsCoordinator || _armedIn == view.Id || decided.View.Level == 1) return;
         effects.After(cluster.Timing.Token * TimeoutTokens, new StateOverdue(_armedIn = view.Id));
     }

@@ -21,7 +21,8 @@ internal sealed class Waits(ClusterConfiguration cluster, NodeSet members)
 
     public WaitSummary ForQuorum(NodeSet knownOff, bool waitsForAll)
     {
-        Remedy[] without = waitsForAll && NodeQuorum.WouldLast(cluster, members) && !(Absent - knownOff).IsEmpty
+        var hasVotes = default(QuorumForecast).WouldLast(cluster, members);
+        Remedy[] without = waitsForAll && hasVotes && !(Absent - knownOff).IsEmpty
             ? (Absent - knownOff).Select(ConfirmWithLoss)
             : [Recover];
         var starts = Absent.Select(Start).Take(WaitSummary.MaxRemedies / 2);

@@ -13,6 +13,10 @@ namespace Ocf.Resources;
 /// <remarks>
 /// A member counts only for itself, because the others may have been in a view with the node meanwhile. Time is counted
 /// in periods, so that a clock that is wrong for a moment does not shorten the wait.
+/// With electorates a quorum need not share a member with every earlier one, so that a long absence from these members
+/// proves nothing. There a count begins once all members of a quorate view have installed it, which ends all older
+/// leases. It holds for the whole cluster, and lasts while quorate views follow each other directly
+/// (a-long-absence-does-not-shorten-the-wait-for-a-watchdog).
 /// </remarks>
 internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
 {
@@ -21,6 +25,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     // The last report of each member about each node, if it has overtaken its view.
     private readonly List<(NodeId From, AbsenceReport Report)> _early = [];
     private View? _view;
+    private ViewId _quorateIn;
     private long _lastId;
 
     public void Take(ClusterConfiguration next) => configuration = next;
@@ -30,6 +35,9 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         if (view.Id == _view?.Id || view.Level < AbsenceReport.Level || view.Remotes.Contains(self)) return;
         // A count from before these votes may be older than a lease by votes that share no majority with them.
         if (view.Votes != _view?.Votes) _absences.Clear();
+        if (view.Electorates is not null && (_view?.Id != _quorateIn || view.After != _quorateIn.Packed))
+            foreach (var absence in _absences)
+                (absence.IsCounting, absence.WithoutLease[self.Index]) = (false, TimeSpan.Zero);
         _view = view;
         var lost = configuration.AllNodes - view.Nodes - knownOff;
         _absences.RemoveAll(each => !lost.Contains(each.Node) || each.Life != view.LastLifeOf(each.Node));
@@ -51,6 +59,19 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         foreach (var (from, report) in early) OnReport(from, report);
     }
 
+    public void OnQuorate(bool isInstalledByAll, Effects effects)
+    {
+        if (_view?.Electorates is null) return;
+        _quorateIn = _view.Id;
+        foreach (var absence in _absences)
+        {
+            if (!isInstalledByAll || absence.IsCounting) continue;
+            // A period of its own, so that a failover takes no longer than with a majority.
+            (absence.IsCounting, absence.Id) = (true, ++_lastId);
+            effects.After(WatchdogTimes.Of(absence.Device).Period, new AbsenceDue(_lastId));
+        }
+    }
+
     public void OnReport(NodeId from, AbsenceReport report)
     {
         if (_view is null || report.View.CompareTo(_view.Id) > 0)
@@ -60,8 +81,11 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         }
         else if (report.View == _view.Id && Of(report.Node) is { } absence)
         {
-            absence.Reporters += from;
-            absence.WithoutLease[from.Index] = absence.AtStartOfPeriod(report.WithoutLease);
+            var counted = absence.AtStartOfPeriod(report.WithoutLease);
+            if (_view.Electorates is null)
+                (absence.Reporters, absence.WithoutLease[from.Index]) = (absence.Reporters + from, counted);
+            else if (counted > absence.WithoutLease[self.Index])
+                (absence.IsCounting, absence.WithoutLease[self.Index]) = (true, counted);
             if (report.HasPill) absence.NotePill(report.PillAge);
         }
     }
@@ -80,8 +104,9 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
         _absences.RemoveAll(each => knownOff.Contains(each.Node));
         if (_absences.Find(each => each.Id == due.Id) is not { } absence) return;
         var period = WatchdogTimes.Of(absence.Device).Period;
-        foreach (var member in (isQuorate ? absence.Reporters : NodeSet.Empty) + self)
-            absence.WithoutLease[member.Index] += period;
+        if (_view?.Electorates is null || absence.IsCounting)
+            foreach (var member in (isQuorate ? absence.Reporters : NodeSet.Empty) + self)
+                absence.WithoutLease[member.Index] += period;
         absence.PillAge += period;
         effects.After(period, due);
     }
@@ -90,6 +115,7 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     {
         if (Of(node) is not { Device: var device } absence) return false;
         if (device.IsPoisonPill && (absence.PillAge ?? TimeSpan.Zero) < device.Timeout) return false;
+        if (_view?.Electorates is not null) return absence.WithoutLease[self.Index] >= device.Timeout;
         var mayHaveGranted = configuration.MemberNodes;
         foreach (var member in absence.Reporters + self)
             if (absence.WithoutLease[member.Index] >= device.Timeout)
@@ -117,6 +143,12 @@ internal sealed class Absences(NodeId self, ClusterConfiguration configuration)
     /// <summary>All its times are lower bounds, as of the start of the current period.</summary>
     private sealed record Absence(long Id, NodeId Node, ulong Life, FencingDevice Device)
     {
+        /// <summary>Names its timer.</summary>
+        public long Id { get; set; } = Id;
+
+        /// <summary>With electorates: no view can grant the node a lease.</summary>
+        public bool IsCounting { get; set; }
+
         /// <summary>By member; valid for this node and the <see cref="Reporters"/>.</summary>
         public TimeSpan[] WithoutLease { get; } = new TimeSpan[NodeSet.Capacity];
 

@@ -6,8 +6,8 @@ using Ocf.Nodes;
 namespace Ocf.Resources;
 
 /// <summary>
-/// Self-fencing by lease (paper 4.4.3), for nodes without a power switch. The watchdog resets the node unless most
-/// nodes, by their votes, have just granted it a lease. A node grants one only to a member of its own view. So once the
+/// Self-fencing by lease (paper 4.4.3), for nodes without a power switch. The watchdog resets the node unless a write
+/// quorum of its view has just granted it a lease. A node grants one only to a member of its own view. So once the
 /// members of a newer view are all in it, a node outside gets no more leases, and is reset after a known time. Where
 /// the nodes share a disk, a node without a lease goes on for as long as it reads there that no other wants it to end.
 /// </summary>
@@ -23,6 +23,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     private ClusterConfiguration _configuration;
     private QuorumDecided? _decided;
     private (ulong Hash, Votes Of) _votes;
+    private ViewQuorum? _quorum;
     private ulong _life;
     private ulong _number;
     private NodeSet _granted;
@@ -154,7 +155,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     {
         var isNew = decided.View.Id != _decided?.View.Id || decided.Quorate != _decided.Quorate;
         Invariant.That(decided.View.Contains(_self));
-        _decided = decided;
+        (_decided, _quorum) = (decided, ViewQuorum.Of(decided.View, _configuration));
         if (_watchdog is null || !isNew || _hasLeft) return;
         if (!decided.Quorate)
         {
@@ -200,6 +201,7 @@ public sealed class SelfFencing : IComponent, IDescribed, IReported
     /// </summary>
     private bool AreEnough(NodeSet grantors, View view)
     {
+        if (_quorum is not null) return _quorum.IsWriteQuorum(grantors);
         if (view.Votes != _votes.Hash) _votes = VotesOf(_configuration);
         var members = view.Nodes - view.Remotes;
         return view.Votes == 0 || view.Votes == _votes.Hash

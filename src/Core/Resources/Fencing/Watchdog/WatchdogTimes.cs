@@ -22,5 +22,17 @@ public readonly record struct WatchdogTimes(TimeSpan Wait)
     /// <summary>When the watchdog resets a node that was granted nothing since.</summary>
     public TimeSpan Fires => Wait / 4;
 
+    /// <summary>
+    /// The shortest wait whose lease outlasts the way to a witness's vote. That includes the heuristics, and with
+    /// <c>lms</c>, where all members grant a lease, the time that a broken link has to heal.
+    /// </summary>
+    internal static TimeSpan LeastWith(WitnessOptions witness, TimingOptions timing)
+    {
+        var delay = witness.Heuristics.Mode == HeuristicsMode.Off ? TimeSpan.Zero : witness.Heuristics.Timeout;
+        if (witness is QuorumDeviceOptions { Algorithm: DeviceAlgorithm.Lms }) delay += timing.Patience;
+        // A lease lasts for at least 3/16 of the wait.
+        return new TimeSpan(timing.Token.Ticks * LeastTokens + delay.Ticks * 6);
+    }
+
     public static WatchdogTimes Of(FencingDevice device) => new(device.Timeout);
 }

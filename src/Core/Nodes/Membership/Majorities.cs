@@ -1,0 +1,36 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// How membership weighs nodes when it chooses among possible views (paper 4.2.3). No safety rests on it.
+/// </summary>
+/// <param name="Quorum">The electorates of this node's view, unless that view has lost by them.</param>
+/// <param name="Winners">The members of that view, once it is known to have won.</param>
+internal readonly record struct Majorities(
+    Votes Votes, IReadOnlyList<NodeSet> Zones, ViewQuorum? Quorum = null, NodeSet? Winners = null)
+{
+    /// <summary>By the cluster file alone. Nodes of different views must agree on which of them leads.</summary>
+    public Majorities ByFile => new(Votes, Zones);
+
+    public int Of(NodeSet nodes) => Votes.Of(nodes);
+
+    /// <summary>Whether these nodes have quorum without another tie to win.</summary>
+    public bool AreMostlyWith(NodeSet nodes)
+    {
+        if (Quorum is null)
+            return Zones.Count == 0
+                ? Votes.AreMostlyWith(nodes)
+                : ZoneTree.Weigh(Zones, NodeSet.FirstNodes(NodeSet.Capacity), nodes, Votes.Of) > 0;
+        if (Winners is { } winners && nodes.Contains(winners)) return true;
+        for (var i = 0; i < Quorum.InForce.Count; i++)
+            if (Quorum.InForce[i].Weigh(nodes) <= 0)
+                return false;
+        return true;
+    }
+
+    /// <summary>Higher for nodes that are likelier to have quorum; zero where their votes alone show that.</summary>
+    public int RankOf(NodeSet nodes) =>
+        Quorum is not null ? (int)Quorum.Foresee(nodes).Outcome : Zones.Count > 0 && AreMostlyWith(nodes) ? 1 : 0;
+}

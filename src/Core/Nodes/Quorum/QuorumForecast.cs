@@ -1,0 +1,21 @@
+using Ocf.Configuration;
+using Ocf.Kernel;
+
+namespace Ocf.Nodes;
+
+/// <summary>
+/// Which members would keep quorum without the others (paper 4.2.4). The default goes by the cluster file, and assumes
+/// that its witness works.
+/// </summary>
+/// <param name="Rules">The electorates of the view, if it has any.</param>
+/// <param name="Claimants">See <see cref="WitnessReached"/>; null on all but the coordinator.</param>
+internal readonly record struct QuorumForecast(ViewQuorum? Rules, NodeSet? Claimants)
+{
+    public bool WouldLast(ClusterConfiguration cluster, NodeSet nodes)
+    {
+        if (Rules is null && cluster.Quorum.TwoNode) return nodes.Overlaps(cluster.MemberNodes);
+        var ruling = Rules?.Foresee(nodes)
+            ?? (Electorate.Of(cluster, cluster.MemberNodes) with { Identity = 1 }).Decide(nodes, cluster);
+        return ruling.Outcome == QuorumOutcome.Won || (!ruling.IsLost && Claimants?.Overlaps(nodes) != false);
+    }
+}
